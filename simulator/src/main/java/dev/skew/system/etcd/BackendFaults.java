@@ -3,7 +3,9 @@ package dev.skew.system.etcd;
 import static dev.skew.system.etcd.EtcdCommands.GROUP;
 import static dev.skew.system.etcd.EtcdCommands.TIMEOUT;
 import static dev.skew.system.etcd.EtcdCommands.VIA;
-import static dev.skew.system.etcd.EtcdCommands.declared;
+import static dev.skew.system.etcd.EtcdCommands.action;
+import static dev.skew.system.etcd.EtcdCommands.answered;
+import static dev.skew.system.etcd.EtcdCommands.console;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
 import static dev.skew.system.etcd.EtcdCommands.request;
 import static dev.skew.system.etcd.EtcdCommands.sendRequest;
@@ -30,12 +32,15 @@ import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.Operation;
+import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /** The commands that load and maintain the database. */
 final class BackendFaults {
@@ -80,79 +85,66 @@ final class BackendFaults {
           Flag.duration("auto-compaction", null, "history to retain; 0s turns compaction off"));
 
   static final List<FaultType<?>> ALL =
-      List.of(
-          declared(
-                  FaultType.of(GROUP, "runaway-writer", RunawayWriter.class)
-                      .withoutNodes()
-                      .with(RATE, RunawayWriter::bytesPerSecond)
-                      .make(
-                          "overwrite one key with large values until the database is full",
-                          args -> new RunawayWriter(args.get(RATE))))
+      EtcdCommands.declare(
+          FaultType.of(GROUP, "runaway-writer", RunawayWriter.class)
+              .withoutNodes()
+              .with(RATE, RunawayWriter::bytesPerSecond)
+              .make(
+                  "overwrite one key with large values until the database is full",
+                  args -> new RunawayWriter(args.get(RATE)))
               .apply(BackendFaults::startWriter)
               .locatedAt(fault -> EtcdSystem.ROLE)
               .byApplication()
               .drill(QUOTA, FaultClass.OVERLOAD),
-          declared(
-                  FaultType.of(GROUP, "watchers", Watchers.class)
-                      .onAllNodes()
-                      .with(COUNT, Watchers::count)
-                      .with(READ_RATE, Watchers::eventsPerSecond)
-                      .make(
-                          "add clients that watch all keys",
-                          args -> new Watchers(args.get(COUNT), args.get(READ_RATE))))
+          FaultType.of(GROUP, "watchers", Watchers.class)
+              .onAllNodes()
+              .with(COUNT, Watchers::count)
+              .with(READ_RATE, Watchers::eventsPerSecond)
+              .make(
+                  "add clients that watch all keys",
+                  args -> new Watchers(args.get(COUNT), args.get(READ_RATE)))
               .apply(BackendFaults::startWatchers)
               .byApplication()
               .drill(FaultClass.OVERLOAD),
-          declared(
-                  FaultType.of(GROUP, "stop-clients", StopClients.class)
-                      .withoutNodes()
-                      .atOnce()
-                      .with(CLIENT, StopClients::name)
-                      .make(
-                          "stop runaway writers and added watchers",
-                          args -> new StopClients(args.get(CLIENT))))
+          action("stop-clients", StopClients.class)
+              .withoutNodes()
+              .with(CLIENT, StopClients::name)
+              .make(
+                  "stop runaway writers and added watchers",
+                  args -> new StopClients(args.get(CLIENT)))
               .apply(BackendFaults::stopClients),
-          request(
-              FaultType.of(GROUP, "compact", Compact.class)
+          answered(
+              action("compact", Compact.class)
                   .withoutNodes()
-                  .atOnce()
                   .with(REVISION, Compact::revision)
                   .with(VIA, Compact::via)
                   .make(
                       "discard old revisions (etcdctl compaction)",
                       args -> new Compact(args.get(REVISION), args.get(VIA))),
-              Compact::via,
               BackendFaults::compact),
-          declared(
-                  FaultType.of(GROUP, "defrag", Defragment.class)
-                      .onAllNodes()
-                      .atOnce()
-                      .with(TIMEOUT, Defragment::timeout)
-                      .make(
-                          "shrink database files, blocking one member at a time (etcdctl defrag)",
-                          args -> new Defragment(args.get(TIMEOUT))))
+          action("defrag", Defragment.class)
+              .onAllNodes()
+              .with(TIMEOUT, Defragment::timeout)
+              .make(
+                  "shrink database files, blocking one member at a time (etcdctl defrag)",
+                  args -> new Defragment(args.get(TIMEOUT)))
               .apply(active -> defragment(active, EtcdCommands.members(active), new ArrayList<>()))
               .answered(),
-          request(
-              FaultType.of(GROUP, "disarm", Disarm.class)
+          answered(
+              request("disarm", Disarm.class)
                   .withoutNodes()
-                  .atOnce()
-                  .with(VIA, Disarm::via)
                   .make(
                       "clear the NOSPACE alarm (etcdctl alarm disarm)",
                       args -> new Disarm(args.get(VIA))),
-              Disarm::via,
               (active, via) ->
                   sendRequest(active, via, AdminRequest.Disarm::new, EtcdReason.DISARMED.with())),
-          declared(
-                  FaultType.of(GROUP, "configure", Configure.class)
-                      .onAllNodes()
-                      .atOnce()
-                      .with(QUOTA_BYTES, Configure::quotaBytes)
-                      .with(RETENTION, Configure::autoCompaction)
-                      .make(
-                          "change the flags that members use from their next start",
-                          args -> new Configure(args.get(QUOTA_BYTES), args.get(RETENTION))))
+          action("configure", Configure.class)
+              .onAllNodes()
+              .with(QUOTA_BYTES, Configure::quotaBytes)
+              .with(RETENTION, Configure::autoCompaction)
+              .make(
+                  "change the flags that members use from their next start",
+                  args -> new Configure(args.get(QUOTA_BYTES), args.get(RETENTION)))
               .apply(BackendFaults::configure));
 
   private BackendFaults() {}
@@ -163,31 +155,19 @@ final class BackendFaults {
     EtcdDeployment etcd = etcd(active);
     int valueBytes = (int) Math.min(EtcdAction.VALUE_BYTES, active.fault().bytesPerSecond());
     long intervalNanos = SimTime.SECOND * valueBytes / active.fault().bytesPerSecond();
-    Runnable write =
-        () ->
-            etcd.leader()
-                .ifPresent(
-                    leader ->
-                        cluster
-                            .console()
-                            .ask(
-                                leader,
-                                id -> new ClientRequest(id, BLOB, "", valueBytes),
-                                Reason.NONE,
-                                (done, text) -> {}));
+    LongFunction<WireMessage> put = id -> new ClientRequest(id, BLOB, "", valueBytes);
+    Consumer<NodeId> send =
+        leader -> console(active).ask(leader, put, Reason.NONE, (done, text) -> {});
+    Runnable write = () -> etcd.leader().ifPresent(send);
     register(active, WRITER, new Ticker(cluster.queue(), intervalNanos, write)::stop);
   }
 
   private static void startWatchers(ActiveFault<Watchers> active) {
-    register(
-        active,
-        WATCHER,
-        etcd(active)
-            .watchClients()
-            .start(
-                EtcdCommands.members(active),
-                active.fault().count(),
-                active.fault().eventsPerSecond()));
+    Watchers fault = active.fault();
+    List<NodeId> members = EtcdCommands.members(active);
+    Runnable stop =
+        etcd(active).watchClients().start(members, fault.count(), fault.eventsPerSecond());
+    register(active, WATCHER, stop);
   }
 
   /** Lists a client for {@code kubectl} while any fault of its kind is active. */
@@ -240,9 +220,7 @@ final class BackendFaults {
       return;
     }
     NodeId node = remaining.get(0);
-    active
-        .get(Cluster.class)
-        .console()
+    console(active)
         .ask(
             node,
             AdminRequest.Defragment::new,

@@ -170,7 +170,7 @@ final class ConsensusGroup implements EtcdObservation, HealthCheck {
   /** Whether all live members follow the same leader; true if the group is empty. */
   @Override
   public boolean hasLeader() {
-    @Nullable NodeId leader = null;
+    NodeId leader = null;
     for (NodeId member : members()) {
       if (!isCurrent(member)) {
         continue;

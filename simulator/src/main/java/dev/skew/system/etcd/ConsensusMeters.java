@@ -9,6 +9,8 @@ import dev.skew.world.raft.RaftNotice;
 import dev.skew.world.raft.RaftState;
 import dev.skew.world.raft.Role;
 import dev.skew.world.topology.NodeId;
+import java.util.function.IntPredicate;
+import java.util.function.LongBinaryOperator;
 
 /** Meters for leadership and log contents. */
 final class ConsensusMeters {
@@ -40,47 +42,38 @@ final class ConsensusMeters {
 
   /** Total time with more than one leader, in seconds. */
   static Meter splitBrainTime(LeadershipTracker watch) {
-    return watch.new LeaderCountMeter() {
-      private long sinceNanos = -1;
-      private long totalNanos;
-
-      @Override
-      void onLeaderCount(long atNanos, int count) {
-        if (count > 1 && sinceNanos < 0) {
-          sinceNanos = atNanos;
-        } else if (count <= 1 && sinceNanos >= 0) {
-          totalNanos += atNanos - sinceNanos;
-          sinceNanos = -1;
-        }
-      }
-
-      @Override
-      public double value(long atNanos) {
-        return (totalNanos + (sinceNanos < 0 ? 0 : atNanos - sinceNanos)) * SECONDS_PER_NANO;
-      }
-    };
+    return time(watch, count -> count > 1, Long::sum);
   }
 
   /** Longest time without a leader, in seconds. */
   static Meter leaderlessTime(LeadershipTracker watch) {
+    return time(watch, count -> count == 0, Math::max);
+  }
+
+  /** Combines the lengths of the periods in which the number of leaders meets a condition. */
+  private static Meter time(
+      LeadershipTracker watch, IntPredicate condition, LongBinaryOperator combine) {
     return watch.new LeaderCountMeter() {
       private long sinceNanos = -1;
-      private long longestNanos;
+      private long endedNanos;
 
       @Override
       void onLeaderCount(long atNanos, int count) {
-        if (count == 0 && sinceNanos < 0) {
-          sinceNanos = atNanos;
-        } else if (count > 0 && sinceNanos >= 0) {
-          longestNanos = Math.max(longestNanos, atNanos - sinceNanos);
+        if (!condition.test(count)) {
+          endedNanos = nanos(atNanos);
           sinceNanos = -1;
+        } else if (sinceNanos < 0) {
+          sinceNanos = atNanos;
         }
       }
 
       @Override
       public double value(long atNanos) {
-        long running = sinceNanos < 0 ? 0 : atNanos - sinceNanos;
-        return Math.max(longestNanos, running) * SECONDS_PER_NANO;
+        return nanos(atNanos) * SECONDS_PER_NANO;
+      }
+
+      private long nanos(long atNanos) {
+        return combine.applyAsLong(endedNanos, sinceNanos < 0 ? 0 : atNanos - sinceNanos);
       }
     };
   }

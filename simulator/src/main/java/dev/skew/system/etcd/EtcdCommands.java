@@ -1,16 +1,16 @@
 package dev.skew.system.etcd;
 
 import dev.skew.kernel.Reason;
+import dev.skew.rehearse.cluster.OperatorConsole;
 import dev.skew.rehearse.scenario.ConsensusSettings;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.etcd.etcdctl.EtcdAction;
+import dev.skew.system.etcd.etcdctl.EtcdAction.Request;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.world.fault.NodeFault;
-import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.UnitAct;
 import dev.skew.world.fault.spi.ActiveFault;
-import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.Verb;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /** Flags and helpers shared by the {@code chaos etcd} commands. */
@@ -35,31 +34,41 @@ final class EtcdCommands {
 
   private EtcdCommands() {}
 
-  /** Declares a request to the member that {@code --via} names, or else to the leader. */
-  static <F extends EtcdAction> FaultType<F> request(
-      FaultType<F> type, Function<F, String> via, BiConsumer<ActiveFault<F>, EtcdServer> send) {
-    return declared(type)
-        .refuse(active -> refuseVia(active, via.apply(active.fault())))
-        .apply(
-            active -> send.accept(active, server(active, via.apply(active.fault())).orElseThrow()))
+  static <F extends EtcdAction> Verb.Builder<F> action(String name, Class<F> type) {
+    return FaultType.of(GROUP, name, type).atOnce();
+  }
+
+  static <F extends Request> Verb.Builder<F> request(String name, Class<F> type) {
+    return action(name, type).with(VIA, Request::via);
+  }
+
+  /** Sends a request to the member that {@code --via} names, or else to the leader. */
+  static <F extends Request> FaultType<F> answered(
+      FaultType<F> type, BiConsumer<ActiveFault<F>, EtcdServer> send) {
+    return type.refuse(EtcdCommands::refuseVia)
+        .apply(active -> send.accept(active, server(active).orElseThrow()))
         .answered();
   }
 
-  static Optional<Reason> refuseVia(ActiveFault<?> active, String via) {
-    if (server(active, via).isPresent()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        via.isEmpty() ? PartitionRepair.NO_LEADER : EtcdReason.NOT_SERVING.with(via));
+  private static Optional<Reason> refuseVia(ActiveFault<? extends Request> active) {
+    String via = active.fault().via();
+    return server(active).isPresent()
+        ? Optional.empty()
+        : Optional.of(via.isEmpty() ? PartitionRepair.NO_LEADER : EtcdReason.NOT_SERVING.with(via));
   }
 
-  private static Optional<EtcdServer> server(ActiveFault<?> active, String via) {
+  private static Optional<EtcdServer> server(ActiveFault<? extends Request> active) {
     ConsensusGroup group = etcd(active).group();
+    String via = active.fault().via();
     Optional<NodeId> node =
         via.isEmpty()
             ? group.leader()
             : group.members().stream().filter(each -> each.name().equals(via)).findFirst();
     return node.map(group::server);
+  }
+
+  static OperatorConsole console(ActiveFault<?> active) {
+    return active.get(Cluster.class).console();
   }
 
   /** Sends a request and reports the response as the command's result. */
@@ -68,29 +77,25 @@ final class EtcdCommands {
       EtcdServer member,
       LongFunction<AdminRequest> request,
       Reason success) {
-    active
-        .get(Cluster.class)
-        .console()
-        .ask(member.state().self(), request, success, active::answer);
+    console(active).ask(member.state().self(), request, success, active::answer);
   }
 
-  /** Adds the selection of members, and rejects the command if only Raft is modeled. */
-  static <F extends EtcdAction> FaultType<F> declared(FaultType<F> type) {
-    return type.select(
-            (fault, selector, choices) -> {
-              List<NodeId> members = select(selector, choices);
-              return type.verb().nodes() == Verb.Nodes.NONE ? List.of() : members;
-            })
-        .validate(
-            (fault, scope) ->
-                scope
-                    .find(ConsensusSettings.class)
-                    .filter(ConsensusSettings::raftOnly)
-                    .map(settings -> EtcdReason.RAFT_ONLY.with()));
-  }
-
-  static List<NodeId> select(NodeSelector selector, Choices choices) {
-    return choices.ofRole(EtcdSystem.ROLE, selector);
+  /** Adds the selection of members, and rejects the commands if only Raft is modeled. */
+  static List<FaultType<?>> declare(FaultType<?>... types) {
+    for (FaultType<?> type : types) {
+      type.select(
+          (fault, selector, choices) -> {
+            List<NodeId> members = choices.ofRole(EtcdSystem.ROLE, selector);
+            return type.verb().nodes() == Verb.Nodes.NONE ? List.of() : members;
+          });
+      type.validate(
+          (fault, scope) ->
+              scope
+                  .find(ConsensusSettings.class)
+                  .filter(ConsensusSettings::raftOnly)
+                  .map(settings -> EtcdReason.RAFT_ONLY.with()));
+    }
+    return List.of(types);
   }
 
   static Flag<Long> revisions(String name, String help) {

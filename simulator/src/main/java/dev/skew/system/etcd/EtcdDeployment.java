@@ -28,6 +28,7 @@ import dev.skew.system.etcd.etcdctl.EtcdSite;
 import dev.skew.system.etcd.etcdctl.SnapshotFile;
 import dev.skew.system.etcd.server.Bootstrap;
 import dev.skew.system.etcd.server.Certificates;
+import dev.skew.system.etcd.server.EtcdExporter;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.EtcdSoftware;
 import dev.skew.system.etcd.server.RaftWal;
@@ -137,18 +138,8 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
   }
 
   @Override
-  public boolean hasConfigFiles() {
-    return settings.configFile();
-  }
-
-  @Override
-  public boolean hasServerDetails() {
-    return settings.serverDetails();
-  }
-
-  @Override
-  public boolean checksDataOwner() {
-    return settings.dataOwnership();
+  public ConsensusSettings settings() {
+    return settings;
   }
 
   @Override
@@ -176,18 +167,13 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
   }
 
   @Override
-  public boolean usesTls() {
-    return !settings.certificateExpiry().isZero();
-  }
-
-  @Override
   public Map<String, SnapshotFile> snapshots() {
     return recovery.snapshotFiles();
   }
 
   @Override
   public EtcdSoftware software(NodeId node) {
-    return (EtcdSoftware) cluster.software(node);
+    return directories.software(node);
   }
 
   Certificates certificates() {
@@ -223,9 +209,9 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
             MemberSettings.of(settings, node.version(), handoffNanos),
             wal,
             cluster.newDisk(node.id(), wal),
-            cluster.seed().fork("raft", node.id().name()).random());
-    software.useCertificates(certificates);
-    software.beforeStart(this::prepareStart);
+            cluster.seed().fork("raft", node.id().name()).random(),
+            certificates,
+            this::prepareStart);
     if (settings.configFile()) {
       EtcdConfig config = new EtcdConfig(node.id(), voters, settings);
       configs.put(node.id(), config);
@@ -234,7 +220,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, AddedClients 
     if (node.spare() && !settings.raftOnly()) {
       software.erase();
     }
-    if (usesTls()) {
+    if (!settings.certificateExpiry().isZero()) {
       long notAfterNanos = trueTimeNanos() + settings.certificateExpiry().toNanos();
       certificates.install(node.id(), Certificates.Validity.until(notAfterNanos, trueTimeNanos()));
     }

@@ -26,7 +26,6 @@ import dev.skew.world.raft.MembershipChange;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -36,26 +35,14 @@ final class EtcdFaults {
   private static final String GROUP = "raft";
 
   private static final Flag<NodeSelector> TO =
-      new Flag<>(
-          "to",
-          "NODE",
-          EtcdFaults::parseSingleMember,
-          NodeSelector::toString,
-          null,
-          "new leader: a name such as etcd-1, or follower for any follower");
+      member("to", "new leader: a name such as etcd-1, or follower for any follower");
   private static final Flag<NodeSelector> LEADERS =
       Flag.nodes(
           "nodes",
           NodeSelector.ALL,
           "members to step down; all selects every member that reports itself as leader");
   private static final Flag<NodeSelector> MEMBER =
-      new Flag<>(
-          "node",
-          "NODE",
-          EtcdFaults::parseSingleMember,
-          NodeSelector::toString,
-          null,
-          "member: a name such as etcd-3, or follower for any follower");
+      member("node", "member: a name such as etcd-3, or follower for any follower");
   private static final Flag<Duration> DOWN =
       Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart");
 
@@ -77,7 +64,7 @@ final class EtcdFaults {
               .make("transfer leadership (etcdctl move-leader)", args -> new MoveLeader())
               .select(EtcdFaults::select)
               .refuse(EtcdFaults::requireLeader)
-              .apply(EtcdFaults::moveLeader)
+              .apply(active -> MemberCommands.moveLeader(active, leader(active)))
               .answered(),
           FaultType.of(GROUP, "step-down", StepDown.class)
               .on(LEADERS)
@@ -146,7 +133,11 @@ final class EtcdFaults {
 
   private EtcdFaults() {}
 
-  private static NodeSelector parseSingleMember(String text) {
+  private static Flag<NodeSelector> member(String name, String help) {
+    return new Flag<>(name, "NODE", EtcdFaults::parseMember, NodeSelector::toString, null, help);
+  }
+
+  private static NodeSelector parseMember(String text) {
     NodeSelector selector = SelectorText.read(text);
     boolean plain = selector.role() == null && selector.region() == null;
     boolean single = selector.amount() instanceof Named chosen && chosen.names().size() == 1;
@@ -204,32 +195,18 @@ final class EtcdFaults {
     active.nodes().forEach(node -> active.get(Cluster.class).tell(node, command));
   }
 
-  private static void moveLeader(ActiveFault<MoveLeader> active) {
-    NodeId leader = group(active).leader().orElseThrow();
-    NodeId to = active.nodes().get(0);
-    active
-        .get(Cluster.class)
-        .console()
-        .ask(
-            leader,
-            id -> new AdminRequest.MoveLeader(id, to),
-            Reason.verbatim("Leadership transferred from " + leader + " to " + to),
-            active::answer);
-  }
-
   /**
    * Changes the membership first, then starts an added member ({@code --initial-cluster-state}).
    */
   private static void changeMember(ActiveFault<?> active, MembershipChange.Kind kind) {
     Cluster cluster = active.get(Cluster.class);
     NodeId node = active.nodes().get(0);
-    NodeId leader = group(active).leader().orElseThrow();
-    EtcdServer server = Objects.requireNonNull(group(active).server(leader));
+    EtcdServer server = leader(active);
     boolean isRemoved = kind == MembershipChange.Kind.REMOVE;
     cluster
         .console()
         .ask(
-            leader,
+            server.state().self(),
             id -> new AdminRequest.ChangeMember(id, new MembershipChange(kind, node)),
             Reason.verbatim(
                 "Member " + node + (isRemoved ? " removed from cluster" : " added to cluster")),
@@ -244,6 +221,10 @@ final class EtcdFaults {
               }
               active.answer(done, text);
             });
+  }
+
+  private static EtcdServer leader(ActiveFault<?> active) {
+    return group(active).leader().map(group(active)::server).orElseThrow();
   }
 
   private static ConsensusGroup group(ActiveFault<?> active) {

@@ -13,7 +13,6 @@ import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.scenario.ConsensusSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
-import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
@@ -27,9 +26,10 @@ import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.system.etcd.etcdctl.EtcdPages;
 import dev.skew.system.etcd.etcdctl.EtcdTools;
 import dev.skew.system.etcd.incident.EtcdAnalysis;
+import dev.skew.system.etcd.server.EtcdExporter;
 import dev.skew.system.etcd.server.EtcdLogged;
 import dev.skew.system.etcd.server.EtcdServer;
-import dev.skew.system.etcd.server.MemberId;
+import dev.skew.system.etcd.server.GrpcMetrics;
 import dev.skew.system.etcd.server.ServerEvent;
 import dev.skew.system.etcd.server.VoteEvent;
 import dev.skew.world.fault.NodeSelector;
@@ -167,34 +167,7 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   public List<Labels> failureSeries(Scenario scenario, String node) {
     List<Labels> series = new ArrayList<>(GrpcMetrics.rareSeries());
     series.add(Labels.of(Labels.NAME, EtcdDeployment.NOT_AFTER.name()));
-    List<Topology.Node> members = scenario.topology().withRole(ROLE);
-    String self =
-        members.stream()
-            .map(Topology.Node::id)
-            .filter(id -> id.name().equals(node))
-            .map(MemberId::of)
-            .findFirst()
-            .orElse("");
-    for (Topology.Node member : members) {
-      String peer = MemberId.of(member.id());
-      if (member.version().major() == 3 && member.version().minor() >= 6) {
-        series.add(BackendMetrics.alarm(peer).with(Labels.NAME, BackendMetrics.ALARMS.name()));
-      }
-      if (!peer.equals(self)) {
-        // Followers exchange messages only during an election.
-        series.add(Labels.of(Labels.NAME, "etcd_network_peer_sent_bytes_total", "To", peer));
-        series.add(Labels.of(Labels.NAME, "etcd_network_peer_received_bytes_total", "From", peer));
-        series.add(Labels.of(Labels.NAME, "etcd_network_peer_sent_failures_total", "To", peer));
-        series.add(
-            Labels.of(
-                Labels.NAME,
-                "etcd_network_disconnected_peers_total",
-                "Local",
-                self,
-                "Remote",
-                peer));
-      }
-    }
+    series.addAll(EtcdExporter.peerSeries(scenario.topology().withRole(ROLE), node));
     return series;
   }
 

@@ -1,20 +1,20 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.system.etcd.EtcdCommands.GROUP;
 import static dev.skew.system.etcd.EtcdCommands.VIA;
+import static dev.skew.system.etcd.EtcdCommands.answered;
+import static dev.skew.system.etcd.EtcdCommands.console;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
 import static dev.skew.system.etcd.EtcdCommands.request;
 import static dev.skew.system.etcd.EtcdCommands.sendRequest;
 
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.text.PercentEncoding;
-import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.etcd.etcdctl.EtcdAction;
 import dev.skew.system.etcd.etcdctl.EtcdAction.Delete;
 import dev.skew.system.etcd.etcdctl.EtcdAction.GrantLease;
 import dev.skew.system.etcd.etcdctl.EtcdAction.Mirror;
 import dev.skew.system.etcd.etcdctl.EtcdAction.Put;
 import dev.skew.system.etcd.etcdctl.EtcdAction.RevokeLease;
-import dev.skew.system.etcd.etcdctl.KeyText;
 import dev.skew.system.etcd.server.AdminRequest;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.KeyRange;
@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /** An operator's writes to keys and leases. */
@@ -49,12 +50,10 @@ final class KeyCommands {
       Flag.node("node", "NODE", "member", "member to read from");
 
   static final List<FaultType<?>> ALL =
-      List.of(
-          request(
-              FaultType.of(GROUP, "put", Put.class)
+      EtcdCommands.declare(
+          answered(
+              request("put", Put.class)
                   .withoutNodes()
-                  .atOnce()
-                  .with(VIA, Put::via)
                   .with(KEY, Put::key)
                   .with(VALUE, Put::value)
                   .with(KEY_LEASE, Put::lease)
@@ -63,72 +62,48 @@ final class KeyCommands {
                       args ->
                           new Put(
                               args.get(VIA), args.get(KEY), args.get(VALUE), args.get(KEY_LEASE))),
-              Put::via,
               KeyCommands::put),
-          request(
-              FaultType.of(GROUP, "del", Delete.class)
+          answered(
+              request("del", Delete.class)
                   .withoutNodes()
-                  .atOnce()
-                  .with(VIA, Delete::via)
                   .with(KEY, Delete::key)
                   .with(END, Delete::end)
                   .make(
                       "delete keys that no workload uses (etcdctl del)",
                       args -> new Delete(args.get(VIA), args.get(KEY), args.get(END))),
-              Delete::via,
               KeyCommands::delete),
-          request(
-              FaultType.of(GROUP, "lease-grant", GrantLease.class)
+          answered(
+              request("lease-grant", GrantLease.class)
                   .withoutNodes()
-                  .atOnce()
-                  .with(VIA, GrantLease::via)
                   .with(LEASE, GrantLease::lease)
                   .with(TTL, GrantLease::ttl)
                   .make(
                       "create a lease (etcdctl lease grant)",
                       args -> new GrantLease(args.get(VIA), args.get(LEASE), args.get(TTL))),
-              GrantLease::via,
-              (active, via) ->
-                  sendRequest(
-                      active,
-                      via,
-                      id ->
-                          new AdminRequest.GrantLease(
-                              id, active.fault().lease(), active.fault().ttl().toNanos()),
-                      OK)),
-          request(
-              FaultType.of(GROUP, "lease-revoke", RevokeLease.class)
+              KeyCommands::grant),
+          answered(
+              request("lease-revoke", RevokeLease.class)
                   .withoutNodes()
-                  .atOnce()
-                  .with(VIA, RevokeLease::via)
                   .with(LEASE, RevokeLease::lease)
                   .make(
                       "end a lease and delete its keys (etcdctl lease revoke)",
                       args -> new RevokeLease(args.get(VIA), args.get(LEASE))),
-              RevokeLease::via,
-              (active, via) ->
-                  sendRequest(
-                      active,
-                      via,
-                      id -> new AdminRequest.RevokeLease(id, active.fault().lease()),
-                      OK)),
-          request(
-              FaultType.of(GROUP, "mirror", Mirror.class)
+              KeyCommands::revoke),
+          answered(
+              request("mirror", Mirror.class)
                   .on(SOURCE)
-                  .atOnce()
-                  .with(VIA, Mirror::via)
                   .with(PREFIX, Mirror::prefix)
                   .make(
                       "copy keys to another cluster, overwriting its values (etcdctl make-mirror)",
                       args -> new Mirror(args.get(VIA), args.get(PREFIX))),
-              Mirror::via,
               KeyCommands::mirror));
 
   private KeyCommands() {}
 
   private static Flag<String> text(String name, String help) {
-    return new Flag<>(
-        name, "TEXT", KeyText::decode, PercentEncoding::encode, "", help + ", percent-encoded");
+    Function<String, String> read =
+        word -> PercentEncoding.decode(word, EtcdAction.MAX_TEXT_LENGTH);
+    return new Flag<>(name, "TEXT", read, PercentEncoding::encode, "", help + ", percent-encoded");
   }
 
   private static long lease(String text) {
@@ -150,6 +125,16 @@ final class KeyCommands {
   private static void delete(ActiveFault<Delete> active, EtcdServer via) {
     KeyRange range = new KeyRange(active.fault().key(), active.fault().end());
     write(active, via, range, id -> new AdminRequest.DeleteRange(id, range));
+  }
+
+  private static void grant(ActiveFault<GrantLease> active, EtcdServer via) {
+    long ttlNanos = active.fault().ttl().toNanos();
+    long lease = active.fault().lease();
+    sendRequest(active, via, id -> new AdminRequest.GrantLease(id, lease, ttlNanos), OK);
+  }
+
+  private static void revoke(ActiveFault<RevokeLease> active, EtcdServer via) {
+    sendRequest(active, via, id -> new AdminRequest.RevokeLease(id, active.fault().lease()), OK);
   }
 
   private static void write(
@@ -178,9 +163,7 @@ final class KeyCommands {
       }
     }
     int meanBytes = (int) (valueBytes / Math.max(1, puts.size()));
-    active
-        .get(Cluster.class)
-        .console()
+    console(active)
         .ask(
             via.state().self(),
             id -> new ClientRequest(id, new Operation.Transaction(puts), "", meanBytes),

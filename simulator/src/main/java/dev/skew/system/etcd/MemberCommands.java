@@ -1,7 +1,8 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.system.etcd.EtcdCommands.GROUP;
 import static dev.skew.system.etcd.EtcdCommands.VIA;
+import static dev.skew.system.etcd.EtcdCommands.action;
+import static dev.skew.system.etcd.EtcdCommands.answered;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
 import static dev.skew.system.etcd.EtcdCommands.request;
 import static dev.skew.system.etcd.EtcdCommands.sendRequest;
@@ -47,59 +48,45 @@ final class MemberCommands {
       Flag.duration("took", Duration.ZERO, "duration of the call");
 
   static final List<FaultType<?>> ALL =
-      List.of(
-          request(
-              FaultType.of(GROUP, "member-add", AddMember.class)
+      EtcdCommands.declare(
+          answered(
+              request("member-add", AddMember.class)
                   .on(MEMBER)
-                  .atOnce()
-                  .with(VIA, AddMember::via)
                   .with(LEARNER, AddMember::isLearner)
                   .with(MANUAL, AddMember::isManual)
                   .make(
                       "add a member, which joins once it starts without data (etcdctl member add)",
                       args -> new AddMember(args.get(VIA), args.get(LEARNER), args.get(MANUAL))),
-              AddMember::via,
               MemberCommands::add),
-          request(
-              FaultType.of(GROUP, "member-promote", PromoteMember.class)
+          answered(
+              request("member-promote", PromoteMember.class)
                   .on(MEMBER)
-                  .atOnce()
-                  .with(VIA, PromoteMember::via)
                   .make(
                       "make a learner a voter (etcdctl member promote)",
                       args -> new PromoteMember(args.get(VIA))),
-              PromoteMember::via,
               MemberCommands::promote),
-          request(
-              FaultType.of(GROUP, "member-remove", RemoveMember.class)
+          answered(
+              request("member-remove", RemoveMember.class)
                   .on(MEMBER)
-                  .atOnce()
-                  .with(VIA, RemoveMember::via)
                   .make(
                       "remove a member from one cluster (etcdctl member remove)",
                       args -> new RemoveMember(args.get(VIA))),
-              RemoveMember::via,
               (active, via) -> change(active, via, MembershipChange.Kind.REMOVE)),
-          request(
-              FaultType.of(GROUP, "move-leader", MoveLeader.class)
+          answered(
+              request("move-leader", MoveLeader.class)
                   .on(MEMBER)
-                  .atOnce()
-                  .with(VIA, MoveLeader::via)
                   .make(
                       "ask one of several leaders to hand over (etcdctl move-leader)",
                       args -> new MoveLeader(args.get(VIA))),
-              MoveLeader::via,
               MemberCommands::moveLeader),
-          EtcdCommands.declared(
-                  FaultType.of(GROUP, "failed-call", FailedCall.class)
-                      .on(MEMBER)
-                      .atOnce()
-                      .with(METHOD, FailedCall::method)
-                      .with(CODE, FailedCall::code)
-                      .with(TOOK, FailedCall::took)
-                      .make(
-                          "count a failed call of etcdctl in a member's gRPC metrics",
-                          args -> new FailedCall(args.get(METHOD), args.get(CODE), args.get(TOOK))))
+          action("failed-call", FailedCall.class)
+              .on(MEMBER)
+              .with(METHOD, FailedCall::method)
+              .with(CODE, FailedCall::code)
+              .with(TOOK, FailedCall::took)
+              .make(
+                  "count a failed call of etcdctl in a member's gRPC metrics",
+                  args -> new FailedCall(args.get(METHOD), args.get(CODE), args.get(TOOK)))
               .apply(MemberCommands::countFailure));
 
   private MemberCommands() {}
@@ -159,14 +146,12 @@ final class MemberCommands {
   private static void countFailure(ActiveFault<FailedCall> active) {
     EtcdServer server = etcd(active).group().server(active.nodes().get(0));
     if (server != null) {
-      server
-          .calls()
-          .countFailed(
-              active.fault().method(), active.fault().code(), active.fault().took().toNanos());
+      FailedCall call = active.fault();
+      server.calls().countFailed(call.method(), call.code(), call.took().toNanos());
     }
   }
 
-  private static void moveLeader(ActiveFault<MoveLeader> active, EtcdServer via) {
+  static void moveLeader(ActiveFault<?> active, EtcdServer via) {
     NodeId to = active.nodes().get(0);
     sendRequest(
         active,

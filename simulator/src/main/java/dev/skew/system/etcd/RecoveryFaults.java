@@ -2,7 +2,7 @@ package dev.skew.system.etcd;
 
 import static dev.skew.system.etcd.EtcdCommands.GROUP;
 import static dev.skew.system.etcd.EtcdCommands.TIMEOUT;
-import static dev.skew.system.etcd.EtcdCommands.declared;
+import static dev.skew.system.etcd.EtcdCommands.action;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
 
 import dev.skew.kernel.EventQueue;
@@ -23,6 +23,7 @@ import dev.skew.system.etcd.server.Certificates.Validity;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.SelectionRefusedException;
 import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Choices;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
@@ -79,120 +80,82 @@ final class RecoveryFaults {
       Flag.duration("validity", Duration.ofDays(365), "lifetime of the new certificate");
 
   static final List<FaultType<?>> ALL =
-      List.of(
-          declared(
-                  FaultType.of(GROUP, "lose-data", LoseData.class)
-                      .atOnce()
-                      .make(
-                          "erase data directories; a member fails to start while its peers remember it",
-                          args -> new LoseData()))
-              .apply(active -> etcd(active).recovery().erase(active.nodes(), active::isStopped))
+      EtcdCommands.declare(
+          action("lose-data", LoseData.class)
+              .make(
+                  "erase data directories; a member fails to start while its peers remember it",
+                  args -> new LoseData())
+              .apply(RecoveryFaults::erase)
               .drill(LOST_DATA, FaultClass.CRASH),
-          declared(
-                  FaultType.of(GROUP, "wipe", EtcdAction.Wipe.class)
-                      .atOnce()
-                      .make(
-                          "delete data directories on purpose (rm -rf /var/lib/etcd)",
-                          args -> new EtcdAction.Wipe()))
-              .apply(active -> etcd(active).recovery().erase(active.nodes(), active::isStopped)),
-          declared(
-                  FaultType.of(GROUP, "chown", EtcdAction.Chown.class)
-                      .atOnce()
-                      .with(OWNER, EtcdAction.Chown::owner)
-                      .make(
-                          "change the owner of data directories (chown -R)",
-                          args -> new EtcdAction.Chown(args.get(OWNER))))
-              .apply(
-                  active ->
-                      active
-                          .nodes()
-                          .forEach(
-                              node ->
-                                  etcd(active)
-                                      .directories()
-                                      .setOwner(node, active.fault().owner()))),
-          declared(
-                  FaultType.of(GROUP, "snapshot-save", SaveSnapshot.class)
-                      .onNodes(
-                          NodeSelector.ALL, "members to try; the first one that serves is used")
-                      .atOnce()
-                      .with(FILE, SaveSnapshot::file)
-                      .with(TIMEOUT, SaveSnapshot::timeout)
-                      .make(
-                          "save a member's database (etcdctl snapshot save)",
-                          args -> new SaveSnapshot(args.get(FILE), args.get(TIMEOUT))))
+          action("wipe", EtcdAction.Wipe.class)
+              .make(
+                  "delete data directories on purpose (rm -rf /var/lib/etcd)",
+                  args -> new EtcdAction.Wipe())
+              .apply(RecoveryFaults::erase),
+          action("chown", EtcdAction.Chown.class)
+              .with(OWNER, EtcdAction.Chown::owner)
+              .make(
+                  "change the owner of data directories (chown -R)",
+                  args -> new EtcdAction.Chown(args.get(OWNER)))
+              .apply(RecoveryFaults::chown),
+          action("snapshot-save", SaveSnapshot.class)
+              .onNodes(NodeSelector.ALL, "members to try; the first one that serves is used")
+              .with(FILE, SaveSnapshot::file)
+              .with(TIMEOUT, SaveSnapshot::timeout)
+              .make(
+                  "save a member's database (etcdctl snapshot save)",
+                  args -> new SaveSnapshot(args.get(FILE), args.get(TIMEOUT)))
               .refuse(RecoveryFaults::refuseSave)
-              .apply(
-                  active ->
-                      etcd(active)
-                          .recovery()
-                          .save(source(active).orElseThrow(), active.fault(), active::answer))
+              .apply(RecoveryFaults::save)
               .answered(),
-          declared(
-                  FaultType.of(GROUP, "snapshot-status", SnapshotStatus.class)
-                      .withoutNodes()
-                      .atOnce()
-                      .with(FILE, SnapshotStatus::file)
-                      .make(
-                          "show the revision and size of a snapshot (etcdctl snapshot status)",
-                          args -> new SnapshotStatus(args.get(FILE))))
+          action("snapshot-status", SnapshotStatus.class)
+              .withoutNodes()
+              .with(FILE, SnapshotStatus::file)
+              .make(
+                  "show the revision and size of a snapshot (etcdctl snapshot status)",
+                  args -> new SnapshotStatus(args.get(FILE)))
               .apply(RecoveryFaults::describe)
               .answered(),
-          declared(
-                  FaultType.of(GROUP, "snapshot-restore", RestoreSnapshot.class)
-                      .onAllNodes()
-                      .atOnce()
-                      .with(FILE, RestoreSnapshot::file)
-                      .with(MEMBERS, RestoreSnapshot::members)
-                      .with(BUMP, RestoreSnapshot::bumpRevision)
-                      .with(OFFLINE, RestoreSnapshot::isOffline)
-                      .make(
-                          "stop the cluster and start a new one from a snapshot (etcdctl snapshot restore)",
-                          args ->
-                              new RestoreSnapshot(
-                                  args.get(FILE),
-                                  args.get(MEMBERS),
-                                  args.get(BUMP),
-                                  args.get(OFFLINE))))
+          action("snapshot-restore", RestoreSnapshot.class)
+              .onAllNodes()
+              .with(FILE, RestoreSnapshot::file)
+              .with(MEMBERS, RestoreSnapshot::members)
+              .with(BUMP, RestoreSnapshot::bumpRevision)
+              .with(OFFLINE, RestoreSnapshot::isOffline)
+              .make(
+                  "stop the cluster and start a new one from a snapshot (etcdctl snapshot restore)",
+                  args ->
+                      new RestoreSnapshot(
+                          args.get(FILE), args.get(MEMBERS), args.get(BUMP), args.get(OFFLINE)))
               .preflight(
                   (fault, nodes, choices) ->
-                      refuseMembers(
-                          nodes,
-                          fault
-                              .members()
-                              .map(named -> EtcdCommands.select(named, choices))
-                              .orElse(nodes)))
+                      refuseMembers(nodes, newMembers(fault, nodes, choices)))
               .refuse(RecoveryFaults::refuseRestore)
               .apply(RecoveryFaults::restore)
               .answered(),
-          declared(
-                  FaultType.of(GROUP, "force-new-cluster", ForceNewCluster.class)
-                      .on(SURVIVOR)
-                      .atOnce()
-                      .with(OFFLINE, ForceNewCluster::isOffline)
-                      .make(
-                          "restart a member as the only voter (etcd --force-new-cluster)",
-                          args -> new ForceNewCluster(args.get(OFFLINE))))
+          action("force-new-cluster", ForceNewCluster.class)
+              .on(SURVIVOR)
+              .with(OFFLINE, ForceNewCluster::isOffline)
+              .make(
+                  "restart a member as the only voter (etcd --force-new-cluster)",
+                  args -> new ForceNewCluster(args.get(OFFLINE)))
               .refuse(RecoveryFaults::requireData)
               .apply(RecoveryFaults::force)
               .answered(),
-          declared(
-                  FaultType.of(GROUP, "expire-certificate", ExpireCertificate.class)
-                      .with(DELAY, ExpireCertificate::delay)
-                      .make(
-                          "let certificates expire, and close the members' connections at that time",
-                          args -> new ExpireCertificate(args.get(DELAY))))
+          FaultType.of(GROUP, "expire-certificate", ExpireCertificate.class)
+              .with(DELAY, ExpireCertificate::delay)
+              .make(
+                  "let certificates expire, and close the members' connections at that time",
+                  args -> new ExpireCertificate(args.get(DELAY)))
               .apply(RecoveryFaults::expire)
               .undo(active -> active.nodes().forEach(node -> restoreCertificate(active, node)))
               .drill(CERTIFICATE),
-          declared(
-                  FaultType.of(GROUP, "renew-certificate", RenewCertificate.class)
-                      .onAllNodes()
-                      .atOnce()
-                      .with(VALIDITY, RenewCertificate::validity)
-                      .make(
-                          "install new certificates; no restart is needed",
-                          args -> new RenewCertificate(args.get(VALIDITY))))
+          action("renew-certificate", RenewCertificate.class)
+              .onAllNodes()
+              .with(VALIDITY, RenewCertificate::validity)
+              .make(
+                  "install new certificates; no restart is needed",
+                  args -> new RenewCertificate(args.get(VALIDITY)))
               .apply(RecoveryFaults::renew));
 
   private RecoveryFaults() {}
@@ -203,6 +166,19 @@ final class RecoveryFaults {
           "must be a path such as /backup/etcd.db, without spaces, got " + text);
     }
     return text;
+  }
+
+  private static void erase(ActiveFault<?> active) {
+    etcd(active).recovery().erase(active.nodes(), active::isStopped);
+  }
+
+  private static void chown(ActiveFault<EtcdAction.Chown> active) {
+    DataOwner owner = active.fault().owner();
+    active.nodes().forEach(node -> etcd(active).directories().setOwner(node, owner));
+  }
+
+  private static void save(ActiveFault<SaveSnapshot> active) {
+    etcd(active).recovery().save(source(active).orElseThrow(), active.fault(), active::answer);
   }
 
   private static Optional<NodeId> source(ActiveFault<SaveSnapshot> active) {
@@ -258,11 +234,12 @@ final class RecoveryFaults {
   }
 
   private static List<NodeId> newMembers(ActiveFault<RestoreSnapshot> active) {
-    return active
-        .fault()
-        .members()
-        .map(named -> EtcdCommands.select(named, active.choices()))
-        .orElseGet(() -> EtcdCommands.members(active));
+    return newMembers(active.fault(), EtcdCommands.members(active), active.choices());
+  }
+
+  private static List<NodeId> newMembers(
+      RestoreSnapshot fault, List<NodeId> nodes, Choices choices) {
+    return fault.members().map(named -> choices.ofRole(EtcdSystem.ROLE, named)).orElse(nodes);
   }
 
   private static void restore(ActiveFault<RestoreSnapshot> active) {

@@ -60,7 +60,7 @@ final class Startup {
   /** Debian's unit runs as the user etcd, which cannot write to /var/lib. */
   private Optional<String> openDirectory(NodeId node) {
     DataOwner owner = directories.owner(node);
-    if (etcd.checksDataOwner() && owner != DataOwner.ETCD) {
+    if (etcd.settings().dataOwnership() && owner != DataOwner.ETCD) {
       return Optional.of(
           owner == DataOwner.ROOT
               ? "error listing data dir: /var/lib/etcd"

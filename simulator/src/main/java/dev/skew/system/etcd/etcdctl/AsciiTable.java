@@ -6,19 +6,9 @@ import java.util.List;
 /** A table in etcdctl's format, with centered titles and right-aligned cells. */
 final class AsciiTable {
 
-  private final List<String> titles;
-  private final List<List<String>> rows = new ArrayList<>();
+  private AsciiTable() {}
 
-  AsciiTable(String... titles) {
-    this.titles = List.of(titles);
-  }
-
-  void add(List<String> cells) {
-    rows.add(List.copyOf(cells));
-  }
-
-  @Override
-  public String toString() {
+  static String of(List<String> titles, List<List<String>> rows) {
     StringBuilder rule = new StringBuilder("+");
     StringBuilder head = new StringBuilder("|");
     List<Integer> widths = new ArrayList<>();

@@ -79,7 +79,7 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
     }
     NodeId host = Objects.requireNonNull(call.host());
     ChaosLine line = chaos(new EtcdAction.Wipe()).on(host);
-    if (path.equals(DIRECTORY) && cluster.site().hasConfigFiles()) {
+    if (path.equals(DIRECTORY) && cluster.site().settings().configFile()) {
       line = line.then(chaos(new EtcdAction.Chown(DataOwner.NONE)).on(host));
     }
     return Optional.of(Acts.of(line, "", call.tool() + ": "));

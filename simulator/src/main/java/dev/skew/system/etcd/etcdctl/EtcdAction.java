@@ -20,6 +20,9 @@ public sealed interface EtcdAction extends Fault {
   Duration MAX_RETENTION = Duration.ofDays(365);
   Duration MAX_VALIDITY = Duration.ofDays(3_650);
 
+  /** The longest percent-encoded key or value; two of them fit into one command line. */
+  int MAX_TEXT_LENGTH = 1_800;
+
   /** An operator action. */
   sealed interface OperatorAction extends EtcdAction {
 
@@ -27,6 +30,11 @@ public sealed interface EtcdAction extends Fault {
     default boolean isRemedy() {
       return true;
     }
+  }
+
+  /** A request to the member that {@code via} names, or to the leader if it is empty. */
+  sealed interface Request extends OperatorAction {
+    String via();
   }
 
   /** A client overwrites one key with large values. */
@@ -48,7 +56,6 @@ public sealed interface EtcdAction extends Fault {
     }
   }
 
-  /** A data directory is lost. */
   record LoseData() implements EtcdAction {}
 
   /** A certificate expires after a delay, and the member's connections close at that time. */
@@ -65,7 +72,6 @@ public sealed interface EtcdAction extends Fault {
   /** An operator deletes a data directory. */
   record Wipe() implements OperatorAction {}
 
-  /** Changes the owner of a data directory. */
   record Chown(DataOwner owner) implements OperatorAction {}
 
   /**
@@ -73,7 +79,7 @@ public sealed interface EtcdAction extends Fault {
    *
    * @param isManual whether the operator must configure and start it
    */
-  record AddMember(String via, boolean isLearner, boolean isManual) implements OperatorAction {}
+  record AddMember(String via, boolean isLearner, boolean isManual) implements Request {}
 
   /** An etcdctl call that failed at a member and changed only its metrics. */
   record FailedCall(EtcdRpc method, GrpcCode code, Duration took) implements OperatorAction {
@@ -88,36 +94,33 @@ public sealed interface EtcdAction extends Fault {
     }
   }
 
-  /** Promotes a learner to a voter. */
-  record PromoteMember(String via) implements OperatorAction {}
+  record PromoteMember(String via) implements Request {}
 
-  /** Removes a member. */
-  record RemoveMember(String via) implements OperatorAction {}
+  record RemoveMember(String via) implements Request {}
 
   /** Transfers leadership from a specific leader. */
-  record MoveLeader(String via) implements OperatorAction {}
+  record MoveLeader(String via) implements Request {}
 
   /** Writes a key that no workload uses. */
-  record Put(String via, String key, String value, long lease) implements OperatorAction {}
+  record Put(String via, String key, String value, long lease) implements Request {}
 
   /** Deletes keys that no workload uses. */
-  record Delete(String via, String key, String end) implements OperatorAction {}
+  record Delete(String via, String key, String end) implements Request {}
 
-  /** Creates a lease. */
-  record GrantLease(String via, long lease, Duration ttl) implements OperatorAction {
+  record GrantLease(String via, long lease, Duration ttl) implements Request {
     public GrantLease {
       requireDuration("ttl", ttl, Duration.ZERO, MAX_RETENTION);
     }
   }
 
   /** Ends a lease and deletes its keys. */
-  record RevokeLease(String via, long lease) implements OperatorAction {}
+  record RevokeLease(String via, long lease) implements Request {}
 
   /** Copies the keys with a prefix from one member to the cluster of another. */
-  record Mirror(String via, String prefix) implements OperatorAction {}
+  record Mirror(String via, String prefix) implements Request {}
 
   /** Compacts up to a revision, or up to the current one for 0. */
-  record Compact(long revision, String via) implements OperatorAction {}
+  record Compact(long revision, String via) implements Request {}
 
   /** Defragments members one at a time. The timeout applies to each. */
   record Defragment(Duration timeout) implements OperatorAction {
@@ -128,7 +131,7 @@ public sealed interface EtcdAction extends Fault {
   }
 
   /** Clears all alarms. */
-  record Disarm(String via) implements OperatorAction {}
+  record Disarm(String via) implements Request {}
 
   /** Changes the flags that members use from their next start. */
   record Configure(Optional<Long> quotaBytes, Optional<Duration> autoCompaction)
@@ -174,7 +177,6 @@ public sealed interface EtcdAction extends Fault {
   /** Restarts a member as the only voter. */
   record ForceNewCluster(boolean isOffline) implements OperatorAction {}
 
-  /** Installs a new certificate. */
   record RenewCertificate(Duration validity) implements OperatorAction {
 
     public RenewCertificate {

@@ -10,6 +10,7 @@ import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Hosts.Reach;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.rehearse.shell.VirtualFiles;
 import dev.skew.system.etcd.etcdctl.EtcdctlText.Format;
 import dev.skew.system.etcd.server.Certificates;
 import dev.skew.system.etcd.server.EtcdServer;
@@ -26,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 record EtcdClient(
     EtcdCluster cluster,
+    VirtualFiles files,
     Call call,
     Arguments args,
     String command,
@@ -53,7 +56,7 @@ record EtcdClient(
   private static final Pattern URL = Pattern.compile("(?:https?://)?([^/]*):(\\d+)/?");
 
   EtcdClient at(List<String> others) {
-    return new EtcdClient(cluster, call, args, command, operands, others, format, timeout);
+    return new EtcdClient(cluster, files, call, args, command, operands, others, format, timeout);
   }
 
   Hosts hosts() {
@@ -89,14 +92,30 @@ record EtcdClient(
   }
 
   /** The text for the output format of this call. */
-  Turn print(String simple, String json, Object fields) {
+  Turn print(String simple, Json json, Fields fields) {
     return Turn.print(
-        format == Format.JSON ? json : format == Format.FIELDS ? fields.toString() : simple);
+        format == Format.JSON
+            ? json.toString()
+            : format == Format.FIELDS ? fields.toString() : simple);
+  }
+
+  /** The source of the header of a member's response. */
+  MemberStatus status(EtcdServer member) {
+    return cluster.status(member, "");
+  }
+
+  Optional<EtcdServer> leaderOf(EtcdServer member) {
+    return cluster.leaderWithQuorum(member.state().self());
+  }
+
+  /** The clock of the machine that runs the command. */
+  long dateNanos() {
+    return hosts().premises().dateNanos(host());
   }
 
   /** Runs a request that any one member can answer. */
   Turn withMember(Function<EtcdServer, Turn> request) {
-    return await(() -> tryMember(request));
+    return await(() -> responsiveVoters().findFirst().map(request).or(this::rejectedByLearners));
   }
 
   /**
@@ -106,18 +125,10 @@ record EtcdClient(
     return await(() -> tryQuorum(request));
   }
 
-  private Optional<Turn> tryMember(Function<EtcdServer, Turn> request) {
-    return responsiveMembers().stream()
-        .filter(each -> !EtcdCluster.isLearner(each))
-        .findFirst()
-        .map(request)
-        .or(this::rejectedByLearners);
-  }
-
   private Optional<Turn> tryQuorum(BiFunction<EtcdServer, EtcdServer, Turn> request) {
-    for (EtcdServer member : responsiveMembers()) {
-      Optional<EtcdServer> leader = cluster.leaderWithQuorum(member.state().self());
-      if (leader.isPresent() && !EtcdCluster.isLearner(member)) {
+    for (EtcdServer member : responsiveVoters().toList()) {
+      Optional<EtcdServer> leader = leaderOf(member);
+      if (leader.isPresent()) {
         return Optional.of(request.apply(member, leader.get()));
       }
     }
@@ -125,9 +136,7 @@ record EtcdClient(
   }
 
   private Optional<Turn> rejectedByLearners() {
-    List<EtcdServer> responsiveMembers = responsiveMembers();
-    return !responsiveMembers.isEmpty()
-            && responsiveMembers.stream().allMatch(EtcdCluster::isLearner)
+    return !responsiveMembers().isEmpty() && responsiveVoters().findAny().isEmpty()
         ? Optional.of(rejected(LEARNER))
         : Optional.empty();
   }
@@ -142,16 +151,14 @@ record EtcdClient(
 
   private Turn attempt(Supplier<Optional<Turn>> request, Duration remaining) {
     try {
-      return request
-          .get()
-          .orElseGet(
-              () -> {
-                if (!cluster.site().hasServerDetails() || remaining.compareTo(POLL_INTERVAL) <= 0) {
-                  return unreachable(remaining);
-                }
-                return new Turn.Sleep(
-                    POLL_INTERVAL, () -> attempt(request, remaining.minus(POLL_INTERVAL)));
-              });
+      Optional<Turn> answer = request.get();
+      if (answer.isPresent()) {
+        return answer.get();
+      }
+      boolean retries = cluster.site().settings().serverDetails();
+      return retries && remaining.compareTo(POLL_INTERVAL) > 0
+          ? new Turn.Sleep(POLL_INTERVAL, () -> attempt(request, remaining.minus(POLL_INTERVAL)))
+          : unreachable(remaining);
     } catch (CommandError e) {
       return e.turn();
     }
@@ -205,7 +212,7 @@ record EtcdClient(
     return cluster
         .server(node)
         .flatMap(EtcdServer::certificate)
-        .filter(validity -> !validity.includes(hosts().premises().dateNanos(host())))
+        .filter(validity -> !validity.includes(dateNanos()))
         .isPresent();
   }
 
@@ -246,6 +253,10 @@ record EtcdClient(
   /** The responsive members, in endpoint order. */
   List<EtcdServer> responsiveMembers() {
     return endpoints.stream().map(this::responsiveMember).flatMap(Optional::stream).toList();
+  }
+
+  Stream<EtcdServer> responsiveVoters() {
+    return responsiveMembers().stream().filter(each -> !EtcdCluster.isLearner(each));
   }
 
   private Optional<NodeId> node(String endpoint) {
@@ -302,7 +313,7 @@ record EtcdClient(
 
   /** The gRPC target name of a connection of this client. */
   String connection(String endpoint) {
-    String name = endpoint + hosts().premises().dateNanos(host());
+    String name = endpoint + dateNanos();
     return "endpoint://client-"
         + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
         + "/"
@@ -319,16 +330,11 @@ record EtcdClient(
   }
 
   private String warningAfter(Duration delay, String target, String error) {
-    long atNanos = hosts().premises().dateNanos(host()) + delay.toNanos();
+    long atNanos = dateNanos() + delay.toNanos();
     return ("{\"level\":\"warn\",\"ts\":\"%s\",\"caller\":\"clientv3/retry_interceptor.go:62\","
             + "\"msg\":\"retrying of unary invoker failed\",\"target\":\"%s\",\"attempt\":0,"
             + "\"error\":\"%s\"}\n")
         .formatted(Dates.iso(atNanos / SimTime.MILLISECOND), target, error);
-  }
-
-  /** Fails after one timeout. */
-  Turn failAfterTimeout(String message) {
-    return afterTimeouts(1, ShellAnswer.failure(1, message));
   }
 
   /** Returns the output after the given number of timeouts. */

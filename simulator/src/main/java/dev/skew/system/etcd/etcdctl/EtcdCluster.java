@@ -13,8 +13,6 @@ import dev.skew.world.raft.Configuration;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +36,13 @@ public record EtcdCluster(Hosts hosts) {
 
   /** Whether a machine is a member, or the bastion of a scenario that has members. */
   boolean hasTools(@Nullable NodeId host) {
-    return hosts.withRole("etcd").stream().anyMatch(each -> host == null || each.id().equals(host));
+    return !machinesAt(host).isEmpty();
+  }
+
+  private List<Machine> machinesAt(@Nullable NodeId host) {
+    return hosts.withRole("etcd").stream()
+        .filter(each -> host == null || each.id().equals(host))
+        .toList();
   }
 
   /** The start of the run, since the epoch. */
@@ -47,7 +51,7 @@ public record EtcdCluster(Hosts hosts) {
   }
 
   String scheme() {
-    return site().usesTls() ? "https" : "http";
+    return site().settings().certificateExpiry().isZero() ? "http" : "https";
   }
 
   /** Resolves a host name, a service DNS name or a pod address to a machine. */
@@ -117,10 +121,7 @@ public record EtcdCluster(Hosts hosts) {
 
   /** The version of the tools on a machine. The bastion has that of the first running member. */
   Version toolVersion(@Nullable NodeId host) {
-    List<Machine> machines =
-        hosts.withRole("etcd").stream()
-            .filter(each -> host == null || each.id().equals(host))
-            .toList();
+    List<Machine> machines = machinesAt(host);
     Stream<Version> running =
         machines.stream()
             .flatMap(each -> server(each.id()).stream())
@@ -150,7 +151,7 @@ public record EtcdCluster(Hosts hosts) {
   }
 
   /** The body of {@code /version}. The cluster's version is the lowest among its members. */
-  public String versionBody(NodeId node) {
+  String versionBody(NodeId node) {
     Version own = toolVersion(node);
     int minor =
         server(node).stream()
@@ -185,11 +186,7 @@ public record EtcdCluster(Hosts hosts) {
             .toArray();
     ByteBuffer bytes = ByteBuffer.allocate(8 * ids.length);
     Arrays.stream(ids).boxed().sorted(Long::compareUnsigned).forEach(bytes::putLong);
-    try {
-      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes.array())).getLong();
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java has SHA-1", e);
-    }
+    return MemberId.hash(bytes.array());
   }
 
   /** The ID of the member at a node, as a server knows it. */
@@ -205,7 +202,7 @@ public record EtcdCluster(Hosts hosts) {
    * The leader that would serve a linearizable request to a member: the leader known to the member,
    * if it is reachable and still has a quorum.
    */
-  public Optional<EtcdServer> leaderWithQuorum(NodeId member) {
+  Optional<EtcdServer> leaderWithQuorum(NodeId member) {
     NodeId leader = server(member).map(etcdServer -> etcdServer.state().leader()).orElse(null);
     if (leader == null || hosts.reach(member, leader) != Reach.ANSWERS) {
       return Optional.empty();

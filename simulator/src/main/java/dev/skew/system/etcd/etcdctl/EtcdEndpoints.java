@@ -1,47 +1,55 @@
 package dev.skew.system.etcd.etcdctl;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.KvStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** {@code etcdctl endpoint status} and {@code hashkv}, which query the members sequentially. */
 record EtcdEndpoints(EtcdClient client) {
 
-  private record Hash(MemberStatus member, long hash, long revision, long compactedRevision) {}
+  private record Hash(MemberStatus member, long hash, long revision, long compactedRevision) {
+    List<String> cells() {
+      return List.of(member.endpoint(), String.valueOf(hash), String.valueOf(revision));
+    }
+
+    Json json() {
+      Json response = Json.header(member, member.revision()).add("hash", hash);
+      return new Json()
+          .add("Endpoint", member.endpoint())
+          .add("HashKV", response.add("compact_revision", compactedRevision));
+    }
+
+    Fields fields() {
+      return Fields.header(member, member.revision())
+          .text("Endpoint", member.endpoint())
+          .add("Hash", hash);
+    }
+  }
 
   /** Runs a command on the endpoints, which {@code --cluster} takes from the member list. */
   static Turn onEndpoints(EtcdClient client, Function<EtcdClient, Turn> command) {
     if (!client.args().has("--cluster")) {
       return command.apply(client);
     }
-    return client.responsiveMembers().stream()
-        .filter(each -> !EtcdCluster.isLearner(each))
-        .filter(
-            each ->
-                client.minor() < 5
-                    || client.cluster().leaderWithQuorum(each.state().self()).isPresent())
-        .findFirst()
-        .map(
-            server ->
-                client.cluster().members(server).stream()
-                    .filter(Member::isStarted)
-                    .map(Member::clientUrl)
-                    .toList())
-        .map(endpoints -> command.apply(client.at(endpoints)))
-        .orElseGet(
-            () ->
-                client.failAfterTimeout(
-                    "Error: failed to fetch endpoints from etcd cluster member list: "
-                        + EtcdClient.DEADLINE));
+    Optional<EtcdServer> server =
+        client
+            .responsiveVoters()
+            .filter(each -> client.minor() < 5 || client.leaderOf(each).isPresent())
+            .findFirst();
+    if (server.isEmpty()) {
+      String error = "Error: failed to fetch endpoints from etcd cluster member list: ";
+      return client.afterTimeouts(1, ShellAnswer.failure(1, error + EtcdClient.DEADLINE));
+    }
+    List<Member> members = client.cluster().members(server.get());
+    return command.apply(
+        client.at(members.stream().filter(Member::isStarted).map(Member::clientUrl).toList()));
   }
 
   Turn status() {
@@ -82,43 +90,11 @@ record EtcdEndpoints(EtcdClient client) {
   }
 
   private String text(List<Hash> hashes) {
-    return switch (client.format()) {
-      case SIMPLE ->
-          hashes.stream().map(each -> String.join(", ", cells(each)) + "\n").collect(joining());
-      case TABLE -> {
-        AsciiTable table =
-            client.minor() >= 6
-                ? new AsciiTable("ENDPOINT", "HASH", "HASH REVISION")
-                : new AsciiTable("ENDPOINT", "HASH");
-        hashes.forEach(each -> table.add(cells(each)));
-        yield table.toString();
-      }
-      case JSON -> hashes.stream().map(EtcdEndpoints::json).collect(joining(",", "[", "]\n"));
-      case FIELDS -> hashes.stream().map(EtcdEndpoints::fields).collect(joining());
-    };
-  }
-
-  private List<String> cells(Hash each) {
-    return Stream.of(each.member().endpoint(), each.hash(), each.revision())
-        .limit(client.minor() >= 6 ? 3 : 2)
-        .map(Object::toString)
-        .toList();
-  }
-
-  private static String json(Hash each) {
-    return "{\"Endpoint\":\"%s\",\"HashKV\":{%s,\"hash\":%d,\"compact_revision\":%d}}"
-        .formatted(
-            each.member().endpoint(),
-            EtcdctlText.header(each.member()),
-            each.hash(),
-            each.compactedRevision());
-  }
-
-  private static String fields(Hash each) {
-    return Fields.header(each.member(), each.member().revision())
-            .text("Endpoint", each.member().endpoint())
-            .add("Hash", each.hash())
-        + "\n";
+    int columns = client.minor() >= 6 ? 3 : 2;
+    List<String> titles = List.of("ENDPOINT", "HASH", "HASH REVISION").subList(0, columns);
+    return client
+        .format()
+        .list(hashes, titles, each -> each.cells().subList(0, columns), Hash::json, Hash::fields);
   }
 
   /**

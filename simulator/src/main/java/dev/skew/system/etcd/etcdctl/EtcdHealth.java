@@ -43,19 +43,24 @@ final class EtcdHealth {
           : endpoint + " is unhealthy: failed to commit proposal: " + error + "\n";
     }
 
-    private String fields() {
-      return new Fields()
-              .text("Endpoint", endpoint)
-              .add("Health", isHealthy())
-              .add("Took", took())
-              .add("Error", error)
-          + "\n";
+    private List<String> cells() {
+      return List.of(endpoint, String.valueOf(isHealthy()), took(), error);
     }
 
-    private String json() {
-      return "{\"endpoint\":\"%s\",\"health\":%s,\"took\":\"%s\"%s}"
-          .formatted(
-              endpoint, isHealthy(), took(), isHealthy() ? "" : ",\"error\":\"" + error + "\"");
+    private Fields fields() {
+      return new Fields()
+          .text("Endpoint", endpoint)
+          .add("Health", isHealthy())
+          .add("Took", took())
+          .add("Error", error);
+    }
+
+    private Json json() {
+      return new Json()
+          .add("endpoint", endpoint)
+          .add("health", isHealthy())
+          .add("took", took())
+          .optional("error", error);
     }
   }
 
@@ -120,27 +125,12 @@ final class EtcdHealth {
     boolean allHealthy = all.stream().allMatch(Health::isHealthy);
     String end = allHealthy ? "" : "Error: unhealthy cluster\n";
     int exitCode = allHealthy ? 0 : 1;
-    return switch (format) {
-      case SIMPLE -> {
-        String lines = all.stream().map(Health::line).collect(joining());
-        yield new ShellAnswer("", warnings + lines + end, exitCode);
-      }
-      case FIELDS ->
-          new ShellAnswer(
-              all.stream().map(Health::fields).collect(joining()), warnings + end, exitCode);
-      case JSON -> {
-        String out = all.stream().map(Health::json).collect(joining(",", "[", "]\n"));
-        yield new ShellAnswer(out, warnings + end, exitCode);
-      }
-      case TABLE -> {
-        AsciiTable table = new AsciiTable("ENDPOINT", "HEALTH", "TOOK", "ERROR");
-        for (Health each : all) {
-          table.add(
-              List.of(
-                  each.endpoint(), String.valueOf(each.isHealthy()), each.took(), each.error()));
-        }
-        yield new ShellAnswer(table.toString(), warnings + end, exitCode);
-      }
-    };
+    if (format == EtcdctlText.Format.SIMPLE) {
+      String lines = all.stream().map(Health::line).collect(joining());
+      return new ShellAnswer("", warnings + lines + end, exitCode);
+    }
+    List<String> titles = List.of("ENDPOINT", "HEALTH", "TOOK", "ERROR");
+    String out = format.list(all, titles, Health::cells, Health::json, Health::fields);
+    return new ShellAnswer(out, warnings + end, exitCode);
   }
 }

@@ -67,8 +67,7 @@ record EtcdKeys(EtcdClient client) {
             client.await(
                 () ->
                     client
-                        .cluster()
-                        .leaderWithQuorum(member.state().self())
+                        .leaderOf(member)
                         .map(leader -> read(member, leader.store(), range, order))));
   }
 
@@ -92,26 +91,20 @@ record EtcdKeys(EtcdClient client) {
     List<Map.Entry<String, KeyValue>> found =
         all.stream().limit(isCount ? 0 : limit == 0 ? all.size() : limit).toList();
     boolean hasMore = !isCount && found.size() < all.size();
-    MemberStatus status = client.cluster().status(member, "");
+    MemberStatus status = client.status(member);
     KeyPrinter printer =
         new KeyPrinter(
             client.args().has("--hex"),
             client.args().has("--keys-only"),
             client.args().has("--print-value-only"));
+    Json json = Json.header(status, store.revision());
     return client.print(
         printer.lines(found),
-        "{\"header\":{"
-            + EtcdctlText.headerFields(status, store.revision())
-            + "}"
-            + (all.isEmpty()
-                ? ""
-                : ",\"kvs\":["
-                    + printer.json(found)
-                    + "]"
-                    + (hasMore ? ",\"more\":true" : "")
-                    + ",\"count\":"
-                    + all.size())
-            + "}",
+        all.isEmpty()
+            ? json
+            : json.add("kvs", printer.json(found))
+                .optional("more", hasMore)
+                .add("count", all.size()),
         printer
             .fields(Fields.header(status, store.revision()), "", found)
             .add("More", hasMore)

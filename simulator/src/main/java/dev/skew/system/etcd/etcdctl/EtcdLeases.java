@@ -2,7 +2,6 @@ package dev.skew.system.etcd.etcdctl;
 
 import static dev.skew.system.etcd.etcdctl.CommandError.require;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
-import static java.util.stream.Collectors.joining;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Acts;
@@ -34,12 +33,8 @@ record EtcdLeases(EtcdClient client) {
               "found "
                   + ids.size()
                   + " leases\n"
-                  + ids.stream().map(id -> hex(id) + "\n").collect(joining()),
-              json(
-                  member,
-                  ids.stream()
-                      .map(id -> "{\"id\":" + id + "}")
-                      .collect(joining(",", "\"leases\":[", "]"))),
+                  + EtcdctlText.lines(ids.stream().map(EtcdLeases::hex)),
+              json(member).add("leases", ids.stream().map(id -> new Json().add("id", id)).toList()),
               fields);
         });
   }
@@ -65,19 +60,12 @@ record EtcdLeases(EtcdClient client) {
             ? "already expired"
             : "granted with TTL(%ds), remaining(%ds)".formatted(granted, remaining)
                 + (showsKeys ? ", attached keys([" + String.join(" ", keys) + "])" : "");
-    String encoded =
-        keys.isEmpty()
-            ? "null"
-            : keys.stream().map(KeyPrinter::base64).collect(joining("\",\"", "[\"", "\"]"));
+
     Fields fields = header(member).add("ID", id).add("TTL", remaining).add("GrantedTTL", granted);
     keys.forEach(key -> fields.text("Key", key));
-    return client.print(
-        "lease " + hex(id) + " " + state,
-        json(
-            member,
-            "\"id\":%d,\"ttl\":%d,\"granted-ttl\":%d,\"keys\":%s"
-                .formatted(id, remaining, granted, encoded)),
-        fields);
+    Json json = json(member).add("id", id).add("ttl", remaining).add("granted-ttl", granted);
+    json.add("keys", keys.isEmpty() ? null : keys.stream().map(KeyPrinter::base64).toList());
+    return client.print("lease " + hex(id) + " " + state, json, fields);
   }
 
   Turn grant() {
@@ -107,7 +95,7 @@ record EtcdLeases(EtcdClient client) {
     long ttl = member.leases().getOrDefault(id, 0L) / SimTime.SECOND;
     return client.print(
         "lease %s granted with TTL(%ds)".formatted(hex(id), ttl),
-        json(member, "\"ID\":%d,\"TTL\":%d,\"Error\":\"\"".formatted(id, ttl)),
+        json(member).add("ID", id).add("TTL", ttl).add("Error", ""),
         header(member).add("ID", id).add("TTL", ttl));
   }
 
@@ -121,12 +109,13 @@ record EtcdLeases(EtcdClient client) {
                 ? change(
                     new EtcdAction.RevokeLease(member.state().self().name(), id),
                     "revoke",
-                    () ->
-                        client.print(
-                            "lease " + hex(id) + " revoked",
-                            "{" + EtcdctlText.header(client.cluster().status(member, "")) + "}",
-                            header(member)))
+                    () -> revoked(member, id))
                 : failed("revoke", "etcdserver: requested lease not found"));
+  }
+
+  private Turn revoked(EtcdServer member, long id) {
+    Json json = Json.header(client.status(member), member.revision());
+    return client.print("lease " + hex(id) + " revoked", json, header(member));
   }
 
   private Turn change(Fault request, String verb, Supplier<Turn> success) {
@@ -149,16 +138,11 @@ record EtcdLeases(EtcdClient client) {
   }
 
   private Fields header(EtcdServer member) {
-    return Fields.header(client.cluster().status(member, ""), member.revision());
+    return Fields.header(client.status(member), member.revision());
   }
 
-  /** These responses have the header's fields at the top level. */
-  private String json(EtcdServer member, String fields) {
-    return "{"
-        + EtcdctlText.headerFields(client.cluster().status(member, ""), member.revision())
-        + ","
-        + fields
-        + "}";
+  private Json json(EtcdServer member) {
+    return Json.flatHeader(client.status(member), member.revision());
   }
 
   private static String hex(long id) {

@@ -1,7 +1,6 @@
 package dev.skew.system.etcd.etcdctl;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
-import static java.util.stream.Collectors.joining;
 
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.ShellAnswer;
@@ -21,21 +20,20 @@ record EtcdMaintenance(EtcdClient client) {
     return client.withQuorum(
         (member, leader) -> {
           List<String> ids = leader.store().alarms().stream().map(EtcdCluster::decimal).toList();
-          Fields fields = Fields.header(client.cluster().status(member, ""), member.revision());
+          Fields fields = Fields.header(client.status(member), member.revision());
           ids.forEach(id -> fields.add("MemberID", id).add("AlarmType", "NOSPACE"));
+          Json json =
+              new Json().optional("alarms", ids.stream().map(EtcdMaintenance::json).toList());
           Turn listed =
-              client.print(
-                  EtcdCluster.alarms(leader).stream().map(each -> each + "\n").collect(joining()),
-                  ids.isEmpty()
-                      ? "{}"
-                      : ids.stream()
-                          .map(id -> "{\"memberID\":" + id + ",\"alarm\":1}")
-                          .collect(joining(",", "{\"alarms\":[", "]}")),
-                  fields);
+              client.print(EtcdctlText.lines(EtcdCluster.alarms(leader).stream()), json, fields);
           return disarms && !ids.isEmpty()
               ? client.send(member, chaos(EtcdAction.Disarm.class), () -> listed)
               : listed;
         });
+  }
+
+  private static Json json(String memberId) {
+    return new Json().id("memberID", Long.parseUnsignedLong(memberId)).add("alarm", 1);
   }
 
   Turn compact() {

@@ -27,8 +27,7 @@ record EtcdMembers(EtcdClient client) {
     Function<EtcdServer, Turn> print =
         server ->
             Turn.print(
-                EtcdctlText.members(
-                    members(server), client.cluster().status(server, ""), client.format()));
+                EtcdctlText.members(members(server), client.status(server), client.format()));
     boolean isLocal =
         client.minor() < 5
             || (client.minor() >= 6 && client.args().value("--consistency", "l").equals("s"));
@@ -61,7 +60,8 @@ record EtcdMembers(EtcdClient client) {
           Supplier<Turn> success = () -> added(server, added, url);
           boolean isLearner = client.args().has("--learner");
           Fault add =
-              new EtcdAction.AddMember("", isLearner, client.cluster().site().hasConfigFiles());
+              new EtcdAction.AddMember(
+                  "", isLearner, client.cluster().site().settings().configFile());
           return server.options().raftOnly() && !isLearner
               ? client.perform(chaos(new RaftAct.AddMember()).on(added), success)
               : client.send(server, chaos(add).on(added), success);
@@ -117,17 +117,14 @@ record EtcdMembers(EtcdClient client) {
         ETCD_INITIAL_CLUSTER_STATE="existing"
         """
             .formatted(node, initialCluster, url);
-    return changed(
-        server,
-        message(server, added, "added to") + variables,
-        "\"member\":" + EtcdctlText.json(added) + ",");
+    Json json = Json.header(client.status(server), 0).add("member", EtcdctlText.json(added));
+    return print(server, message(server, added, "added to") + variables, json);
   }
 
   Turn remove() {
     return withTarget(
         (server, leader, member) -> {
-          Supplier<Turn> success =
-              () -> changed(server, message(server, member, "removed from"), "");
+          Supplier<Turn> success = () -> changed(server, member, "removed from");
           if (server.options().raftOnly()) {
             return client.perform(chaos(new RaftAct.RemoveMember()).on(member.node()), success);
           }
@@ -143,13 +140,7 @@ record EtcdMembers(EtcdClient client) {
   private EtcdServer survivor(EtcdServer server, EtcdServer leader, Member removed) {
     return client.responsiveMembers().stream()
         .filter(each -> !each.state().self().equals(removed.node()))
-        .filter(
-            each ->
-                client
-                    .cluster()
-                    .leaderWithQuorum(each.state().self())
-                    .filter(leader::equals)
-                    .isPresent())
+        .filter(each -> client.leaderOf(each).filter(leader::equals).isPresent())
         .findFirst()
         .orElse(server);
   }
@@ -161,7 +152,7 @@ record EtcdMembers(EtcdClient client) {
             client.send(
                 leader,
                 chaos(EtcdAction.PromoteMember.class).on(member.node()),
-                () -> changed(server, message(server, member, "promoted in"), "")));
+                () -> changed(server, member, "promoted in")));
   }
 
   /** A machine keeps its address, so the only update that can work changes nothing. */
@@ -171,7 +162,7 @@ record EtcdMembers(EtcdClient client) {
     return withTarget(
         (server, leader, member) -> {
           if (node.filter(member.node()::equals).isPresent()) {
-            return changed(server, message(server, member, "updated in"), "");
+            return changed(server, member, "updated in");
           }
           if (node.filter(server.state().configuration()::contains).isPresent()) {
             return client.rejectedBy(server, URL_EXISTS);
@@ -261,11 +252,12 @@ record EtcdMembers(EtcdClient client) {
         .formatted(member.id(), change, client.cluster().clusterId(server));
   }
 
-  private Turn changed(EtcdServer server, String simple, String jsonField) {
-    MemberStatus status = client.cluster().status(server, "");
-    return client.print(
-        simple,
-        EtcdctlText.membersJson(members(server), status, jsonField),
-        Fields.header(status, 0));
+  private Turn changed(EtcdServer server, Member member, String change) {
+    return print(server, message(server, member, change), Json.header(client.status(server), 0));
+  }
+
+  private Turn print(EtcdServer server, String simple, Json json) {
+    Fields fields = Fields.header(client.status(server), 0);
+    return client.print(simple, EtcdctlText.withMembers(json, members(server)), fields);
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.system.etcd.etcdctl;
 
+import dev.skew.rehearse.scenario.ConsensusSettings;
 import dev.skew.system.etcd.server.Certificates;
 import dev.skew.system.etcd.server.EtcdSoftware;
 import dev.skew.world.topology.NodeId;
@@ -15,17 +16,7 @@ public interface EtcdSite {
   /** The certificate on a member's disk, if it has one. */
   Optional<Certificates.Validity> certificate(NodeId node);
 
-  /** Whether the members were set up with TLS, so that their URLs start with {@code https}. */
-  boolean usesTls();
-
-  /** Whether members read {@code /etc/default/etcd} at startup. */
-  boolean hasConfigFiles();
-
-  /** Whether the scenario has {@code consensus.serverDetails}. */
-  boolean hasServerDetails();
-
-  /** Whether a member needs to own its data directory. */
-  boolean checksDataOwner();
+  ConsensusSettings settings();
 
   DataOwner dataOwner(NodeId node);
 

@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** {@code snapshot} of etcdctl and etcdutl. */
-record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
+record EtcdSnapshots(EtcdClient client) {
 
   private static final String LOCAL_PEER = "http://localhost:2380";
 
@@ -35,12 +35,16 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
               + "]");
     }
     String path = VirtualFiles.resolve(client.call(), file);
-    if (files.find(client.call(), path + "/../.").filter(VirtualFile::isDirectory).isEmpty()) {
+    if (client
+        .files()
+        .find(client.call(), path + "/../.")
+        .filter(VirtualFile::isDirectory)
+        .isEmpty()) {
       throw new CommandError(
           CommandError.INTERRUPTED,
           "could not open %1$s.part (open %1$s.part: no such file or directory)".formatted(file));
     }
-    if (files.find(client.call(), path).filter(VirtualFile::isDirectory).isPresent()) {
+    if (client.files().find(client.call(), path).filter(VirtualFile::isDirectory).isPresent()) {
       throw new CommandError(
           CommandError.INTERRUPTED,
           "could not rename %1$s.part to %1$s (file exists)".formatted(file));
@@ -88,7 +92,8 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
     NodeSelector peers = NodeSelector.named(nodes.stream().sorted().toArray(String[]::new));
     Fault restore = new EtcdAction.RestoreSnapshot(open("open"), Optional.of(peers), bump(), true);
     Turn done = Turn.fail(0, restored());
-    boolean isOwnedByRoot = client.cluster().site().checksDataOwner() && client.call().isRoot();
+    boolean isOwnedByRoot =
+        client.cluster().site().settings().dataOwnership() && client.call().isRoot();
     return client.perform(
         chaos(restore).on(host),
         () -> isOwnedByRoot ? Chown.change(host, DataOwner.ROOT).andThen(changed -> done) : done);
@@ -98,7 +103,8 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
   private void requireWritable(NodeId host, String directory) {
     EtcdSite site = client.cluster().site();
     DataOwner owner = site.dataOwner(host);
-    boolean isBlocked = site.hasConfigFiles() && client.minor() < 5 && owner != DataOwner.NONE;
+    boolean isBlocked =
+        site.settings().configFile() && client.minor() < 5 && owner != DataOwner.NONE;
     if (isBlocked || !site.software(host).isEmpty()) {
       throw new CommandError(
           1,
@@ -106,7 +112,7 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
               + Fields.quoted(directory)
               + (client.minor() < 5 ? " exists" : " not empty or could not be read"));
     }
-    if (site.checksDataOwner()
+    if (site.settings().dataOwnership()
         && !client.call().isRoot()
         && !client.call().environment().user().equals(owner.label())) {
       throw new CommandError(1, "mkdir " + directory + ": permission denied");
@@ -174,7 +180,7 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
   private String restored() {
     return "{\"level\":\"info\",\"ts\":\"%s\",\"msg\":\"restored snapshot\",\"path\":%s,\"data-dir\":\"%s\"}"
         .formatted(
-            Dates.iso(client.hosts().premises().dateNanos(client.host()) / SimTime.MILLISECOND),
+            Dates.iso(client.dateNanos() / SimTime.MILLISECOND),
             Fields.quoted(client.operand(0)),
             DataFiles.DIRECTORY);
   }
@@ -183,7 +189,7 @@ record EtcdSnapshots(EtcdClient client, VirtualFiles files) {
   private String open(String systemCall) {
     String file = client.operand(0);
     try {
-      String content = files.read(client.call(), file);
+      String content = client.files().read(client.call(), file);
       if (VirtualFiles.resolve(client.call(), file).endsWith("/member/snap/db")) {
         throw CommandError.unsupported(
             "reading a member's own database file; use snapshot save or etcd --force-new-cluster");

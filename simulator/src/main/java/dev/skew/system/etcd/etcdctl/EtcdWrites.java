@@ -3,6 +3,7 @@ package dev.skew.system.etcd.etcdctl;
 import static dev.skew.system.etcd.etcdctl.CommandError.require;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
@@ -40,16 +41,14 @@ record EtcdWrites(EtcdClient client) {
   }
 
   private Turn putResult(EtcdServer member, String key, List<Map.Entry<String, KeyValue>> before) {
-    MemberStatus status = client.cluster().status(member, "");
+    MemberStatus status = client.status(member);
     KeyValue written = member.store().keys().get(key);
     long revision = written == null ? member.revision() : written.modRevision();
+    Json json = Json.header(status, revision);
+    printer().json(before).forEach(previous -> json.add("prev_kv", previous));
     return client.print(
         "OK\n" + printer().lines(before),
-        "{\"header\":{"
-            + EtcdctlText.headerFields(status, revision)
-            + "}"
-            + (before.isEmpty() ? "" : ",\"prev_kv\":" + printer().json(before))
-            + "}",
+        json,
         printer().fields(Fields.header(status, revision), "Prev", before));
   }
 
@@ -66,15 +65,13 @@ record EtcdWrites(EtcdClient client) {
   }
 
   private Turn deleteResult(EtcdServer member, List<Map.Entry<String, KeyValue>> deleted) {
-    MemberStatus status = client.cluster().status(member, "");
+    MemberStatus status = client.status(member);
     List<Map.Entry<String, KeyValue>> before = previous(deleted);
     return client.print(
         deleted.size() + "\n" + printer().lines(before),
-        "{"
-            + EtcdctlText.header(status)
-            + (deleted.isEmpty() ? "" : ",\"deleted\":" + deleted.size())
-            + (before.isEmpty() ? "" : ",\"prev_kvs\":[" + printer().json(before) + "]")
-            + "}",
+        Json.header(status, status.revision())
+            .optional("deleted", deleted.size())
+            .optional("prev_kvs", printer().json(before)),
         printer()
             .fields(
                 Fields.header(status, status.revision()).add("Deleted", deleted.size()),
@@ -132,7 +129,7 @@ record EtcdWrites(EtcdClient client) {
   }
 
   private static String storable(String text) {
-    if (!KeyText.fits(text)) {
+    if (PercentEncoding.encode(text).length() > EtcdAction.MAX_TEXT_LENGTH) {
       throw CommandError.unsupported("a key or value this long; 600 bytes always fit");
     }
     return text;

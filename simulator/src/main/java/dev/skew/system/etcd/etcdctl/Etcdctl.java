@@ -118,9 +118,7 @@ final class Etcdctl implements Tool {
     Subcommand command = matching.get(0);
     return command
         .options()
-        .apply(GLOBAL)
-        .run(
-            call, args -> catching(() -> command.body().apply(client(call, args, command), files)));
+        .run(call, args -> catching(() -> command.body().apply(client(call, args, command))));
   }
 
   /** The first two operands, which global options can separate. */
@@ -192,6 +190,7 @@ final class Etcdctl implements Tool {
         "KeyFile and CertFile must both be present[key: %s, cert: %s]".formatted(key, certificate));
     return new EtcdClient(
         cluster,
+        files,
         call,
         args,
         String.join(" ", command.words()),

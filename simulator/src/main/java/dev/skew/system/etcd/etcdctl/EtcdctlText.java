@@ -1,9 +1,9 @@
 package dev.skew.system.etcd.etcdctl;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,81 +12,68 @@ final class EtcdctlText {
 
   private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB"};
 
+  /** A column of {@code endpoint status}; a new one exists from etcdctl 3.6. */
+  private record Column(String title, boolean isNew, Function<MemberStatus, Object> value) {}
+
+  private static final List<Column> STATUS =
+      List.of(
+          new Column("ENDPOINT", false, MemberStatus::endpoint),
+          new Column("ID", false, m -> Long.toHexString(m.id())),
+          new Column("VERSION", false, MemberStatus::version),
+          new Column("STORAGE VERSION", true, EtcdctlText::storageVersion),
+          new Column("DB SIZE", false, m -> bytes(m.databaseBytes())),
+          new Column("IN USE", true, m -> bytes(m.inUseBytes())),
+          new Column(
+              "PERCENTAGE NOT IN USE",
+              true,
+              m -> (100 - 100 * m.inUseBytes() / m.databaseBytes()) + "%"),
+          new Column("QUOTA", true, m -> bytes(m.quotaBytes())),
+          new Column("IS LEADER", false, MemberStatus::isLeader),
+          new Column("IS LEARNER", false, MemberStatus::isLearner),
+          new Column("RAFT TERM", false, MemberStatus::raftTerm),
+          new Column("RAFT INDEX", false, MemberStatus::raftIndex),
+          new Column("RAFT APPLIED INDEX", false, MemberStatus::appliedIndex),
+          new Column("ERRORS", false, m -> String.join(", ", m.errors())),
+          new Column("DOWNGRADE TARGET VERSION", true, m -> ""),
+          new Column("DOWNGRADE ENABLED", true, m -> false));
+
   /** The output format ({@code -w}). */
   enum Format {
     SIMPLE,
     TABLE,
     JSON,
-    FIELDS
+    FIELDS;
+
+    <T> String list(
+        List<T> items,
+        List<String> titles,
+        Function<T, List<String>> cells,
+        Function<T, Json> json,
+        Function<T, Fields> fields) {
+      return switch (this) {
+        case SIMPLE -> lines(items.stream().map(cells).map(row -> String.join(", ", row)));
+        case TABLE -> AsciiTable.of(titles, items.stream().map(cells).toList());
+        case JSON -> Json.text(items.stream().map(json).toList()) + "\n";
+        case FIELDS -> lines(items.stream().map(fields));
+      };
+    }
   }
 
   private EtcdctlText() {}
 
-  /** etcdctl 3.6 has more columns. */
-  static String status(List<MemberStatus> members, Format format, int minor) {
-    boolean isWide = minor >= 6;
-    return switch (format) {
-      case SIMPLE ->
-          members.stream()
-              .map(each -> String.join(", ", cells(each, isWide)) + "\n")
-              .collect(Collectors.joining());
-      case TABLE -> {
-        List<String> titles = new ArrayList<>(List.of("ENDPOINT", "ID", "VERSION"));
-        titles.addAll(
-            isWide
-                ? List.of("STORAGE VERSION", "DB SIZE", "IN USE", "PERCENTAGE NOT IN USE", "QUOTA")
-                : List.of("DB SIZE"));
-        titles.addAll(
-            List.of(
-                "IS LEADER",
-                "IS LEARNER",
-                "RAFT TERM",
-                "RAFT INDEX",
-                "RAFT APPLIED INDEX",
-                "ERRORS"));
-        titles.addAll(
-            isWide ? List.of("DOWNGRADE TARGET VERSION", "DOWNGRADE ENABLED") : List.of());
-        AsciiTable table = new AsciiTable(titles.toArray(String[]::new));
-        members.forEach(each -> table.add(cells(each, isWide)));
-        yield table.toString();
-      }
-      case FIELDS ->
-          members.stream().map(each -> fields(each, minor) + "\n").collect(Collectors.joining());
-      case JSON ->
-          members.stream()
-              .map(each -> json(each, isWide))
-              .collect(Collectors.joining(",", "[", "]\n"));
-    };
+  static String lines(Stream<?> items) {
+    return items.map(each -> each + "\n").collect(Collectors.joining());
   }
 
-  private static List<String> cells(MemberStatus member, boolean isWide) {
-    List<String> cells =
-        new ArrayList<>(
-            List.of(member.endpoint(), Long.toHexString(member.id()), member.version()));
-    String size = bytes(member.databaseBytes());
-    if (isWide) {
-      long unused = 100 - 100 * member.inUseBytes() / member.databaseBytes();
-      cells.addAll(
-          List.of(
-              storageVersion(member),
-              size,
-              bytes(member.inUseBytes()),
-              unused + "%",
-              bytes(member.quotaBytes())));
-    } else {
-      cells.add(size);
-    }
-    Stream.of(
-            member.isLeader(),
-            member.isLearner(),
-            member.raftTerm(),
-            member.raftIndex(),
-            member.appliedIndex(),
-            String.join(", ", member.errors()))
-        .map(Object::toString)
-        .forEach(cells::add);
-    cells.addAll(isWide ? List.of("", "false") : List.of());
-    return cells;
+  static String status(List<MemberStatus> members, Format format, int minor) {
+    boolean isWide = minor >= 6;
+    List<Column> columns = STATUS.stream().filter(each -> isWide || !each.isNew()).toList();
+    return format.list(
+        members,
+        columns.stream().map(Column::title).toList(),
+        member -> columns.stream().map(each -> each.value().apply(member).toString()).toList(),
+        member -> json(member, isWide),
+        member -> fields(member, minor));
   }
 
   private static Fields fields(MemberStatus member, int minor) {
@@ -111,80 +98,37 @@ final class EtcdctlText {
     return member.version().replaceFirst("\\d+$", "0");
   }
 
-  /** Omits zero and empty fields, as protobuf's JSON encoding does. */
-  private static String json(MemberStatus member, boolean isWide) {
-    String leader =
-        member.leader() == 0 ? "" : "\"leader\":" + Long.toUnsignedString(member.leader()) + ",";
-    String errors =
-        member.errors().isEmpty()
-            ? ""
-            : "\"errors\":[\"" + String.join("\",\"", member.errors()) + "\"],";
-    return ("{\"Endpoint\":\"%s\",\"Status\":{%s,\"version\":\"%s\",\"dbSize\":%d,%s"
-            + "\"raftIndex\":%d,\"raftTerm\":%d,\"raftAppliedIndex\":%d,%s\"dbSizeInUse\":%d%s%s}}")
-        .formatted(
-            member.endpoint(),
-            header(member),
-            member.version(),
-            member.databaseBytes(),
-            leader,
-            member.raftIndex(),
-            member.raftTerm(),
-            member.appliedIndex(),
-            errors,
-            member.inUseBytes(),
-            member.isLearner() ? ",\"isLearner\":true" : "",
-            isWide
-                ? ",\"storageVersion\":\"%s\",\"dbSizeQuota\":%d"
-                    .formatted(storageVersion(member), member.quotaBytes())
-                : "");
+  private static Json json(MemberStatus member, boolean isWide) {
+    Json status =
+        Json.header(member, member.revision())
+            .add("version", member.version())
+            .add("dbSize", member.databaseBytes())
+            .id("leader", member.leader())
+            .add("raftIndex", member.raftIndex())
+            .add("raftTerm", member.raftTerm())
+            .add("raftAppliedIndex", member.appliedIndex())
+            .optional("errors", member.errors())
+            .add("dbSizeInUse", member.inUseBytes())
+            .optional("isLearner", member.isLearner());
+    if (isWide) {
+      status.add("storageVersion", storageVersion(member)).add("dbSizeQuota", member.quotaBytes());
+    }
+    return new Json().add("Endpoint", member.endpoint()).add("Status", status);
   }
 
-  /** The first field of a member's response in JSON. */
-  static String header(MemberStatus member) {
-    return "\"header\":{" + headerFields(member, member.revision()) + "}";
-  }
-
-  /** A revision of 0 is left out. */
-  static String headerFields(MemberStatus member, long revision) {
-    return "\"cluster_id\":%s,\"member_id\":%s,%s\"raft_term\":%d"
-        .formatted(
-            Long.toUnsignedString(member.clusterId()),
-            Long.toUnsignedString(member.id()),
-            revision == 0 ? "" : "\"revision\":" + revision + ",",
-            member.raftTerm());
-  }
-
-  /**
-   * Formats the member list.
-   *
-   * @param responder the member that responded
-   */
   static String members(List<Member> members, MemberStatus responder, Format format) {
-    return switch (format) {
-      case SIMPLE ->
-          members.stream()
-              .map(each -> String.join(", ", cells(each)) + "\n")
-              .collect(Collectors.joining());
-      case TABLE -> {
-        AsciiTable table =
-            new AsciiTable("ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER");
-        members.forEach(each -> table.add(cells(each)));
-        yield table.toString();
-      }
-      case JSON -> membersJson(members, responder, "");
-      case FIELDS ->
-          Fields.header(responder, 0)
-              + members.stream().map(each -> fields(each) + "\n").collect(Collectors.joining());
-    };
+    if (format == Format.JSON) {
+      return withMembers(Json.header(responder, 0), members) + "\n";
+    }
+    List<String> titles =
+        List.of("ID", "STATUS", "NAME", "PEER ADDRS", "CLIENT ADDRS", "IS LEARNER");
+    return (format == Format.FIELDS ? Fields.header(responder, 0) : "")
+        + format.list(members, titles, EtcdctlText::cells, EtcdctlText::json, EtcdctlText::fields);
   }
 
-  /** The response to a call of the cluster service, with a field before the list. */
-  static String membersJson(List<Member> members, MemberStatus responder, String field) {
-    return "{\"header\":{%s},%s\"members\":[%s]}\n"
-        .formatted(
-            headerFields(responder, 0),
-            field,
-            members.stream().map(EtcdctlText::json).collect(Collectors.joining(",")));
+  /** Every response of the cluster service ends with the member list. */
+  static Json withMembers(Json response, List<Member> members) {
+    return response.add("members", members.stream().map(EtcdctlText::json).toList());
   }
 
   private static Fields fields(Member member) {
@@ -209,14 +153,13 @@ final class EtcdctlText {
         String.valueOf(member.isLearner()));
   }
 
-  static String json(Member member) {
-    return "{\"ID\":%s,%s\"peerURLs\":[\"%s\"]%s%s}"
-        .formatted(
-            Long.toUnsignedString(member.id()),
-            member.isStarted() ? "\"name\":\"" + member.name() + "\"," : "",
-            member.peerUrl(),
-            member.isStarted() ? ",\"clientURLs\":[\"" + member.clientUrl() + "\"]" : "",
-            member.isLearner() ? ",\"isLearner\":true" : "");
+  static Json json(Member member) {
+    return new Json()
+        .id("ID", member.id())
+        .optional("name", member.name())
+        .add("peerURLs", List.of(member.peerUrl()))
+        .optional("clientURLs", member.isStarted() ? List.of(member.clientUrl()) : List.of())
+        .optional("isLearner", member.isLearner());
   }
 
   /**

@@ -21,21 +21,19 @@ record KeyPrinter(boolean isHex, boolean omitsValues, boolean omitsKeys) {
     return (omitsKeys ? "" : shown(key) + "\n") + shown(value) + "\n";
   }
 
-  /** The objects, separated by commas. */
-  String json(List<Map.Entry<String, KeyValue>> entries) {
-    return entries.stream().map(this::json).collect(joining(","));
+  List<Json> json(List<Map.Entry<String, KeyValue>> entries) {
+    return entries.stream().map(this::json).toList();
   }
 
-  private String json(Map.Entry<String, KeyValue> entry) {
+  private Json json(Map.Entry<String, KeyValue> entry) {
     KeyValue found = entry.getValue();
-    return "{\"key\":\"%s\",\"create_revision\":%d,\"mod_revision\":%d,\"version\":%d%s%s}"
-        .formatted(
-            base64(entry.getKey()),
-            found.createRevision(),
-            found.modRevision(),
-            found.version(),
-            value(entry).isEmpty() ? "" : ",\"value\":\"" + base64(found.value()) + "\"",
-            found.lease() == 0 ? "" : ",\"lease\":" + found.lease());
+    return new Json()
+        .add("key", base64(entry.getKey()))
+        .add("create_revision", found.createRevision())
+        .add("mod_revision", found.modRevision())
+        .add("version", found.version())
+        .optional("value", base64(value(entry)))
+        .optional("lease", found.lease());
   }
 
   Fields fields(Fields fields, String prefix, List<Map.Entry<String, KeyValue>> entries) {

@@ -36,11 +36,8 @@ public record SnapshotFile(long hash, long revision, long keys, long bytes, long
             EtcdctlText.bytes(bytes));
     return switch (format) {
       case SIMPLE -> String.join(", ", cells);
-      case TABLE -> {
-        AsciiTable table = new AsciiTable("HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE");
-        table.add(cells);
-        yield table.toString();
-      }
+      case TABLE ->
+          AsciiTable.of(List.of("HASH", "REVISION", "TOTAL KEYS", "TOTAL SIZE"), List.of(cells));
       case FIELDS ->
           new Fields()
               .add("Hash", hash)

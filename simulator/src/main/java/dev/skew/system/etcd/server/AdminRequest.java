@@ -18,6 +18,11 @@ public sealed interface AdminRequest extends WireMessage {
     return 120;
   }
 
+  @Override
+  default void describe(TraceFields fields) {
+    fields.put("request", id());
+  }
+
   /** Transfers leadership; only the leader accepts it ({@code etcdctl move-leader}). */
   record MoveLeader(long id, NodeId to) implements AdminRequest {
 
@@ -121,11 +126,6 @@ public sealed interface AdminRequest extends WireMessage {
     public String kind() {
       return "defragment-request";
     }
-
-    @Override
-    public void describe(TraceFields fields) {
-      fields.put("request", id);
-    }
   }
 
   /** {@code etcdctl alarm disarm}. */
@@ -135,11 +135,6 @@ public sealed interface AdminRequest extends WireMessage {
     public String kind() {
       return "disarm-request";
     }
-
-    @Override
-    public void describe(TraceFields fields) {
-      fields.put("request", id);
-    }
   }
 
   /** Streams the database file ({@code etcdctl snapshot save}). */
@@ -148,11 +143,6 @@ public sealed interface AdminRequest extends WireMessage {
     @Override
     public String kind() {
       return "snapshot-request";
-    }
-
-    @Override
-    public void describe(TraceFields fields) {
-      fields.put("request", id);
     }
   }
 }

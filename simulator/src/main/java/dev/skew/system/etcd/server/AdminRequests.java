@@ -7,6 +7,7 @@ import dev.skew.world.raft.MembershipChange;
 import dev.skew.world.raft.RaftInput;
 import dev.skew.world.topology.NodeId;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /** The cluster, lease and maintenance calls of a member. */
 final class AdminRequests {
@@ -42,10 +43,10 @@ final class AdminRequests {
     } else if (request instanceof AdminRequest.ChangeMember change) {
       changeMember(client, change);
     } else if (request instanceof AdminRequest.GrantLease grant) {
-      requests.propose(
-          new EtcdCommand.GrantLease(requests.newId(), self, grant.lease(), grant.ttlNanos()),
+      propose(
           client,
-          call);
+          call,
+          id -> new EtcdCommand.GrantLease(id, self, grant.lease(), grant.ttlNanos()));
     } else if (request instanceof AdminRequest.PutWithLease put) {
       requests.write(
           client,
@@ -54,16 +55,13 @@ final class AdminRequests {
           put.lease(),
           put.value().length());
     } else if (request instanceof AdminRequest.RevokeLease revoke) {
-      requests.propose(
-          new EtcdCommand.RevokeLease(requests.newId(), self, revoke.lease()), client, call);
+      propose(client, call, id -> new EtcdCommand.RevokeLease(id, self, revoke.lease()));
     } else if (request instanceof AdminRequest.DeleteRange delete) {
-      requests.propose(
-          new EtcdCommand.DeleteRange(requests.newId(), self, delete.range()), client, call);
+      propose(client, call, id -> new EtcdCommand.DeleteRange(id, self, delete.range()));
     } else if (request instanceof AdminRequest.Compact compact) {
-      requests.propose(
-          new EtcdCommand.Compact(requests.newId(), self, compact.revision()), client, call);
+      propose(client, call, id -> new EtcdCommand.Compact(id, self, compact.revision()));
     } else if (request instanceof AdminRequest.Disarm) {
-      requests.propose(new EtcdCommand.Disarm(requests.newId(), self), client, call);
+      propose(client, call, id -> new EtcdCommand.Disarm(id, self));
     } else if (request instanceof AdminRequest.Defragment) {
       if (!server.backend().defragment(() -> succeed(client, call))) {
         requests.fail(client, call, Outcome.FAILED, "no space left on device");
@@ -71,6 +69,10 @@ final class AdminRequests {
     } else if (request instanceof AdminRequest.ReadSnapshot) {
       server.backend().sendSnapshot(() -> succeed(client, call));
     }
+  }
+
+  private void propose(NodeId client, long call, LongFunction<EtcdCommand> command) {
+    requests.propose(command.apply(requests.newId()), client, call);
   }
 
   private EtcdRpc rpcOf(AdminRequest request) {

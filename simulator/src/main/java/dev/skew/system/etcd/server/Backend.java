@@ -66,7 +66,7 @@ public final class Backend {
     this.file = file;
   }
 
-  public BackendCounters counters() {
+  BackendCounters counters() {
     return counters;
   }
 

@@ -5,7 +5,7 @@ import dev.skew.world.kv.Outcome;
 import dev.skew.world.meter.Histogram;
 
 /** Per-process counters for the store and the database file, with etcd's buckets. */
-public final class BackendCounters {
+final class BackendCounters {
 
   final Histogram commits = Histogram.doubling(0.001, 14);
   final Histogram defrags = Histogram.doubling(0.1, 13);
@@ -17,17 +17,13 @@ public final class BackendCounters {
   long leasesExpired;
   long walBytes;
 
-  private long puts;
-  private long putBytes;
-  private long deletes;
-  private long ranges;
-  private long transactions;
-  private long leasesGranted;
-  private long leasesRevoked;
-
-  void onRange() {
-    ranges++;
-  }
+  long puts;
+  long putBytes;
+  long deletes;
+  long ranges;
+  long transactions;
+  long leasesGranted;
+  long leasesRevoked;
 
   void onApplied(EtcdCommand command, KvStore.Applied result) {
     boolean isDone = result.outcome() == Outcome.OK;
@@ -50,69 +46,5 @@ public final class BackendCounters {
     } else if (command instanceof EtcdCommand.RevokeLease) {
       leasesRevoked++;
     }
-  }
-
-  public Histogram commits() {
-    return commits;
-  }
-
-  public Histogram defrags() {
-    return defrags;
-  }
-
-  public Histogram snapshotReads() {
-    return snapshotReads;
-  }
-
-  public Histogram snapshotSaves() {
-    return snapshotSaves;
-  }
-
-  public long compactedKeys() {
-    return compactedKeys;
-  }
-
-  public long slowApplies() {
-    return slowApplies;
-  }
-
-  public long walBytes() {
-    return walBytes;
-  }
-
-  public long puts() {
-    return puts;
-  }
-
-  public long putBytes() {
-    return putBytes;
-  }
-
-  public long deletes() {
-    return deletes;
-  }
-
-  public long ranges() {
-    return ranges;
-  }
-
-  public long transactions() {
-    return transactions;
-  }
-
-  public long leasesGranted() {
-    return leasesGranted;
-  }
-
-  public long leasesRenewed() {
-    return leasesRenewed;
-  }
-
-  public long leasesRevoked() {
-    return leasesRevoked;
-  }
-
-  public long leasesExpired() {
-    return leasesExpired;
   }
 }

@@ -41,7 +41,7 @@ public final class Bootstrap {
   /** {@code snapshot restore}: the saved database under a new log and new members. */
   public static RaftWal.Backup restored(
       EtcdImage saved, List<NodeId> voters, long bumpRevision, Identity identity) {
-    KvStore store = saved.copyStore();
+    KvStore store = saved.store().copy();
     store.setRoster(Roster.EMPTY);
     if (bumpRevision > 0) {
       store.bumpRevision(bumpRevision);

@@ -48,11 +48,6 @@ public final class Certificates {
     this.clocks = clocks;
   }
 
-  /** No TLS. */
-  static Certificates none() {
-    return new Certificates(node -> OptionalLong.empty());
-  }
-
   public Optional<Validity> of(NodeId node) {
     return Optional.ofNullable(installed.get(node));
   }

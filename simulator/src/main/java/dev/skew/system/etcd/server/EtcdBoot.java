@@ -11,20 +11,9 @@ import dev.skew.kernel.RandomSource;
  * @param voter its Byzantine voting behavior, shared by all incarnations
  * @param certificates those of the whole cluster
  */
-public record EtcdBoot(
+record EtcdBoot(
     RaftWal wal,
     RandomSource random,
     int incarnation,
     ByzantineVoter voter,
-    Certificates certificates) {
-
-  /** A member without TLS. */
-  EtcdBoot(RaftWal wal, RandomSource random, int incarnation, ByzantineVoter voter) {
-    this(wal, random, incarnation, voter, Certificates.none());
-  }
-
-  /** An honest member. */
-  EtcdBoot(RaftWal wal, RandomSource random, int incarnation) {
-    this(wal, random, incarnation, new ByzantineVoter());
-  }
-}
+    Certificates certificates) {}

@@ -21,6 +21,11 @@ sealed interface EtcdCommand extends Command {
   /** The member that proposed it. */
   NodeId proposer();
 
+  @Override
+  default int sizeBytes() {
+    return HEADER_BYTES;
+  }
+
   /** Applies the committed command to keys and leases ({@code etcdserver/apply.go}). */
   KvStore.Applied applyTo(KvStore store, Lessor lessor, long monotonicNanos);
 
@@ -69,11 +74,6 @@ sealed interface EtcdCommand extends Command {
     }
 
     @Override
-    public int sizeBytes() {
-      return HEADER_BYTES;
-    }
-
-    @Override
     public long fingerprint() {
       return new TraceHash().put("id", id).put("key", range.from()).put("end", range.end()).value();
     }
@@ -89,11 +89,6 @@ sealed interface EtcdCommand extends Command {
       return lessor.grant(lease, ttlNanos, monotonicNanos)
           ? store.emptyResult()
           : store.failure("etcdserver: lease already exists");
-    }
-
-    @Override
-    public int sizeBytes() {
-      return HEADER_BYTES;
     }
 
     @Override
@@ -114,11 +109,6 @@ sealed interface EtcdCommand extends Command {
     }
 
     @Override
-    public int sizeBytes() {
-      return HEADER_BYTES;
-    }
-
-    @Override
     public long fingerprint() {
       return new TraceHash().put("id", id).put("revoked", lease).value();
     }
@@ -131,11 +121,6 @@ sealed interface EtcdCommand extends Command {
     public KvStore.Applied applyTo(KvStore store, Lessor lessor, long monotonicNanos) {
       store.setRoster(store.roster().withPublished(proposer, version));
       return store.emptyResult();
-    }
-
-    @Override
-    public int sizeBytes() {
-      return HEADER_BYTES;
     }
 
     @Override
@@ -153,11 +138,6 @@ sealed interface EtcdCommand extends Command {
     }
 
     @Override
-    public int sizeBytes() {
-      return HEADER_BYTES;
-    }
-
-    @Override
     public long fingerprint() {
       return new TraceHash().put("id", id).put("compacted", revision).value();
     }
@@ -172,11 +152,6 @@ sealed interface EtcdCommand extends Command {
     }
 
     @Override
-    public int sizeBytes() {
-      return HEADER_BYTES;
-    }
-
-    @Override
     public long fingerprint() {
       return new TraceHash().put("id", id).put("alarm", member).value();
     }
@@ -188,11 +163,6 @@ sealed interface EtcdCommand extends Command {
     @Override
     public KvStore.Applied applyTo(KvStore store, Lessor lessor, long monotonicNanos) {
       return store.disarm();
-    }
-
-    @Override
-    public int sizeBytes() {
-      return HEADER_BYTES;
     }
 
     @Override

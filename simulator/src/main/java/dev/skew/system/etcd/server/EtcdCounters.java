@@ -34,11 +34,11 @@ public final class EtcdCounters {
   private final long tickNanos;
   private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
   private final List<Peer> removed = new ArrayList<>();
-  private long leaderChanges;
-  private long heartbeatSendFailures;
-  private long proposalsFailed;
-  private long readIndexesFailed;
-  private long readIndexesSlow;
+  long leaderChanges;
+  long heartbeatSendFailures;
+  long proposalsFailed;
+  long readIndexesFailed;
+  long readIndexesSlow;
 
   /** The counters for one peer. */
   public static final class Peer {
@@ -47,9 +47,9 @@ public final class EtcdCounters {
     private final Traffic initialTraffic;
     private final Histogram roundTrips = Histogram.doubling(0.0001, 16);
     private final PeerHealth health = new PeerHealth();
-    private int generation;
-    private long sentFailures;
-    private long disconnects;
+    int generation; // of its member ID when it was last active
+    long sentFailures; // messages dropped for lack of a connection or buffer space
+    long disconnects;
     private long lastHeartbeatNanos = NEVER;
 
     private Peer(NodeId node, Traffic initialTraffic) {
@@ -61,23 +61,9 @@ public final class EtcdCounters {
       return node;
     }
 
-    /** The generation of its member ID when it was last active. */
-    public int generation() {
-      return generation;
-    }
-
     /** Round-trip times in seconds, observed every 30 seconds. */
     public Histogram roundTrips() {
       return roundTrips;
-    }
-
-    /** Messages that were dropped for lack of a connection or buffer space. */
-    public long sentFailures() {
-      return sentFailures;
-    }
-
-    public long disconnects() {
-      return disconnects;
     }
   }
 
@@ -98,7 +84,7 @@ public final class EtcdCounters {
   }
 
   /** The members that were removed while this process ran, whose series remain. */
-  public List<Peer> removedPeers() {
+  List<Peer> removedPeers() {
     return Collections.unmodifiableList(removed);
   }
 
@@ -109,53 +95,13 @@ public final class EtcdCounters {
   }
 
   /** Bytes that this process has sent to a peer. */
-  public long sentBytes(Peer peer) {
+  long sentBytes(Peer peer) {
     return context.traffic(peer.node).sentBytes() - peer.initialTraffic.sentBytes();
   }
 
   /** Bytes that this process has received from a peer. */
-  public long receivedBytes(Peer peer) {
+  long receivedBytes(Peer peer) {
     return context.traffic(peer.node).receivedBytes() - peer.initialTraffic.receivedBytes();
-  }
-
-  /** The number of new leaders seen. */
-  public long leaderChanges() {
-    return leaderChanges;
-  }
-
-  /** Heartbeats that a leader sent late, as it does when its disk or CPU is slow. */
-  public long heartbeatSendFailures() {
-    return heartbeatSendFailures;
-  }
-
-  public long proposalsFailed() {
-    return proposalsFailed;
-  }
-
-  /** Read rounds that ended because the leader changed. */
-  public long readIndexesFailed() {
-    return readIndexesFailed;
-  }
-
-  /** Read rounds that timed out. */
-  public long readIndexesSlow() {
-    return readIndexesSlow;
-  }
-
-  void onReadIndexFailed() {
-    readIndexesFailed++;
-  }
-
-  void onReadIndexSlow() {
-    readIndexesSlow++;
-  }
-
-  void onProposalFailed() {
-    proposalsFailed++;
-  }
-
-  void onNewLeader() {
-    leaderChanges++;
   }
 
   /**

@@ -22,9 +22,4 @@ public record EtcdImage(KvStore store, Map<Long, Long> leaseTtls, long sizeBytes
   public static EtcdImage of(Snapshot snapshot) {
     return snapshot.image() instanceof EtcdImage image ? image : packed(new KvStore(0), Map.of());
   }
-
-  /** A mutable copy of the store. */
-  KvStore copyStore() {
-    return store.copy();
-  }
 }

@@ -141,7 +141,7 @@ final class EtcdRequests {
       blockedReads.remove(key);
       calls.end(key, calls.contextError());
     } else if (rpc != null) {
-      counters.onProposalFailed();
+      counters.proposalsFailed++;
       calls.end(key, GrpcCode.UNKNOWN); // etcd has no status for "request cancelled"
     }
   }
@@ -215,7 +215,7 @@ final class EtcdRequests {
   void onNewLeader() {
     List<Reader> readers = reads.takeForLeaderChange();
     if (!readers.isEmpty()) {
-      counters.onReadIndexFailed();
+      counters.readIndexesFailed++;
     }
     for (Reader reader : readers) {
       fail(reader.client(), reader.request(), Outcome.UNKNOWN, LEADER_CHANGED);
@@ -234,7 +234,7 @@ final class EtcdRequests {
     } else if (token instanceof RoundTimeout timeout) {
       List<Reader> readers = reads.takeTimedOut(timeout.round());
       if (!readers.isEmpty()) {
-        counters.onReadIndexSlow();
+        counters.readIndexesSlow++;
       }
       for (Reader reader : readers) {
         fail(reader.client(), reader.request(), Outcome.UNKNOWN, TIMED_OUT);
@@ -260,7 +260,7 @@ final class EtcdRequests {
   }
 
   private void serve(Reader reader) {
-    server.backend().counters().onRange();
+    server.backend().counters().ranges++;
     calls.respond(reader.client(), reader.request(), server.store().read(reader.key()));
   }
 
@@ -392,7 +392,7 @@ final class EtcdRequests {
     /** A call whose deadline has passed was already counted. */
     private void countFailure() {
       if (calls.find(request()) != null) {
-        counters.onProposalFailed();
+        counters.proposalsFailed++;
       }
     }
   }

@@ -63,7 +63,7 @@ public enum EtcdRpc implements Keyword {
 
   static EtcdRpc of(AdminRequest request) {
     if (request instanceof AdminRequest.ChangeMember change) {
-      return of(change.change());
+      return change.change().kind() == MembershipChange.Kind.REMOVE ? MEMBER_REMOVE : MEMBER_ADD;
     }
     if (request instanceof AdminRequest.GrantLease) {
       return LEASE_GRANT;
@@ -87,9 +87,5 @@ public enum EtcdRpc implements Keyword {
       return SNAPSHOT;
     }
     return request instanceof AdminRequest.PutWithLease ? PUT : MOVE_LEADER;
-  }
-
-  static EtcdRpc of(MembershipChange change) {
-    return change.kind() == MembershipChange.Kind.REMOVE ? MEMBER_REMOVE : MEMBER_ADD;
   }
 }

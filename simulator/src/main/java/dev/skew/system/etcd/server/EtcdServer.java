@@ -73,7 +73,7 @@ public final class EtcdServer implements NodeProcess {
   private @Nullable EtcdShutdown shutdown;
 
   /** Boots a member from the contents of its disk. */
-  public EtcdServer(
+  EtcdServer(
       NodeContext context, EtcdSettings settings, WalDisk<RaftWal.LogRecord> disk, EtcdBoot boot) {
     RaftWal wal = boot.wal();
     RaftState state =
@@ -295,7 +295,7 @@ public final class EtcdServer implements NodeProcess {
   }
 
   /** Proposals that were submitted to Raft and are not yet applied. */
-  public int pendingProposals() {
+  int pendingProposals() {
     return requests.pendingProposals();
   }
 
@@ -449,7 +449,7 @@ public final class EtcdServer implements NodeProcess {
     leading = isLeader;
     NodeId leader = state().leader();
     if (leader != null && !leader.equals(knownLeader)) {
-      counters.onNewLeader();
+      counters.leaderChanges++;
       requests.onNewLeader();
     }
     knownLeader = leader;

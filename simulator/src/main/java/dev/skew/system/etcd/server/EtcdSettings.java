@@ -25,7 +25,13 @@ public record EtcdSettings(
 
   /** The Raft settings of etcd 3.4 with no flags. */
   public static final EtcdSettings DEFAULT =
-      new EtcdSettings(RaftSettings.ETCD, 100 * SimTime.MILLISECOND, 7 * SimTime.SECOND);
+      new EtcdSettings(
+          RaftSettings.ETCD,
+          100 * SimTime.MILLISECOND,
+          7 * SimTime.SECOND,
+          0,
+          false,
+          ServerOptions.RAFT_ONLY);
 
   public EtcdSettings {
     if (tickNanos <= 0) {
@@ -33,22 +39,7 @@ public record EtcdSettings(
     }
   }
 
-  /** Creates settings with no handoff cost. */
-  public EtcdSettings(RaftSettings raft, long tickNanos, long requestTimeoutNanos) {
-    this(raft, tickNanos, requestTimeoutNanos, 0);
-  }
-
-  /** Creates settings without vote evidence, as in etcd. */
-  public EtcdSettings(
-      RaftSettings raft, long tickNanos, long requestTimeoutNanos, long handoffNanos) {
-    this(raft, tickNanos, requestTimeoutNanos, handoffNanos, false, ServerOptions.RAFT_ONLY);
-  }
-
-  public EtcdSettings withVoteEvidence(boolean on) {
-    return new EtcdSettings(raft, tickNanos, requestTimeoutNanos, handoffNanos, on, options);
-  }
-
-  public EtcdSettings withOptions(ServerOptions other) {
+  EtcdSettings withOptions(ServerOptions other) {
     return new EtcdSettings(
         raft, tickNanos, requestTimeoutNanos, handoffNanos, voteEvidence, other);
   }
@@ -57,7 +48,7 @@ public record EtcdSettings(
     return options.raftOnly();
   }
 
-  public long electionTimeoutNanos() {
+  long electionTimeoutNanos() {
     return raft.electionTicks() * tickNanos;
   }
 }

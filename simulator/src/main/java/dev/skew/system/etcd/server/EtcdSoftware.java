@@ -25,22 +25,30 @@ public final class EtcdSoftware implements ServerSoftware {
   private final WalDisk<RaftWal.LogRecord> disk;
   private final RandomSource random;
   private final ByzantineVoter voter = new ByzantineVoter();
-  private Certificates certificates = Certificates.none();
+  private final Certificates certificates;
+  private final Function<NodeId, Optional<String>> startup;
   private EtcdSettings settings;
-  private Function<NodeId, Optional<String>> startup = node -> Optional.empty();
   private List<ConfigFile> configFiles = List.of();
   private boolean isErased;
 
   /**
    * @param wal the initial disk contents, to which {@code disk} writes
    * @param random for election timeouts; one stream for all incarnations
+   * @param startup runs before the process opens its data, and returns any fatal error
    */
   public EtcdSoftware(
-      EtcdSettings settings, RaftWal wal, WalDisk<RaftWal.LogRecord> disk, RandomSource random) {
+      EtcdSettings settings,
+      RaftWal wal,
+      WalDisk<RaftWal.LogRecord> disk,
+      RandomSource random,
+      Certificates certificates,
+      Function<NodeId, Optional<String>> startup) {
     this.settings = settings;
     this.wal = wal;
     this.disk = disk;
     this.random = random;
+    this.certificates = certificates;
+    this.startup = startup;
   }
 
   @Override
@@ -73,15 +81,6 @@ public final class EtcdSoftware implements ServerSoftware {
   @Override
   public List<ConfigFile> configFiles() {
     return configFiles;
-  }
-
-  public void useCertificates(Certificates clusterCertificates) {
-    certificates = clusterCertificates;
-  }
-
-  /** Sets a step that runs before the process opens its data, and returns any fatal error. */
-  public void beforeStart(Function<NodeId, Optional<String>> step) {
-    startup = step;
   }
 
   /** Whether the data directory has no files. */

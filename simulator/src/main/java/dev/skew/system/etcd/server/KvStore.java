@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KvStore {
 
-  public static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
+  static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
   public static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
   public static final String FUTURE_REVISION =
       "etcdserver: mvcc: required revision is a future revision";

@@ -26,10 +26,13 @@ public final class MemberId {
   public static String of(NodeId member, int generation) {
     String identity =
         "http://" + member.name() + ":2380" + CLUSTER_TOKEN + (generation == 0 ? "" : generation);
+    return Long.toHexString(hash(identity.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The first eight bytes of the SHA-1 digest, from which etcd derives member and cluster IDs. */
+  public static long hash(byte[] data) {
     try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-1").digest(identity.getBytes(StandardCharsets.UTF_8));
-      return Long.toHexString(ByteBuffer.wrap(hash).getLong());
+      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(data)).getLong();
     } catch (NoSuchAlgorithmException e) {
       throw new AssertionError("every Java has SHA-1", e);
     }

@@ -49,15 +49,15 @@ public final class RpcCalls {
     return handled[rpc.ordinal()][code.ordinal()];
   }
 
-  public Histogram durations(EtcdRpc rpc) {
+  Histogram durations(EtcdRpc rpc) {
     return durations[rpc.ordinal()];
   }
 
-  public long receivedBytes() {
+  long receivedBytes() {
     return receivedBytes;
   }
 
-  public long sentBytes() {
+  long sentBytes() {
     return sentBytes;
   }
 

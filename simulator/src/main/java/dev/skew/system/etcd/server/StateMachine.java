@@ -24,7 +24,7 @@ final class StateMachine {
 
   void restore(Snapshot snapshot) {
     EtcdImage image = EtcdImage.of(snapshot);
-    store = image.copyStore();
+    store = image.store().copy();
     lessor.restore(image.leaseTtls());
     index = snapshot.index();
     term = snapshot.term();

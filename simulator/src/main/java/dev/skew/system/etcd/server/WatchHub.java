@@ -44,20 +44,20 @@ public final class WatchHub {
     server.calls().countHandled(EtcdRpc.LEASE_KEEP_ALIVE, code, 1);
   }
 
-  public long watchers() {
+  long watchers() {
     return sum(watch -> 1);
   }
 
-  public long slowWatchers() {
+  long slowWatchers() {
     return sum(watch -> !watch.isSynced && backlog(watch) > BUFFERED_EVENTS ? 1 : 0);
   }
 
-  public long pendingEvents() {
+  long pendingEvents() {
     return sum(watch -> watch.isSynced ? 0 : Math.min(backlog(watch), BUFFERED_EVENTS));
   }
 
   /** The events that were sent to all watchers. */
-  public long events() {
+  long events() {
     return events;
   }
 
@@ -106,7 +106,7 @@ public final class WatchHub {
 
   private long eventBytes() {
     BackendCounters counters = server.backend().counters();
-    return EVENT_BYTES + counters.putBytes() / Math.max(1, counters.puts());
+    return EVENT_BYTES + counters.putBytes / Math.max(1, counters.puts);
   }
 
   private long sum(ToLongFunction<Watch> perWatcher) {

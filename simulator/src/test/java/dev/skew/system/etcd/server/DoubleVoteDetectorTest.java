@@ -1,5 +1,6 @@
 package dev.skew.system.etcd.server;
 
+import static dev.skew.system.etcd.server.EtcdSettings.DEFAULT;
 import static dev.skew.world.node.TestNode.PEER;
 import static dev.skew.world.node.TestNode.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -278,9 +279,15 @@ class DoubleVoteDetectorTest {
     EtcdServer booted =
         new EtcdServer(
             node,
-            EtcdSettings.DEFAULT.withVoteEvidence(voteEvidence),
+            new EtcdSettings(
+                DEFAULT.raft(),
+                DEFAULT.tickNanos(),
+                DEFAULT.requestTimeoutNanos(),
+                0,
+                voteEvidence,
+                DEFAULT.options()),
             TestDisk.on(node.queue, wal),
-            new EtcdBoot(wal, new Seed(1).random(), 0, voter));
+            TestBoot.of(wal, 1, 0, voter));
     node.peers = List.of(PEER, THIRD, BYZANTINE);
     node.start(booted);
     return booted;

@@ -5,7 +5,6 @@ import static dev.skew.world.node.TestNode.PEER;
 import static dev.skew.world.node.TestNode.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.CancelRequest;
 import dev.skew.world.kv.ClientRequest;
@@ -354,8 +353,7 @@ class EtcdRequestsTest {
     RaftWal wal = new RaftWal(Snapshot.initial(Configuration.ofVoters(voters)));
     WalDisk<RaftWal.LogRecord> disk = TestDisk.on(node.queue, wal);
     EtcdServer server =
-        new EtcdServer(
-            node, EtcdSettings.DEFAULT, disk, new EtcdBoot(wal, new Seed(seed).random(), 0));
+        new EtcdServer(node, EtcdSettings.DEFAULT, disk, TestBoot.honest(wal, seed, 0));
     node.start(server);
     return new Booted(server, disk);
   }

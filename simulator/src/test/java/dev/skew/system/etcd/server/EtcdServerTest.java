@@ -5,7 +5,6 @@ import static dev.skew.world.node.TestNode.PEER;
 import static dev.skew.world.node.TestNode.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.Operation;
@@ -134,8 +133,7 @@ class EtcdServerTest {
 
   private EtcdServer boot(int incarnation) {
     EtcdServer booted =
-        new EtcdServer(
-            node, EtcdSettings.DEFAULT, disk, new EtcdBoot(wal, new Seed(1).random(), incarnation));
+        new EtcdServer(node, EtcdSettings.DEFAULT, disk, TestBoot.honest(wal, 1, incarnation));
     node.start(booted);
     return booted;
   }

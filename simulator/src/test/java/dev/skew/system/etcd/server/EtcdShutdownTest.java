@@ -5,7 +5,6 @@ import static dev.skew.world.node.TestNode.PEER;
 import static dev.skew.world.node.TestNode.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
@@ -131,7 +130,7 @@ class EtcdShutdownTest {
 
   private EtcdServer boot() {
     RaftWal wal = new RaftWal(Snapshot.initial(Configuration.ofVoters(List.of(SELF, PEER, OTHER))));
-    EtcdBoot boot = new EtcdBoot(wal, new Seed(1).random(), 0);
+    EtcdBoot boot = TestBoot.honest(wal, 1, 0);
     EtcdServer booted =
         new EtcdServer(node, EtcdSettings.DEFAULT, TestDisk.on(node.queue, wal), boot);
     node.start(booted);

@@ -1,16 +1,13 @@
-package dev.skew.system.etcd;
+package dev.skew.system.etcd.server;
 
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
-import dev.skew.system.etcd.server.EtcdRpc;
-import dev.skew.system.etcd.server.GrpcCode;
-import dev.skew.system.etcd.server.RpcCalls;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The gRPC series of a member, as with {@code --metrics extensive}. */
-final class GrpcMetrics {
+public final class GrpcMetrics {
 
   private static final Metric STARTED =
       Metric.counter("grpc_server_started_total", "Total number of RPCs started on the server.");
@@ -87,7 +84,7 @@ final class GrpcMetrics {
   }
 
   /** The series that appear only with their first call. */
-  static List<Labels> rareSeries() {
+  public static List<Labels> rareSeries() {
     return METHODS.stream()
         .flatMap(method -> method.statuses().stream())
         .filter(status -> !status.isAlwaysExported())

@@ -1,4 +1,4 @@
-package dev.skew.system.etcd;
+package dev.skew.system.etcd.server;
 
 import dev.skew.observe.exporter.LabelsCache;
 import dev.skew.observe.exporter.MachineClock;
@@ -8,13 +8,12 @@ import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
-import dev.skew.system.etcd.server.EtcdCounters;
-import dev.skew.system.etcd.server.EtcdServer;
-import dev.skew.system.etcd.server.MemberId;
+import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.WalDisk;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,56 +23,57 @@ import java.util.Objects;
  * The metrics endpoint of an etcd member (3.4 to 3.6). As in etcd, peers are labeled by member ID,
  * some label names are capitalized, and a failure has no series until it first occurs.
  */
-final class EtcdExporter implements Exporter {
+public final class EtcdExporter implements Exporter {
 
-  static final Metric HAS_LEADER =
+  private static final Metric HAS_LEADER =
       Metric.gauge("etcd_server_has_leader", "Whether the member has a leader (1) or not (0).");
-  static final Metric IS_LEADER =
+  private static final Metric IS_LEADER =
       Metric.gauge(
           "etcd_server_is_leader",
           "Whether the member considers itself the leader (1) or not (0).");
-  static final Metric LEADER_CHANGES =
+  private static final Metric LEADER_CHANGES =
       Metric.counter(
           "etcd_server_leader_changes_seen_total",
           "Total number of leader changes seen by the member.");
-  static final Metric COMMITTED =
+  private static final Metric COMMITTED =
       Metric.gauge("etcd_server_proposals_committed_total", "Index of the last committed entry.");
-  static final Metric APPLIED =
+  private static final Metric APPLIED =
       Metric.gauge("etcd_server_proposals_applied_total", "Index of the last applied entry.");
-  static final Metric PENDING =
+  private static final Metric PENDING =
       Metric.gauge("etcd_server_proposals_pending", "Number of proposals waiting to be applied.");
-  static final Metric FAILED =
+  private static final Metric FAILED =
       Metric.counter("etcd_server_proposals_failed_total", "Total number of failed proposals.");
-  static final Metric HEARTBEAT_FAILURES =
+  private static final Metric HEARTBEAT_FAILURES =
       Metric.counter(
           "etcd_server_heartbeat_send_failures_total",
           "Total number of leader heartbeats sent late because of a slow disk or CPU.");
-  static final Metric VERSION =
+  private static final Metric VERSION =
       Metric.gauge("etcd_server_version", "Server version, as a label. Always 1.");
-  static final Metric ID = Metric.gauge("etcd_server_id", "Member ID, as a label. Always 1.");
-  static final Metric ROUND_TRIP =
+  private static final Metric ID =
+      Metric.gauge("etcd_server_id", "Member ID, as a label. Always 1.");
+  private static final Metric ROUND_TRIP =
       Metric.histogram(
           "etcd_network_peer_round_trip_time_seconds",
           "Round-trip time to a peer, probed every 30 seconds.");
-  static final Metric SENT_FAILURES =
+  private static final Metric SENT_FAILURES =
       Metric.counter(
           "etcd_network_peer_sent_failures_total", "Total number of failed sends to a peer.");
-  static final Metric SENT_BYTES =
+  private static final Metric SENT_BYTES =
       Metric.counter("etcd_network_peer_sent_bytes_total", "Total number of bytes sent to a peer.");
-  static final Metric RECEIVED_BYTES =
+  private static final Metric RECEIVED_BYTES =
       Metric.counter(
           "etcd_network_peer_received_bytes_total", "Total number of bytes received from a peer.");
-  static final Metric ACTIVE_PEERS =
+  private static final Metric ACTIVE_PEERS =
       Metric.gauge("etcd_network_active_peers", "Whether a peer is connected.");
-  static final Metric DISCONNECTED =
+  private static final Metric DISCONNECTED =
       Metric.counter(
           "etcd_network_disconnected_peers_total", "Total number of disconnections from a peer.");
-  static final Metric FSYNC =
+  private static final Metric FSYNC =
       Metric.histogram(
           "etcd_disk_wal_fsync_duration_seconds", "Latency of write-ahead log fsync calls.");
-  static final Metric DB_SIZE =
+  private static final Metric DB_SIZE =
       Metric.gauge("etcd_mvcc_db_total_size_in_bytes", "Size of the database on disk.");
-  static final Metric DB_IN_USE =
+  private static final Metric DB_IN_USE =
       Metric.gauge(
           "etcd_mvcc_db_total_size_in_use_in_bytes", "Size of the database logically in use.");
   private static final Metric CLUSTER_VERSION =
@@ -134,14 +134,14 @@ final class EtcdExporter implements Exporter {
     EtcdCounters counters = server.counters();
     page.flag(HAS_LEADER, server.state().hasLeader());
     page.flag(IS_LEADER, server.state().isLeader());
-    page.count(LEADER_CHANGES, counters.leaderChanges());
+    page.count(LEADER_CHANGES, counters.leaderChanges);
     page.count(COMMITTED, server.state().commit());
     page.count(APPLIED, server.appliedIndex());
     page.count(PENDING, server.pendingProposals());
-    page.count(FAILED, counters.proposalsFailed());
-    page.count(HEARTBEAT_FAILURES, counters.heartbeatSendFailures());
-    page.count(READS_FAILED, counters.readIndexesFailed());
-    page.count(READS_SLOW, counters.readIndexesSlow());
+    page.count(FAILED, counters.proposalsFailed);
+    page.count(HEARTBEAT_FAILURES, counters.heartbeatSendFailures);
+    page.count(READS_FAILED, counters.readIndexesFailed);
+    page.count(READS_SLOW, counters.readIndexesSlow);
     page.flag(IS_LEARNER, server.state().configuration().learners().contains(node));
     page.flag(VERSION, versions.of(server.options().version()), true);
     page.flag(ID, ids.of(server.generation(node)), true);
@@ -166,22 +166,48 @@ final class EtcdExporter implements Exporter {
       Pair pair = new Pair(server.generation(node), peer.node(), server.generation(peer.node()));
       PeerLabels labels = peers.computeIfAbsent(pair, this::labelsOf);
       page.histogram(ROUND_TRIP, labels.to, peer.roundTrips());
-      page.countIfAny(SENT_FAILURES, labels.to, peer.sentFailures());
+      page.countIfAny(SENT_FAILURES, labels.to, peer.sentFailures);
       page.countIfAny(SENT_BYTES, labels.to, counters.sentBytes(peer));
       page.countIfAny(RECEIVED_BYTES, labels.from, counters.receivedBytes(peer));
-      page.countIfAny(DISCONNECTED, labels.pair, peer.disconnects());
+      page.countIfAny(DISCONNECTED, labels.pair, peer.disconnects);
       boolean isConnected = connected.contains(peer.node());
-      if (isConnected || peer.disconnects() > 0) {
+      if (isConnected || peer.disconnects > 0) {
         page.flag(ACTIVE_PEERS, labels.pair, isConnected);
       }
     }
     for (EtcdCounters.Peer peer : counters.removedPeers()) {
-      Pair pair = new Pair(server.generation(node), peer.node(), peer.generation());
+      Pair pair = new Pair(server.generation(node), peer.node(), peer.generation);
       PeerLabels labels = peers.computeIfAbsent(pair, this::labelsOf);
-      page.countIfAny(SENT_FAILURES, labels.to, peer.sentFailures());
-      page.count(DISCONNECTED, labels.pair, peer.disconnects());
+      page.countIfAny(SENT_FAILURES, labels.to, peer.sentFailures);
+      page.count(DISCONNECTED, labels.pair, peer.disconnects);
       page.flag(ACTIVE_PEERS, labels.pair, false);
     }
+  }
+
+  /** The series about other members that a node exports only after a failure. */
+  public static List<Labels> peerSeries(List<Topology.Node> members, String node) {
+    List<Labels> series = new ArrayList<>();
+    String self =
+        members.stream()
+            .map(Topology.Node::id)
+            .filter(id -> id.name().equals(node))
+            .map(MemberId::of)
+            .findFirst()
+            .orElse("");
+    for (Topology.Node member : members) {
+      String peer = MemberId.of(member.id());
+      if (member.version().major() == 3 && member.version().minor() >= 6) {
+        series.add(BackendMetrics.alarm(peer).with(Labels.NAME, BackendMetrics.ALARMS.name()));
+      }
+      if (!peer.equals(self)) {
+        // Followers exchange messages only during an election.
+        series.add(Labels.of(Labels.NAME, SENT_BYTES.name(), "To", peer));
+        series.add(Labels.of(Labels.NAME, RECEIVED_BYTES.name(), "From", peer));
+        series.add(Labels.of(Labels.NAME, SENT_FAILURES.name(), "To", peer));
+        series.add(Labels.of(Labels.NAME, DISCONNECTED.name(), "Local", self, "Remote", peer));
+      }
+    }
+    return series;
   }
 
   private PeerLabels labelsOf(Pair pair) {

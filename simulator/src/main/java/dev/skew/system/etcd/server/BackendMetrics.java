@@ -1,12 +1,8 @@
-package dev.skew.system.etcd;
+package dev.skew.system.etcd.server;
 
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
-import dev.skew.system.etcd.server.BackendCounters;
-import dev.skew.system.etcd.server.EtcdServer;
-import dev.skew.system.etcd.server.KvStore;
-import dev.skew.system.etcd.server.WatchHub;
 
 /** The series of a member's store, database file, watches and leases. */
 final class BackendMetrics {
@@ -117,29 +113,29 @@ final class BackendMetrics {
   private static void collectDisk(MetricWriter page, EtcdServer server) {
     BackendCounters counters = server.backend().counters();
     page.count(QUOTA, server.options().quotaBytes());
-    page.histogram(COMMITS, Labels.EMPTY, counters.commits());
-    page.histogram(DEFRAGS, Labels.EMPTY, counters.defrags());
-    page.histogram(SNAPSHOT_READS, Labels.EMPTY, counters.snapshotReads());
-    page.histogram(SNAPSHOT_SAVES, Labels.EMPTY, counters.snapshotSaves());
+    page.histogram(COMMITS, Labels.EMPTY, counters.commits);
+    page.histogram(DEFRAGS, Labels.EMPTY, counters.defrags);
+    page.histogram(SNAPSHOT_READS, Labels.EMPTY, counters.snapshotReads);
+    page.histogram(SNAPSHOT_SAVES, Labels.EMPTY, counters.snapshotSaves);
     page.flag(DEFRAGMENTING, server.backend().isDefragmenting());
-    page.count(WAL_BYTES, counters.walBytes());
-    page.count(SLOW_APPLIES, counters.slowApplies());
+    page.count(WAL_BYTES, counters.walBytes);
+    page.count(SLOW_APPLIES, counters.slowApplies);
   }
 
   private static void collectStore(MetricWriter page, KvStore store, BackendCounters counters) {
     page.count(REVISION, store.revision());
     page.count(COMPACTED, store.compactedRevision() == 0 ? -1 : store.compactedRevision());
-    page.count(COMPACTED_KEYS, counters.compactedKeys());
+    page.count(COMPACTED_KEYS, counters.compactedKeys);
     page.count(KEYS, store.keys().size());
-    page.count(PUT_BYTES, counters.putBytes());
-    page.count(PUTS, counters.puts());
-    page.count(DELETES, counters.deletes());
-    page.count(RANGES, counters.ranges());
-    page.count(TRANSACTIONS, counters.transactions());
-    page.count(LEASES_GRANTED, counters.leasesGranted());
-    page.count(LEASES_RENEWED, counters.leasesRenewed());
-    page.count(LEASES_REVOKED, counters.leasesRevoked());
-    page.count(LEASES_EXPIRED, counters.leasesExpired());
+    page.count(PUT_BYTES, counters.putBytes);
+    page.count(PUTS, counters.puts);
+    page.count(DELETES, counters.deletes);
+    page.count(RANGES, counters.ranges);
+    page.count(TRANSACTIONS, counters.transactions);
+    page.count(LEASES_GRANTED, counters.leasesGranted);
+    page.count(LEASES_RENEWED, counters.leasesRenewed);
+    page.count(LEASES_REVOKED, counters.leasesRevoked);
+    page.count(LEASES_EXPIRED, counters.leasesExpired);
   }
 
   private static void collectWatches(MetricWriter page, WatchHub watches) {
@@ -154,14 +150,14 @@ final class BackendMetrics {
     BackendCounters counters = server.backend().counters();
     if (!server.options().isAtLeast(5)) {
       page.count(OLD_SIZE, server.backend().sizeBytes());
-      page.count(OLD_PUTS, counters.puts());
-      page.count(OLD_DELETES, counters.deletes());
-      page.count(OLD_TRANSACTIONS, counters.transactions());
+      page.count(OLD_PUTS, counters.puts);
+      page.count(OLD_DELETES, counters.deletes);
+      page.count(OLD_TRANSACTIONS, counters.transactions);
     }
     if (server.options().isAtLeast(6)) {
       server.store().alarms().forEach(member -> page.flag(ALARMS, alarm(member), true));
     } else {
-      page.count(OLD_RANGES, counters.ranges());
+      page.count(OLD_RANGES, counters.ranges);
     }
   }
 
