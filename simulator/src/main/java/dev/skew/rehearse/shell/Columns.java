@@ -1,6 +1,7 @@
 package dev.skew.rehearse.shell;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** A table in kubectl's format: left-aligned columns, three spaces apart. */
@@ -18,21 +19,22 @@ public final class Columns {
 
   /** Renders the first columns; only {@code -o wide} shows the rest. */
   public String render(int count) {
+    return align(rows.stream().map(row -> row.subList(0, count)).toList(), 3, false);
+  }
+
+  /** Pads each cell to the width of its column plus a gap; the last of a row only on request. */
+  public static String align(List<List<String>> rows, int gap, boolean padsLast) {
+    int[] widths = new int[rows.isEmpty() ? 0 : rows.get(0).size()];
+    Arrays.setAll(widths, i -> rows.stream().mapToInt(row -> row.get(i).length()).max().orElse(0));
     StringBuilder text = new StringBuilder();
     for (List<String> row : rows) {
-      for (int i = 0; i < count; i++) {
-        String cell = row.get(i);
-        text.append(cell);
-        if (i < count - 1) {
-          text.append(" ".repeat(width(i) - cell.length() + 3));
-        }
+      for (int i = 0; i < widths.length; i++) {
+        boolean isPadded = padsLast || i < widths.length - 1;
+        text.append(row.get(i))
+            .append(" ".repeat(isPadded ? widths[i] - row.get(i).length() + gap : 0));
       }
       text.append('\n');
     }
     return text.toString();
-  }
-
-  private int width(int column) {
-    return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0);
   }
 }

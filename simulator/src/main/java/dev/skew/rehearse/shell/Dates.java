@@ -22,8 +22,6 @@ import java.util.regex.Pattern;
 public final class Dates {
 
   private static final DateTimeFormatter ISO = pattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'");
-  private static final DateTimeFormatter DAY = pattern("EEE MMM ");
-  private static final DateTimeFormatter TIME = pattern(" HH:mm:ss ");
 
   private static final Pattern DIRECTIVE = Pattern.compile("%([-:1-9]?)(.)");
   private static final Pattern DATE =
@@ -84,22 +82,6 @@ public final class Dates {
   /** ISO 8601 with milliseconds, as in logs. */
   public static String iso(long millis) {
     return ISO.format(at(millis * SimTime.MILLISECOND));
-  }
-
-  /** As {@code date} prints it in the C locale. */
-  public static String unix(long nanos) {
-    ZonedDateTime date = at(nanos);
-    return DAY.format(date)
-        + "%2d".formatted(date.getDayOfMonth())
-        + TIME.format(date)
-        + "UTC "
-        + date.getYear();
-  }
-
-  /** The timestamp format of ntp's messages ({@code humanlogtime}). */
-  public static String humanLog(long nanos) {
-    ZonedDateTime date = at(nanos);
-    return "%2d".formatted(date.getDayOfMonth()) + pattern(" MMM HH:mm:ss").format(date);
   }
 
   /**

@@ -36,7 +36,7 @@ public final class Input {
   }
 
   /** A view for one tool, which may read it more than once. */
-  public Input forTool() {
+  Input forTool() {
     Input view = new Input(text, isTerminal);
     view.position = position;
     view.source = this;

@@ -1,6 +1,8 @@
 package dev.skew.rehearse.shell;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Unwinds running commands up to the construct that handles its kind. */
 public final class Jump extends RuntimeException {
@@ -50,6 +52,13 @@ public final class Jump extends RuntimeException {
 
   public static Jump failure(int status, String errorText) {
     return new Jump(Kind.FAILURE, status, errorText);
+  }
+
+  /** The failure for a usage error. A request for help shows the page that the manual has. */
+  public static Jump usage(
+      Options options, OptionException error, Function<String, Optional<String>> manual) {
+    Optional<String> help = error.isHelp() ? manual.apply(options.tool) : Optional.empty();
+    return failure(options.settings.exitCode(), help.orElse(String.valueOf(error.getMessage())));
   }
 
   public static Jump abort(String errorText) {

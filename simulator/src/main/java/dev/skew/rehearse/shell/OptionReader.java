@@ -76,8 +76,7 @@ final class OptionReader {
 
   private String unabbreviated(String typed) throws OptionException {
     if (typed.equals("--help")) {
-      throw new OptionException(
-          StandardTools.findPage(options.tool).orElse("see man " + options.tool), true);
+      throw help();
     }
     if (!isGnu) {
       throw undeclared("unknown flag: " + typed);
@@ -128,8 +127,7 @@ final class OptionReader {
       return undeclared("invalid option -- '" + letter + "'");
     }
     return letter == 'h'
-        ? new OptionException(
-            StandardTools.findPage(options.tool).orElse("see man " + options.tool), true)
+        ? help()
         : undeclared("unknown shorthand flag: '" + letter + "' in -" + rest);
   }
 
@@ -158,6 +156,11 @@ final class OptionReader {
       throw usage(missing);
     }
     return words.get(next++);
+  }
+
+  private OptionException help() {
+    String page = StandardTools.findPage(options.tool).orElse("see man " + options.tool);
+    return new OptionException(page, true);
   }
 
   private OptionException usage(String message) {

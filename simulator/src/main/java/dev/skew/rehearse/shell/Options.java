@@ -127,16 +127,6 @@ public final class Options {
   }
 
   /** The first name of the option that has this alias. */
-  /** The name of the tool. */
-  public String tool() {
-    return tool;
-  }
-
-  /** The exit status of a usage error. */
-  public int exitCode() {
-    return settings.exitCode();
-  }
-
   String name(String alias) {
     Option option = declared.get(alias);
     if (option == null) {

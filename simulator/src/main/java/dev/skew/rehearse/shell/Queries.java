@@ -1,8 +1,13 @@
 package dev.skew.rehearse.shell;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.dashboard.DashboardText;
 import dev.skew.observe.dashboard.Dashboards;
+import dev.skew.observe.lint.Finding;
+import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
@@ -58,6 +63,9 @@ public final class Queries {
 
   private static final int STEPS_PER_MILLISECOND = 10;
 
+  /** The scrape interval that the linter assumes. */
+  private static final long SCRAPE_MILLIS = 15_000;
+
   private static final String NO_SERIES = "no series";
 
   private final SiteRecorder site;
@@ -75,12 +83,12 @@ public final class Queries {
   }
 
   /** Replaces the default routing, which has no silences. */
-  public void connect(Supplier<Alertmanager> actual) {
+  void connect(Supplier<Alertmanager> actual) {
     alertmanager = actual;
   }
 
   /** Delegates SQL queries to the shell's caller. */
-  public void offload() {
+  void offload() {
     isOffloaded = true;
   }
 
@@ -116,7 +124,7 @@ public final class Queries {
     try {
       Expr parsed = engine.parse(expression);
       String answer = text(engine.instant(parsed, monitoring.series(), nowMillis));
-      String hints = PromqlHints.hints(expression) + unknownMetricHints(parsed, nowMillis);
+      String hints = lintHints(expression) + unknownMetricHints(parsed, nowMillis);
       String adapted = monitoring.builtInQueries().adapt(expression);
       if (answer.equals(NO_SERIES) && !adapted.equals(expression)) {
         hints += "hint: with this monitoring profile, try " + adapted + "\n";
@@ -169,13 +177,9 @@ public final class Queries {
       LabelMatcher name = LabelMatcher.equal(Labels.NAME, selector.metric());
       if (monitoring.series().select(List.of(name), 0, nowMillis).isEmpty()) {
         boolean isDropped = !monitoring.droppedMetrics(selector.metric()).isEmpty();
-        hints
-            .append(
-                isDropped
-                    ? "hint: the monitoring profile drops or renames "
-                    : "hint: no target exports ")
-            .append(selector.metric())
-            .append('\n');
+        String reason =
+            isDropped ? "the monitoring profile drops or renames " : "no target exports ";
+        hints.append("hint: " + reason + selector.metric() + "\n");
       }
     }
     expression.children().forEach(part -> hints.append(unknownMetricHints(part, nowMillis)));
@@ -189,40 +193,27 @@ public final class Queries {
     } else if (result instanceof PromqlResult.Text text) {
       out.append(text.value());
     } else if (result instanceof PromqlResult.Vector vector) {
-      vector
-          .samples()
-          .forEach(
-              sample ->
-                  out.append(sample.labels())
-                      .append(" => ")
-                      .append(FloatText.plain(sample.value()))
-                      .append('\n'));
+      for (var sample : vector.samples()) {
+        out.append(sample.labels() + " => " + FloatText.plain(sample.value()) + "\n");
+      }
     } else if (result instanceof PromqlResult.Matrix matrix) {
-      matrix
-          .series()
-          .forEach(
-              series -> {
-                out.append(series.labels()).append(" =>\n");
-                for (int i = 0; i < series.samples().size(); i++) {
-                  out.append(FloatText.plain(series.samples().valueAt(i)))
-                      .append(" @[")
-                      .append(Dates.iso(series.samples().millisAt(i)))
-                      .append("]\n");
-                  requirePrintable(out.length());
-                }
-              });
+      for (var series : matrix.series()) {
+        out.append(series.labels()).append(" =>\n");
+        for (int i = 0; i < series.samples().size(); i++) {
+          String time = Dates.iso(series.samples().millisAt(i));
+          out.append(FloatText.plain(series.samples().valueAt(i)) + " @[" + time + "]\n");
+          requirePrintable(out.length());
+        }
+      }
     }
     return out.isEmpty() ? NO_SERIES : out.toString();
   }
 
   public Turn sql(Call call) {
     String query = call.words().isEmpty() ? call.input() : String.join(" ", call.words());
-    return query.isBlank() ? Turn.fail(2, "usage: sql 'QUERY'; try SHOW TABLES") : ask(query);
-  }
-
-  /** Runs a SQL query on the current operational tables. */
-  Turn ask(String query) {
-    return ask(query, answer -> answer);
+    return query.isBlank()
+        ? Turn.fail(2, "usage: sql 'QUERY'; try SHOW TABLES")
+        : ask(query, answer -> answer);
   }
 
   /**
@@ -264,10 +255,7 @@ public final class Queries {
   private static Turn print(SqlAnswer answer) {
     StringBuilder hints = new StringBuilder();
     if (answer.isCut()) {
-      hints
-          .append("hint: output truncated to the first ")
-          .append(answer.rows().size())
-          .append(" rows\n");
+      hints.append("hint: output truncated to the first " + answer.rows().size() + " rows\n");
     }
     answer.hints().forEach(hint -> hints.append("hint: ").append(hint).append('\n'));
     return Turn.done(ShellAnswer.of(text(answer)).withHints(hints.toString()));
@@ -350,5 +338,25 @@ public final class Queries {
   /** Formats a value on one line, replacing control characters. */
   public static String shown(@Nullable Object value) {
     return value == null ? "NULL" : CONTROL.matcher(value.toString()).replaceAll(" ");
+  }
+
+  /** The rule linter's findings for a valid expression. */
+  private static String lintHints(String expression) {
+    String rule =
+        "groups: [{name: typed, rules: [{record: typed, expr: %s}]}]"
+            .formatted(JsonNodeFactory.instance.textNode(expression));
+    try {
+      List<Finding> findings =
+          RuleLint.findings(RuleFile.read("typed", rule, RuleFile.Dialect.DEFAULT), SCRAPE_MILLIS);
+      StringBuilder hints = new StringBuilder();
+      for (Finding each : findings) {
+        hints.append(
+            "hint: %s%n      suggestion: %s%n"
+                .formatted(each.problem().message(), each.suggestion()));
+      }
+      return hints.toString();
+    } catch (BadFileException e) {
+      return "";
+    }
   }
 }

@@ -7,8 +7,10 @@ import dev.skew.rehearse.simulation.AlertHistory;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
-/** The state shared by the tools of one shell. */
+/** The state shared by the tools of one shell, with the operations that only the shell may use. */
 public final class ToolSession implements ToolSpec.Session {
 
   private final Hosts hosts;
@@ -43,6 +45,33 @@ public final class ToolSession implements ToolSpec.Session {
 
   public WorkMeter meter() {
     return meter;
+  }
+
+  /** Replaces the default routing, which has no silences. */
+  public void connect(Supplier<Alertmanager> alertmanager) {
+    queries.connect(alertmanager);
+  }
+
+  /** Delegates SQL queries to the shell's caller, and limits CPU time. */
+  public void shareThread(LongSupplier threadCpuNanos) {
+    queries.offload();
+    meter.useClock(threadCpuNanos);
+  }
+
+  /** Whether a file shows simulated state. */
+  public boolean isSimulated(Call call, String path) {
+    return files.isSimulated(call, path);
+  }
+
+  /** Stores the output of a process substitution, and returns the action that discards it. */
+  public Runnable storePipe(Call call, String path, String text) throws FileException {
+    files.store(call, path, text, false);
+    return () -> files.discard(call.host(), path);
+  }
+
+  /** A view of an input for one tool, which may read it more than once. */
+  public static Input viewOf(Input input) {
+    return input.forTool();
   }
 
   @Override

@@ -53,17 +53,7 @@ public sealed interface Turn {
    *
    * @param work may run on any thread, and returns the continuation
    */
-  record Offload(Supplier<Supplier<Turn>> work) implements Turn {
-
-    /** The same work, followed by another function of its continuation. */
-    public Offload continuing(Function<Supplier<Turn>, Turn> next) {
-      return new Offload(
-          () -> {
-            Supplier<Turn> then = work.get();
-            return () -> next.apply(then);
-          });
-    }
-  }
+  record Offload(Supplier<Supplier<Turn>> work) implements Turn {}
 
   /** Continues with the final output, once it is available. */
   default Turn andThen(Function<ShellAnswer, Turn> next) {
@@ -87,7 +77,7 @@ public sealed interface Turn {
       return new Request(request.call(), answer -> request.then().apply(answer).andThen(next));
     }
     if (this instanceof Offload offload) {
-      return offload.continuing(then -> then.get().andThen(next));
+      return Steps.continuing(offload, then -> then.get().andThen(next));
     }
     return next.apply(((Done) this).answer());
   }

@@ -193,7 +193,7 @@ public final class VirtualFiles {
   }
 
   /** Whether a file belongs to a source. */
-  public boolean isSimulated(Call call, String path) {
+  boolean isSimulated(Call call, String path) {
     String absolute = resolve(call, path);
     List<VirtualFile> files =
         sources.stream().flatMap(source -> source.files(call.host()).stream()).toList();
@@ -218,7 +218,7 @@ public final class VirtualFiles {
   }
 
   /** Stores a file in a directory that need not exist, bypassing the sources. */
-  public void store(Call call, String path, String text, boolean isAppend) throws FileException {
+  void store(Call call, String path, String text, boolean isAppend) throws FileException {
     VirtualFile old = own(call.host()).get(path);
     FileText before =
         old != null && old.content() instanceof FileText kept ? kept : new FileText(meter);
@@ -242,7 +242,7 @@ public final class VirtualFiles {
     count += moreFiles;
   }
 
-  public void discard(@Nullable NodeId host, String path) {
+  void discard(@Nullable NodeId host, String path) {
     executables.remove(host + ":" + path);
     VirtualFile old = own(host).remove(path);
     if (old != null) {

@@ -30,7 +30,7 @@ public final class WorkMeter {
   }
 
   /** Also limits CPU time, which covers the work that a tool does not count. */
-  public void useClock(LongSupplier clock) {
+  void useClock(LongSupplier clock) {
     threadCpuNanos = clock;
   }
 

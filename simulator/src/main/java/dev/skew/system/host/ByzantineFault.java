@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -91,16 +92,14 @@ final class ByzantineFault {
     }
     Set<Untruth> kinds = EnumSet.noneOf(Untruth.class);
     for (String word : text.split(",", -1)) {
-      List<Untruth> found =
-          Arrays.stream(Untruth.values())
-              .filter(kind -> kind.label().equals(word))
-              .collect(Collectors.toList());
+      Optional<Untruth> found =
+          Arrays.stream(Untruth.values()).filter(kind -> kind.label().equals(word)).findFirst();
       if (found.isEmpty()) {
         throw new IllegalArgumentException(
             "must be a comma-separated list of %s, or %s, got %s"
                 .formatted(labels(EnumSet.allOf(Untruth.class), ", "), ALL_KEYWORD, text));
       }
-      kinds.addAll(found);
+      kinds.add(found.get());
     }
     return Collections.unmodifiableSet(kinds);
   }

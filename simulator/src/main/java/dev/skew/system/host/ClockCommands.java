@@ -1,5 +1,6 @@
 package dev.skew.system.host;
 
+import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.TimeFault;
 import dev.skew.world.fault.TimeFault.NtpState;
@@ -16,8 +17,6 @@ final class ClockCommands {
   private static final Pattern RELATIVE =
       Pattern.compile(
           "([+-]?)\\s*([0-9]{1,9})\\s*(sec|second|min|minute|hour|day|week)s?(\\s+ago)?");
-  private static final List<String> DAEMONS =
-      List.of("ntp", "ntpd", "ntpsec", "chrony", "chronyd", "systemd-timesyncd");
 
   /** The faults that implement {@code systemctl restart ntp}. */
   private static final List<Fault> RESTART =
@@ -94,7 +93,7 @@ final class ClockCommands {
     }
     String verb = words.next().text();
     String unit = words.hasNext() ? words.next().text().replaceFirst("\\.service$", "") : "";
-    if (!DAEMONS.contains(unit) || words.hasNext()) {
+    if (!HostTools.TIME_DAEMONS.contains(unit) || words.hasNext()) {
       throw new IllegalArgumentException(usage);
     }
     return switch (verb) {

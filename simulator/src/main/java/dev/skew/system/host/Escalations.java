@@ -29,8 +29,6 @@ import java.util.stream.Stream;
 /** {@code chaos escalate}: a team investigates a ticket, and fixes the defect that it locates. */
 final class Escalations {
 
-  private static final int MAX_EVIDENCE = 2000;
-
   /** An active fault that the team could fix. */
   private record Candidate(ActiveFault<Fault> active, Defect defect, List<NodeId> nodes) {}
 
@@ -83,10 +81,10 @@ final class Escalations {
   }
 
   private static String readEvidence(String text) {
-    String line = text.replace('"', '\'').replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
-    if (line.isEmpty() || line.length() > MAX_EVIDENCE) {
+    String line = Escalate.oneLine(text);
+    if (line.isEmpty() || line.length() > Escalate.MAX_EVIDENCE) {
       throw new IllegalArgumentException(
-          "must have 1 to " + MAX_EVIDENCE + " characters, got " + line.length());
+          "must have 1 to " + Escalate.MAX_EVIDENCE + " characters, got " + line.length());
     }
     return line;
   }
@@ -129,9 +127,8 @@ final class Escalations {
             escalate.evidence(),
             finding());
     cluster.trace().record(new TicketEvent(ticket, TicketEvent.Stage.OPENED));
-    cluster
-        .queue()
-        .schedule(cluster.tickets().open(ticket, policy.reply()), payload -> answer(ticket), null);
+    long dueNanos = cluster.tickets().open(ticket, policy.reply());
+    cluster.queue().schedule(dueNanos, payload -> answer(ticket), null);
   }
 
   private Ticket.Finding finding() {
@@ -182,12 +179,8 @@ final class Escalations {
         };
     reply(ticket, TicketEvent.Stage.ANSWERED, text);
     if (ticket.finding() == Ticket.Finding.CONFIRMED) {
-      cluster
-          .queue()
-          .schedule(
-              cluster.queue().nowNanos() + policy.repair().toNanos(),
-              payload -> resolve(ticket),
-              null);
+      long dueNanos = cluster.queue().nowNanos() + policy.repair().toNanos();
+      cluster.queue().schedule(dueNanos, payload -> resolve(ticket), null);
     }
   }
 

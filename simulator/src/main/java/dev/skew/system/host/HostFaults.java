@@ -4,9 +4,11 @@ import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Arguments;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.Verb;
 import dev.skew.world.host.HostFault;
 import dev.skew.world.host.HostFault.ConnectionFlood;
 import dev.skew.world.host.HostFault.CpuHog;
@@ -21,6 +23,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The {@code chaos host} faults: processes that exhaust a resource. */
 final class HostFaults {
@@ -84,92 +87,54 @@ final class HostFaults {
   private static final Flag<Integer> COUNT_LIMIT =
       Flag.count("limit", 0, "count at which it stops; 0 for no limit");
 
-  private static final Flag<String> CPU_PROCESS = process("report-job", "");
-  private static final Flag<String> IO_PROCESS = process("backup", "");
-  private static final Flag<String> MEMORY_PROCESS = process("metrics-agent", IN_SERVER);
-  private static final Flag<String> FD_PROCESS = process("log-shipper", IN_SERVER);
-  private static final Flag<String> LOG_PROCESS = process("audit-agent", "");
-  private static final Flag<String> INODE_PROCESS = process("mailer", "");
-  private static final Flag<String> FLOOD_PROCESS = process("prober", "");
-
   static final List<FaultType<?>> ALL =
       List.of(
           startsProcess(
-                  FaultType.of("host", "cpu-hog", CpuHog.class)
-                      .with(THREADS, CpuHog::threads)
-                      .with(CPU_PROCESS, CpuHog::process)
-                      .make(
-                          "start a process that keeps the CPUs busy",
-                          args -> new CpuHog(args.get(CPU_PROCESS), args.get(THREADS))))
+                  FaultType.of("host", "cpu-hog", CpuHog.class).with(THREADS, CpuHog::threads),
+                  process("report-job", ""),
+                  "start a process that keeps the CPUs busy",
+                  (process, args) -> new CpuHog(process, args.get(THREADS)))
               .drill(FaultClass.SLOW_NODE),
           startsProcess(
-                  FaultType.of("host", "io-hog", IoHog.class)
-                      .with(DEPTH, IoHog::depth)
-                      .with(IO_PROCESS, IoHog::process)
-                      .make(
-                          "start a process that saturates the disk",
-                          args -> new IoHog(args.get(IO_PROCESS), args.get(DEPTH))))
+                  FaultType.of("host", "io-hog", IoHog.class).with(DEPTH, IoHog::depth),
+                  process("backup", ""),
+                  "start a process that saturates the disk",
+                  (process, args) -> new IoHog(process, args.get(DEPTH)))
               .drill(FaultClass.DISK),
           startsProcess(
-                  FaultType.of("host", "memory-leak", MemoryLeak.class)
-                      .with(BYTE_RATE, MemoryLeak::perSecond)
-                      .with(BYTE_LIMIT, MemoryLeak::limit)
-                      .with(MEMORY_PROCESS, MemoryLeak::process)
-                      .make(
-                          "leak memory until the OOM killer acts",
-                          args ->
-                              new MemoryLeak(
-                                  args.get(MEMORY_PROCESS),
-                                  args.get(BYTE_RATE),
-                                  args.get(BYTE_LIMIT))))
+                  inBytes("memory-leak", MemoryLeak.class),
+                  process("metrics-agent", IN_SERVER),
+                  "leak memory until the OOM killer acts",
+                  (process, args) ->
+                      new MemoryLeak(process, args.get(BYTE_RATE), args.get(BYTE_LIMIT)))
               .drill(MEMORY),
           startsProcess(
-                  FaultType.of("host", "log-growth", LogGrowth.class)
-                      .with(BYTE_RATE, LogGrowth::perSecond)
-                      .with(BYTE_LIMIT, LogGrowth::limit)
-                      .with(LOG_PROCESS, LogGrowth::process)
-                      .make(
-                          "fill the root filesystem with a log file",
-                          args ->
-                              new LogGrowth(
-                                  args.get(LOG_PROCESS),
-                                  args.get(BYTE_RATE),
-                                  args.get(BYTE_LIMIT))))
+                  inBytes("log-growth", LogGrowth.class),
+                  process("audit-agent", ""),
+                  "fill the root filesystem with a log file",
+                  (process, args) ->
+                      new LogGrowth(process, args.get(BYTE_RATE), args.get(BYTE_LIMIT)))
               .drill(FaultClass.DISK),
           startsProcess(
-                  FaultType.of("host", "inode-leak", InodeLeak.class)
-                      .with(COUNT_RATE, InodeLeak::perSecond)
-                      .with(COUNT_LIMIT, HostFaults::countLimit)
-                      .with(INODE_PROCESS, InodeLeak::process)
-                      .make(
-                          "use up the inodes of the root filesystem",
-                          args ->
-                              new InodeLeak(
-                                  args.get(INODE_PROCESS),
-                                  args.get(COUNT_RATE),
-                                  args.get(COUNT_LIMIT))))
+                  counted("inode-leak", InodeLeak.class),
+                  process("mailer", ""),
+                  "use up the inodes of the root filesystem",
+                  (process, args) ->
+                      new InodeLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT)))
               .drill(FaultClass.DISK),
           startsProcess(
-                  FaultType.of("host", "fd-leak", DescriptorLeak.class)
-                      .with(COUNT_RATE, DescriptorLeak::perSecond)
-                      .with(COUNT_LIMIT, HostFaults::countLimit)
-                      .with(FD_PROCESS, DescriptorLeak::process)
-                      .make(
-                          "leak file descriptors",
-                          args ->
-                              new DescriptorLeak(
-                                  args.get(FD_PROCESS),
-                                  args.get(COUNT_RATE),
-                                  args.get(COUNT_LIMIT))))
+                  counted("fd-leak", DescriptorLeak.class),
+                  process("log-shipper", IN_SERVER),
+                  "leak file descriptors",
+                  (process, args) ->
+                      new DescriptorLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT)))
               .drill(DESCRIPTORS),
           startsProcess(
                   FaultType.of("host", "connection-flood", ConnectionFlood.class)
-                      .with(COUNT_RATE, ConnectionFlood::perSecond)
-                      .with(FLOOD_PROCESS, ConnectionFlood::process)
-                      .make(
-                          "fill the connection tracking table",
-                          args ->
-                              new ConnectionFlood(args.get(FLOOD_PROCESS), args.get(COUNT_RATE))))
+                      .with(COUNT_RATE, ConnectionFlood::perSecond),
+                  process("prober", ""),
+                  "fill the connection tracking table",
+                  (process, args) -> new ConnectionFlood(process, args.get(COUNT_RATE)))
               .drill(CONNTRACK));
 
   private HostFaults() {}
@@ -182,27 +147,42 @@ final class HostFaults {
     return Flag.name("process", "name of the process" + helpSuffix).withDefault(fallback);
   }
 
-  private static int countLimit(HostFault.Growth fault) {
-    return (int) fault.limit();
+  private static <F extends HostFault.Growth> Verb.Builder<F> inBytes(String name, Class<F> type) {
+    return FaultType.of("host", name, type)
+        .with(BYTE_RATE, F::perSecond)
+        .with(BYTE_LIMIT, F::limit);
   }
 
-  private static <F extends HostFault> FaultType<F> startsProcess(FaultType<F> type) {
-    return type.refuse(
-            active -> NodeFaults.refuseClients(active).or(() -> refuseDuplicateProcess(active)))
+  private static <F extends HostFault.Growth> Verb.Builder<F> counted(String name, Class<F> type) {
+    return FaultType.of("host", name, type)
+        .with(COUNT_RATE, F::perSecond)
+        .with(COUNT_LIMIT, fault -> (int) fault.limit());
+  }
+
+  private static <F extends HostFault> FaultType<F> startsProcess(
+      Verb.Builder<F> builder,
+      Flag<String> process,
+      String summary,
+      BiFunction<String, Arguments, F> make) {
+    return builder
+        .with(process, F::process)
+        .make(summary, args -> make.apply(args.get(process), args))
+        .refuse(HostFaults::refuseDuplicateProcess)
         .apply(HostFaults::start);
   }
 
   private static Optional<Reason> refuseDuplicateProcess(ActiveFault<? extends HostFault> active) {
     String name = active.fault().process();
-    for (NodeId node : active.nodes()) {
-      OperatingSystem host = host(active, node);
-      if (name.equals(host.unit())
-          || host.neighbors().stream()
-              .anyMatch(each -> !each.isInServer() && each.name().equals(name))) {
-        return Optional.of(HostReason.PROCESS_EXISTS.with(node, name));
-      }
-    }
-    return Optional.empty();
+    return NodeFaults.refuseFirst(
+        active,
+        node -> runs(host(active, node), name),
+        node -> HostReason.PROCESS_EXISTS.with(node, name));
+  }
+
+  private static boolean runs(OperatingSystem host, String name) {
+    return name.equals(host.unit())
+        || host.neighbors().stream()
+            .anyMatch(each -> !each.isInServer() && each.name().equals(name));
   }
 
   private static void start(ActiveFault<? extends HostFault> active) {

@@ -2,7 +2,7 @@ package dev.skew.system.host;
 
 import dev.skew.kernel.ReasonCode;
 
-/** Errors of the {@code chaos host} commands. */
+/** Errors of the commands for hosts and their clocks. */
 enum HostReason implements ReasonCode {
   PROCESS_EXISTS("{0} already has a process {1}; choose another name with --process"),
   NO_SUCH_PROCESS("{0} runs no process {1}; list its processes with ps"),
@@ -15,7 +15,14 @@ enum HostReason implements ReasonCode {
   TOO_MANY_TICKETS("a run is limited to {0} tickets"),
   NO_CONFIG_FILE("{0} has no configuration file {1}"),
   UNSUPPORTED_SETTING("not supported: {0}"),
-  NO_SUCH_FILE("{0} has no removable file {1}; list its files with du");
+  NO_SUCH_FILE("{0} has no removable file {1}; list its files with du"),
+  NO_TIME_DAEMON("{0} has no time daemon; set clocks.default.ntp.enabled"),
+  TIME_DAEMON_STOPPED("the time daemon of {0} is not running; start it first"),
+  NOT_CHRONY("{0} runs ntpd, which has no makestep; use chaos time ntp --state sync"),
+  TIME_SOURCE_NOT_USED("none of the selected nodes uses the time source {0}"),
+  TIME_SOURCE_PRESENT("the selected nodes already use the time source {0}"),
+  TIME_SOURCE_SILENT("the time source {0} does not answer"),
+  TOO_MANY_TIME_SOURCES("cannot add {0}: a cluster can have at most {1} time sources");
 
   private final String template;
 

@@ -89,13 +89,10 @@ final class HostRepairs {
                 .findFirst();
     return type.refuse(
             active ->
-                NodeFaults.refuseClients(active)
-                    .or(
-                        () ->
-                            active.nodes().stream()
-                                .filter(node -> target.apply(active, node).isEmpty())
-                                .findFirst()
-                                .map(node -> missing.apply(active.fault(), node))))
+                NodeFaults.refuseFirst(
+                    active,
+                    node -> target.apply(active, node).isEmpty(),
+                    node -> missing.apply(active.fault(), node)))
         .apply(
             active -> {
               for (NodeId node : active.nodes()) {

@@ -1,5 +1,6 @@
 package dev.skew.system.host;
 
+import static dev.skew.rehearse.tune.PlannedFault.once;
 import static dev.skew.rehearse.tune.PlannedFault.repeated;
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
@@ -31,6 +32,9 @@ import dev.skew.world.clock.TimeSources;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.NodeFault.Crash;
 import dev.skew.world.fault.NodeSelector.Count;
+import dev.skew.world.fault.TimeFault.Drift;
+import dev.skew.world.fault.TimeFault.Jump;
+import dev.skew.world.fault.TimeSourceFault;
 import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Words;
@@ -94,7 +98,8 @@ public final class HostSystem
     Map<String, Function<Words, List<Fault>>> commands = new LinkedHashMap<>();
     commands.put("tc", NetemCommand::parse);
     commands.put("iptables", FirewallCommand::parse);
-    commands.putAll(TimeSupport.hostCommands());
+    commands.put("date", ClockCommands::date);
+    commands.put("ntpdate", ClockCommands::ntpdate);
     commands.put("systemctl", ClockCommands::systemctl);
     return commands;
   }
@@ -112,7 +117,7 @@ public final class HostSystem
 
   @Override
   public Optional<LogLine> logLine(TraceEvent event) {
-    return HostLogLines.of(event);
+    return Optional.ofNullable(HostLogLines.of(event));
   }
 
   @Override
@@ -122,7 +127,7 @@ public final class HostSystem
 
   @Override
   public List<ToolSpec> tools() {
-    return Stream.concat(HostTools.ALL.stream(), TimeSupport.tools().stream()).toList();
+    return HostTools.ALL;
   }
 
   @Override
@@ -139,16 +144,11 @@ public final class HostSystem
     }
     // Addresses are assigned in the order in which the nodes declare their servers.
     TimeSources sources = new TimeSources();
-    scenario
-        .topology()
-        .members()
-        .forEach(
-            member ->
-                clocks
-                    .of(member.id().name())
-                    .ntp()
-                    .servers()
-                    .forEach(server -> sources.declare(server.name(), server.stratum(), 0)));
+    for (var member : scenario.topology().members()) {
+      for (var server : clocks.of(member.id().name()).ntp().servers()) {
+        sources.declare(server.name(), server.stratum(), 0);
+      }
+    }
     return ntp.servers().stream()
         .flatMap(
             server -> ChronyExporter.stateSeries(sources.resolve(server.name()).server()).stream())
@@ -158,7 +158,7 @@ public final class HostSystem
   @Override
   public List<PlannedSystem> plans() {
     return List.of(
-        TimeSupport.plan(),
+        clockPlan(),
         PlannedSystem.of(
             Subject.HOSTS,
             ScrapeJob.NODE,
@@ -211,5 +211,30 @@ public final class HostSystem
                 "host-nic-errors",
                 "the interface of one host loses 5% of its frames",
                 chaos(NicFaults.Errors.class).on(new Count(1)))));
+  }
+
+  private static PlannedSystem clockPlan() {
+    return PlannedSystem.of(
+        Subject.CLOCKS,
+        ScrapeJob.NODE,
+        sustained(
+            "clock-drift",
+            "one clock gains 50ms per minute, more than NTP can slew",
+            chaos(Drift.class).with("rate", "+50ms/min").on(new Count(1))),
+        once(
+            "clock-step",
+            "one clock jumps 5m ahead, until NTP corrects it",
+            chaos(new Jump(Duration.ofMinutes(5))).on(new Count(1))),
+        once(
+            "clock-unsynchronized",
+            "one clock jumps 30m ahead, which makes ntpd exit",
+            chaos(new Jump(Duration.ofMinutes(30))).on(new Count(1))),
+        sustained(
+            "time-source-wrong",
+            "the only NTP server is 30s ahead, and all clocks follow it",
+            chaos(TimeSourceFault.class)
+                .with("name", "pool.ntp.org")
+                .with("state", "wrong")
+                .with("error", "+30s")));
   }
 }

@@ -8,6 +8,9 @@ import dev.skew.world.fault.FaultTargets.Mending;
 import dev.skew.world.fault.NetworkFault;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.host.Firewall;
+import dev.skew.world.host.Firewall.Chain;
+import dev.skew.world.host.Firewall.Rule;
+import dev.skew.world.host.Firewall.Target;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +54,7 @@ final class Impairment {
   }
 
   /** Installs one firewall rule on the selected hosts. */
-  static void start(ActiveFault<?> active, NetworkFault effect, Firewall.Rule rule, int position) {
+  static void start(ActiveFault<?> active, NetworkFault effect, Rule rule, int position) {
     Impairment impairment = new Impairment(active, effect);
     active.nodes().forEach(node -> impairment.addRule(node, rule, position));
     impairment.isLive = true;
@@ -72,15 +75,12 @@ final class Impairment {
             ? new Links(peers, List.of(node), false)
             : new Links(List.of(node), peers, direction == Direction.BOTH));
     if (hasHost && effect.cause() == Cause.QDISC) {
-      removals.add(
-          HostFaults.host(active, node)
-              .qdisc()
-              .add(
-                  effect,
-                  () -> {
-                    fixed.remove(node);
-                    refresh();
-                  }));
+      Runnable onDelete =
+          () -> {
+            fixed.remove(node);
+            refresh();
+          };
+      removals.add(HostFaults.host(active, node).qdisc().add(effect, onDelete));
     }
   }
 
@@ -91,21 +91,15 @@ final class Impairment {
     for (int i = 0; i < (isAll ? 1 : peers.size()); i++) {
       NodeId peer = isAll ? null : peers.get(i);
       if (effect.reach().direction() != Direction.OUTBOUND) {
-        addRule(
-            node,
-            new Firewall.Rule(Firewall.Chain.INPUT, peer, null, probability, Firewall.Target.DROP),
-            0);
+        addRule(node, new Rule(Chain.INPUT, peer, null, probability, Target.DROP), 0);
       }
       if (effect.reach().direction() != Direction.INBOUND) {
-        addRule(
-            node,
-            new Firewall.Rule(Firewall.Chain.OUTPUT, null, peer, probability, Firewall.Target.DROP),
-            0);
+        addRule(node, new Rule(Chain.OUTPUT, null, peer, probability, Target.DROP), 0);
       }
     }
   }
 
-  private void addRule(NodeId node, Firewall.Rule rule, int position) {
+  private void addRule(NodeId node, Rule rule, int position) {
     Firewall.Entry entry = HostFaults.host(active, node).firewall().add(rule, position, onChange);
     rules.computeIfAbsent(node, absent -> new ArrayList<>()).add(entry);
     removals.add(entry::remove);
@@ -113,9 +107,9 @@ final class Impairment {
 
   private boolean hasAcceptRule(NodeId node) {
     Firewall firewall = HostFaults.host(active, node).firewall();
-    return Stream.of(Firewall.Chain.values())
+    return Stream.of(Chain.values())
         .flatMap(chain -> firewall.chain(chain).stream())
-        .anyMatch(each -> each.rule().target() == Firewall.Target.ACCEPT);
+        .anyMatch(each -> each.rule().target() == Target.ACCEPT);
   }
 
   /**
@@ -149,7 +143,7 @@ final class Impairment {
     fixed.values().stream().reduce(Impairment::union).ifPresent(links::add);
     rules.forEach(
         (node, entries) -> {
-          for (Firewall.Chain chain : Firewall.Chain.values()) {
+          for (Chain chain : Chain.values()) {
             List<NodeId> peers =
                 entries.stream()
                     .filter(each -> each.rule().chain() == chain)
@@ -157,7 +151,7 @@ final class Impairment {
                     .toList();
             if (!peers.isEmpty()) {
               links.add(
-                  chain == Firewall.Chain.INPUT
+                  chain == Chain.INPUT
                       ? new Links(peers, List.of(node), false)
                       : new Links(List.of(node), peers, false));
             }

@@ -61,7 +61,7 @@ final class NetworkActions {
                           args.get(TARGET),
                           args.get(POSITION)))
               .validate(NetworkActions::checkAddresses)
-              .refuse(active -> NodeFaults.refuseClients(active).or(() -> refuseFullChain(active)))
+              .refuse(NetworkActions::refuseFullChain)
               .apply(NetworkActions::add)
               .drill(FaultClass.PARTITION)
               .drillIf(rule -> rule.probability() < 1, FaultClass.LOSS),
@@ -72,8 +72,7 @@ final class NetworkActions {
               .make(
                   "delete a firewall rule",
                   args -> new DeleteRule(args.get(CHAIN), args.get(NUMBER)))
-              .refuse(
-                  active -> NodeFaults.refuseClients(active).or(() -> refuseMissingRule(active)))
+              .refuse(NetworkActions::refuseMissingRule)
               .apply(NetworkActions::delete),
           FaultType.of("firewall", "flush", Flush.class)
               .atOnce()
@@ -100,35 +99,26 @@ final class NetworkActions {
   }
 
   private static Optional<Reason> refuseFullChain(ActiveFault<AddRule> active) {
-    return active.nodes().stream()
-        .filter(node -> firewall(active, node).chain(active.fault().chain()).size() >= MAX_RULES)
-        .findFirst()
-        .map(node -> HostReason.TOO_MANY_RULES.with(node, MAX_RULES));
+    return NodeFaults.refuseFirst(
+        active,
+        node -> firewall(active, node).chain(active.fault().chain()).size() >= MAX_RULES,
+        node -> HostReason.TOO_MANY_RULES.with(node, MAX_RULES));
   }
 
   private static Optional<Reason> refuseMissingRule(ActiveFault<DeleteRule> active) {
-    DeleteRule rule = active.fault();
-    return active.nodes().stream()
-        .filter(
-            node ->
-                rule.number() < 1
-                    || rule.number() > firewall(active, node).chain(rule.chain()).size())
-        .findFirst()
-        .map(node -> HostReason.NO_SUCH_RULE.with(node, rule.number()));
+    int number = active.fault().number();
+    return NodeFaults.refuseFirst(
+        active,
+        node -> number < 1 || number > firewall(active, node).chain(active.fault().chain()).size(),
+        node -> HostReason.NO_SUCH_RULE.with(node, number));
   }
 
   private static void add(ActiveFault<AddRule> active) {
     AddRule add = active.fault();
-    Impairment.start(
-        active,
-        add.effect(),
-        new Firewall.Rule(
-            add.chain(),
-            named(active, add.source()),
-            named(active, add.destination()),
-            add.probability(),
-            add.target()),
-        add.position());
+    NodeId from = named(active, add.source());
+    NodeId to = named(active, add.destination());
+    Firewall.Rule rule = new Firewall.Rule(add.chain(), from, to, add.probability(), add.target());
+    Impairment.start(active, add.effect(), rule, add.position());
   }
 
   private static @Nullable NodeId named(ActiveFault<?> active, String name) {

@@ -24,10 +24,10 @@ import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.SearchEntry;
 import dev.skew.world.fault.spi.Verb;
-import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The {@code chaos network} commands. */
 final class NetworkFaults {
@@ -82,23 +82,20 @@ final class NetworkFaults {
                   SearchEntry.perRole(
                           "one-way partition", "--direction outbound", "--direction inbound")
                       .exceptAll()),
-          onLinks(
-                  reach(
-                          FaultType.of("network", "delay", Delay.class)
-                              .onAllNodes()
-                              .with(LATENCY, Delay::latency)
-                              .with(JITTER, Delay::jitter)
-                              .with(CORRELATION, Delay::correlation)
-                              .with(SPREAD, Delay::spread))
-                      .make(
-                          "add network latency",
-                          args ->
-                              new Delay(
-                                  args.get(LATENCY),
-                                  args.get(JITTER),
-                                  args.get(CORRELATION),
-                                  args.get(SPREAD),
-                                  reach(args))))
+          impairment(
+                  FaultType.of("network", "delay", Delay.class)
+                      .with(LATENCY, Delay::latency)
+                      .with(JITTER, Delay::jitter)
+                      .with(CORRELATION, Delay::correlation)
+                      .with(SPREAD, Delay::spread),
+                  "add network latency",
+                  args ->
+                      new Delay(
+                          args.get(LATENCY),
+                          args.get(JITTER),
+                          args.get(CORRELATION),
+                          args.get(SPREAD),
+                          reach(args)))
               .drill(FaultClass.DELAY)
               .search(
                   SearchEntry.perRole(
@@ -107,21 +104,18 @@ final class NetworkFaults {
                       "--latency 250ms",
                       "--latency 1s",
                       "--latency 3s")),
-          onLinks(
-                  reach(
-                          FaultType.of("network", "loss", Loss.class)
-                              .onAllNodes()
-                              .with(PROBABILITY, Loss::probability)
-                              .with(CORRELATION, Loss::correlation)
-                              .with(BURST, Loss::burst))
-                      .make(
-                          "drop packets",
-                          args ->
-                              new Loss(
-                                  args.get(PROBABILITY),
-                                  args.get(CORRELATION),
-                                  args.get(BURST),
-                                  reach(args))))
+          impairment(
+                  FaultType.of("network", "loss", Loss.class)
+                      .with(PROBABILITY, Loss::probability)
+                      .with(CORRELATION, Loss::correlation)
+                      .with(BURST, Loss::burst),
+                  "drop packets",
+                  args ->
+                      new Loss(
+                          args.get(PROBABILITY),
+                          args.get(CORRELATION),
+                          args.get(BURST),
+                          reach(args)))
               .drill(FaultClass.LOSS)
               .drillIf(fault -> fault.probability() == 1, FaultClass.PARTITION, FaultClass.LOSS)
               .search(
@@ -131,55 +125,36 @@ final class NetworkFaults {
                       "--probability 25%",
                       "--probability 60%",
                       "--probability 90%")),
-          onLinks(
-                  reach(
-                          FaultType.of("network", "duplicate", Duplicate.class)
-                              .onAllNodes()
-                              .with(PROBABILITY, Duplicate::probability)
-                              .with(CORRELATION, Duplicate::correlation))
-                      .make(
-                          "duplicate packets",
-                          args ->
-                              new Duplicate(
-                                  args.get(PROBABILITY), args.get(CORRELATION), reach(args))))
+          impairment(
+                  FaultType.of("network", "duplicate", Duplicate.class)
+                      .with(PROBABILITY, Duplicate::probability)
+                      .with(CORRELATION, Duplicate::correlation),
+                  "duplicate packets",
+                  args -> new Duplicate(args.get(PROBABILITY), args.get(CORRELATION), reach(args)))
               .drill(FaultClass.DUPLICATES),
-          onLinks(
-                  reach(
-                          FaultType.of("network", "reorder", Reorder.class)
-                              .onAllNodes()
-                              .with(PROBABILITY, Reorder::probability)
-                              .with(CORRELATION, Reorder::correlation)
-                              .with(GAP, Reorder::gap))
-                      .make(
-                          "reorder packets",
-                          args ->
-                              new Reorder(
-                                  args.get(PROBABILITY),
-                                  args.get(CORRELATION),
-                                  args.get(GAP),
-                                  reach(args))))
+          impairment(
+                  FaultType.of("network", "reorder", Reorder.class)
+                      .with(PROBABILITY, Reorder::probability)
+                      .with(CORRELATION, Reorder::correlation)
+                      .with(GAP, Reorder::gap),
+                  "reorder packets",
+                  args ->
+                      new Reorder(
+                          args.get(PROBABILITY), args.get(CORRELATION), args.get(GAP), reach(args)))
               .drill(FaultClass.REORDERING),
           // A packet with a wrong checksum is dropped, so it looks like a loss.
-          onLinks(
-                  reach(
-                          FaultType.of("network", "corrupt", Corrupt.class)
-                              .onAllNodes()
-                              .with(PROBABILITY, Corrupt::probability)
-                              .with(CORRELATION, Corrupt::correlation))
-                      .make(
-                          "corrupt packets",
-                          args ->
-                              new Corrupt(
-                                  args.get(PROBABILITY), args.get(CORRELATION), reach(args))))
+          impairment(
+                  FaultType.of("network", "corrupt", Corrupt.class)
+                      .with(PROBABILITY, Corrupt::probability)
+                      .with(CORRELATION, Corrupt::correlation),
+                  "corrupt packets",
+                  args -> new Corrupt(args.get(PROBABILITY), args.get(CORRELATION), reach(args)))
               .drill(FaultClass.LOSS),
-          onLinks(
-                  reach(
-                          FaultType.of("network", "bandwidth", Bandwidth.class)
-                              .onAllNodes()
-                              .with(RATE_LIMIT, Bandwidth::bitsPerSecond))
-                      .make(
-                          "limit link bandwidth",
-                          args -> new Bandwidth(args.get(RATE_LIMIT), reach(args))))
+          impairment(
+                  FaultType.of("network", "bandwidth", Bandwidth.class)
+                      .with(RATE_LIMIT, Bandwidth::bitsPerSecond),
+                  "limit link bandwidth",
+                  args -> new Bandwidth(args.get(RATE_LIMIT), reach(args)))
               .drill(FaultClass.DELAY)
               .search(
                   SearchEntry.perRole(
@@ -191,6 +166,12 @@ final class NetworkFaults {
               .apply(NetworkFaults::heal));
 
   private NetworkFaults() {}
+
+  /** Completes a fault of links that applies to all nodes by default. */
+  private static <F extends NetworkFault> FaultType<F> impairment(
+      Verb.Builder<F> builder, String summary, Function<Arguments, F> make) {
+    return onLinks(reach(builder.onAllNodes()).make(summary, make));
+  }
 
   private static <F extends NetworkFault> Verb.Builder<F> reach(Verb.Builder<F> builder) {
     return builder
@@ -225,14 +206,8 @@ final class NetworkFaults {
   /** A fault that also applies to other nodes continues on those. */
   private static void heal(ActiveFault<Heal> heal) {
     for (ActiveFault<Fault> fault : heal.active(Fault.class)) {
-      if (!(fault.fault() instanceof NetworkFault || fault.fault() instanceof HostAction.AddRule)) {
-        continue;
-      }
-      List<NodeId> rest = fault.nodesExcept(heal.nodes());
-      if (rest.isEmpty()) {
-        fault.end();
-      } else if (rest.size() < fault.nodes().size()) {
-        fault.reapply(rest, heal.choices());
+      if (fault.fault() instanceof NetworkFault || fault.fault() instanceof HostAction.AddRule) {
+        NodeFaults.repair(fault, heal);
       }
     }
   }

@@ -81,14 +81,7 @@ final class NicFaults {
   }
 
   private static void reset(ActiveFault<ResetNic> reset) {
-    for (ActiveFault<Errors> fault : reset.active(Errors.class)) {
-      List<NodeId> rest = fault.nodesExcept(reset.nodes());
-      if (rest.isEmpty()) {
-        fault.end();
-      } else if (rest.size() < fault.nodes().size()) {
-        fault.reapply(rest, reset.choices());
-      }
-    }
+    reset.active(Errors.class).forEach(fault -> NodeFaults.repair(fault, reset));
     reset.nodes().forEach(node -> count(reset, node));
   }
 }

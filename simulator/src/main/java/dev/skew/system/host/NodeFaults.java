@@ -23,6 +23,8 @@ import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The {@code chaos node} commands that affect a process, its CPU or its disk. */
 final class NodeFaults {
@@ -115,6 +117,23 @@ final class NodeFaults {
         .map(Refusal.CLIENT_WITHOUT_HOST::with);
   }
 
+  /** Refuses clients, and then the first node that has a problem. */
+  static Optional<Reason> refuseFirst(
+      ActiveFault<?> active, Predicate<NodeId> hasProblem, Function<NodeId, Reason> reason) {
+    return refuseClients(active)
+        .or(() -> active.nodes().stream().filter(hasProblem).findFirst().map(reason));
+  }
+
+  /** Ends a fault on the nodes of a repair, and applies it again to the others. */
+  static void repair(ActiveFault<?> fault, ActiveFault<?> repair) {
+    List<NodeId> rest = fault.nodesExcept(repair.nodes());
+    if (rest.isEmpty()) {
+      fault.end();
+    } else if (rest.size() < fault.nodes().size()) {
+      fault.reapply(rest, repair.choices());
+    }
+  }
+
   private static Optional<Reason> refuseDiskless(ActiveFault<Disk> active) {
     return active.nodes().stream().anyMatch(active.targets()::keepsOnDisk)
         ? Optional.empty()
@@ -143,9 +162,7 @@ final class NodeFaults {
     FaultTargets targets = active.targets();
     List<NodeId> running = active.nodes().stream().filter(targets::isUp).toList();
     List<NodeId> down = active.nodesExcept(running);
-    active.active(Fault.class).stream()
-        .filter(each -> each.fault().holdsDown())
-        .forEach(each -> each.release(down));
+    releaseHolds(active, down);
     down.forEach(targets::restart);
     targets
         .find(Cluster.class)
@@ -159,7 +176,13 @@ final class NodeFaults {
     }
   }
 
-  private static void restartAfterFault(ActiveFault<?> ended) {
+  static void releaseHolds(ActiveFault<?> active, List<NodeId> nodes) {
+    active.active(Fault.class).stream()
+        .filter(each -> each.fault().holdsDown())
+        .forEach(each -> each.release(nodes));
+  }
+
+  static void restartAfterFault(ActiveFault<?> ended) {
     ended.nodes().forEach(ended::restartUnlessHeld);
   }
 

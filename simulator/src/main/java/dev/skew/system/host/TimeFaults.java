@@ -155,20 +155,20 @@ final class TimeFaults {
         !source.isEmpty()
             && active.nodes().stream()
                 .anyMatch(node -> TimeSourceFaults.clocks(active).query(node, source).isEmpty());
-    return isSilent ? Optional.of(TimeReason.TIME_SOURCE_SILENT.with(source)) : Optional.empty();
+    return isSilent ? Optional.of(HostReason.TIME_SOURCE_SILENT.with(source)) : Optional.empty();
   }
 
   private static Optional<Reason> refuseDaemon(ActiveFault<?> active, boolean needsChrony) {
     for (NodeId node : active.nodes()) {
       TimeDaemon daemon = TimeSourceFaults.clocks(active).daemonOf(node);
       if (daemon == null) {
-        return Optional.of(TimeReason.NO_TIME_DAEMON.with(node));
+        return Optional.of(HostReason.NO_TIME_DAEMON.with(node));
       }
       if (needsChrony && !daemon.isChrony()) {
-        return Optional.of(TimeReason.NOT_CHRONY.with(node));
+        return Optional.of(HostReason.NOT_CHRONY.with(node));
       }
       if (!daemon.isRunning()) {
-        return Optional.of(TimeReason.TIME_DAEMON_STOPPED.with(node));
+        return Optional.of(HostReason.TIME_DAEMON_STOPPED.with(node));
       }
     }
     return Optional.empty();

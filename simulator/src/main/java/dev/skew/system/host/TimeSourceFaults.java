@@ -4,6 +4,7 @@ import dev.skew.kernel.Reason;
 import dev.skew.rehearse.cluster.ClusterClocks;
 import dev.skew.rehearse.scenario.ClockSettings;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.clock.NodeSources;
 import dev.skew.world.clock.TimeSources;
 import dev.skew.world.fault.FaultScope;
@@ -25,14 +26,11 @@ import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that make an NTP server fail, and that change which servers nodes use. */
 final class TimeSourceFaults {
-
-  private static final Pattern HOST = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._:-]{0,252}");
 
   private static final Flag<String> NAME = host("name", null, "name of the NTP server");
   private static final Flag<State> STATE =
@@ -112,7 +110,7 @@ final class TimeSourceFaults {
         .filter(name -> !known.contains(name))
         .skip(Math.max(0, TimeSources.MAX_NAMES - known.size()))
         .findFirst()
-        .map(name -> TimeReason.TOO_MANY_TIME_SOURCES.with(name, TimeSources.MAX_NAMES));
+        .map(name -> HostReason.TOO_MANY_TIME_SOURCES.with(name, TimeSources.MAX_NAMES));
   }
 
   private static void configure(ActiveFault<TimeAct.Configure> active) {
@@ -130,16 +128,12 @@ final class TimeSourceFaults {
     return new Flag<>(name, "HOST", TimeSourceFaults::readHost, text -> text, fallback, help);
   }
 
-  static boolean isHost(String text) {
-    return HOST.matcher(text).matches();
-  }
-
   static ClusterClocks clocks(ActiveFault<?> active) {
     return active.get(Cluster.class).clocks();
   }
 
   private static String readHost(String text) {
-    if (!isHost(text)) {
+    if (!HostTools.isHost(text)) {
       throw new IllegalArgumentException("must be a host name such as ntp-1.internal, got " + text);
     }
     return text;
@@ -190,11 +184,11 @@ final class TimeSourceFaults {
     List<String> names = clocks.sources().names();
     if (names.size() >= TimeSources.MAX_NAMES && !names.contains(action.name())) {
       return Optional.of(
-          TimeReason.TOO_MANY_TIME_SOURCES.with(action.name(), TimeSources.MAX_NAMES));
+          HostReason.TOO_MANY_TIME_SOURCES.with(action.name(), TimeSources.MAX_NAMES));
     }
     return active.nodes().stream()
             .allMatch(node -> uses(clocks, node, action.name(), action.isTemporary()))
-        ? Optional.of(TimeReason.TIME_SOURCE_PRESENT.with(action.name()))
+        ? Optional.of(HostReason.TIME_SOURCE_PRESENT.with(action.name()))
         : Optional.empty();
   }
 
@@ -209,7 +203,7 @@ final class TimeSourceFaults {
                         || uses(clocks, node, action.name(), action.isTemporary()));
     return isUsed
         ? Optional.empty()
-        : Optional.of(TimeReason.TIME_SOURCE_NOT_USED.with(action.name()));
+        : Optional.of(HostReason.TIME_SOURCE_NOT_USED.with(action.name()));
   }
 
   /** Whether a node's daemon polls a source or, if not {@code byDaemon}, its file lists it. */

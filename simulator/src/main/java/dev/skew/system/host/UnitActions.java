@@ -3,7 +3,6 @@ package dev.skew.system.host;
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.UnitAct;
 import dev.skew.world.fault.spi.ActiveFault;
@@ -39,7 +38,7 @@ final class UnitActions {
               .make("stop the server until it is started", args -> new UnitAct.Stop())
               .refuse(UnitActions::refuse)
               .apply(active -> active.nodes().forEach(node -> terminate(active, node, STAY_DOWN)))
-              .undo(UnitActions::restartAfterFault),
+              .undo(NodeFaults::restartAfterFault),
           FaultType.of("unit", "restart", UnitAct.Restart.class)
               .atOnce()
               .make("restart the server on a running machine", args -> new UnitAct.Restart())
@@ -56,32 +55,24 @@ final class UnitActions {
               .make("reboot a running machine, which takes 45s", args -> new UnitAct.Reboot())
               .refuse(UnitActions::refuse)
               .apply(UnitActions::reboot)
-              .undo(UnitActions::restartAfterFault));
+              .undo(NodeFaults::restartAfterFault));
 
   private UnitActions() {}
 
   private static Optional<Reason> refuse(ActiveFault<?> active) {
-    return NodeFaults.refuseClients(active)
-        .or(
-            () ->
-                active.nodes().stream()
-                    .filter(active::isMachineDown)
-                    .findFirst()
-                    .map(HostReason.MACHINE_DOWN::with));
+    return NodeFaults.refuseFirst(active, active::isMachineDown, HostReason.MACHINE_DOWN::with);
   }
 
   private static Optional<Reason> refuseStopped(ActiveFault<?> active) {
-    return active.nodes().stream()
-        .filter(node -> !server(active, node).isUp())
-        .findFirst()
-        .map(HostReason.NOT_RUNNING::with);
+    return NodeFaults.refuseFirst(
+        active, node -> !server(active, node).isUp(), HostReason.NOT_RUNNING::with);
   }
 
   private static void start(ActiveFault<?> active, NodeId node) {
     if (active.isStopped(node)) {
       kill(active, node); // it may still be shutting down
     }
-    releaseHolds(active, node);
+    NodeFaults.releaseHolds(active, List.of(node));
     active.targets().restart(node);
   }
 
@@ -140,7 +131,7 @@ final class UnitActions {
   private static void reboot(ActiveFault<UnitAct.Reboot> active) {
     for (NodeId node : active.nodes()) {
       releasePauses(active, node);
-      releaseHolds(active, node);
+      NodeFaults.releaseHolds(active, List.of(node));
       // The kernel flushes the process's pending writes before the power goes off.
       kill(active, node);
       active.targets().crash(node, NodeFault.CrashKind.POWER);
@@ -151,19 +142,9 @@ final class UnitActions {
     active.keep(active.nodes(), REBOOT);
   }
 
-  private static void restartAfterFault(ActiveFault<?> ended) {
-    ended.nodes().forEach(ended::restartUnlessHeld);
-  }
-
   private static void kill(ActiveFault<?> active, NodeId node) {
     server(active, node).unit().requestStop();
     active.targets().crash(node, NodeFault.CrashKind.KILL);
-  }
-
-  private static void releaseHolds(ActiveFault<?> active, NodeId node) {
-    active.active(Fault.class).stream()
-        .filter(each -> each.fault().holdsDown())
-        .forEach(each -> each.release(List.of(node)));
   }
 
   private static void releasePauses(ActiveFault<?> active, NodeId node) {

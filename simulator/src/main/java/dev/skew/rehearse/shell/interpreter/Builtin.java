@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -59,8 +58,7 @@ record Builtin(String name, String summary, String usage, boolean isProgram, Bod
     try {
       return options.parse(words);
     } catch (OptionException e) {
-      Optional<String> help = e.isHelp() ? Manual.find(options.tool()) : Optional.empty();
-      throw Jump.failure(options.exitCode(), help.orElse(String.valueOf(e.getMessage())));
+      throw Jump.usage(options, e, Manual::find);
     }
   }
 

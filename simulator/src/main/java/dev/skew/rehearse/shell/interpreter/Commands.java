@@ -120,13 +120,9 @@ final class Commands {
                     ? assign(context, command)
                     : Redirections.around(
                         context, command.redirects(), inner -> execute(inner, command, words)))
-        .map(
-            status -> {
-              context
-                  .variables()
-                  .put("PIPESTATUS", Variable.UNSET.with("0", String.valueOf(status)));
-              return status;
-            });
+        .peek(
+            status ->
+                context.variables().put("PIPESTATUS", Variable.UNSET.with("0", status.toString())));
   }
 
   private static Task<Integer> alias(Context context, String name, Command.Simple command) {

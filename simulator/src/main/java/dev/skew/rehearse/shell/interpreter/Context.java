@@ -5,6 +5,8 @@ import dev.skew.rehearse.shell.Input;
 import dev.skew.rehearse.shell.Jump;
 import dev.skew.rehearse.shell.Outcome;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.Steps;
+import dev.skew.rehearse.shell.ToolSession;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFiles;
 import dev.skew.rehearse.shell.syntax.Parser;
@@ -64,7 +66,7 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
     Call.Environment environment =
         new Call.Environment(
             variables().exported(), state.directory, state.user, streams.out().isTerminal());
-    return new Call(tool, words, streams.in().forTool(), state.host, depth, environment);
+    return new Call(tool, words, ToolSession.viewOf(streams.in()), state.host, depth, environment);
   }
 
   /** The call by which the shell itself opens files. */
@@ -119,7 +121,8 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
           .then(answer -> drive(request.then().apply(answer)));
     }
     if (turn instanceof Turn.Offload offload) {
-      return job.<Supplier<Turn>>suspend(offload::continuing).then(then -> drive(then.get()));
+      return job.<Supplier<Turn>>suspend(resume -> Steps.continuing(offload, resume))
+          .then(then -> drive(then.get()));
     }
     return emit(((Turn.Done) turn).answer());
   }

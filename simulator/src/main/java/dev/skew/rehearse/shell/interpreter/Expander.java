@@ -77,11 +77,9 @@ final class Expander {
 
   private Task<List<WordFragment>> part(Word.Part part) {
     if (part instanceof Word.Literal literal) {
-      return Task.of(
-          List.of(
-              new WordFragment(
-                  literal.text(),
-                  literal.isQuoted() ? WordFragment.Kind.QUOTED : WordFragment.Kind.LITERAL)));
+      WordFragment.Kind kind =
+          literal.isQuoted() ? WordFragment.Kind.QUOTED : WordFragment.Kind.LITERAL;
+      return Task.of(List.of(new WordFragment(literal.text(), kind)));
     }
     if (part instanceof Word.Parameter parameter) {
       return new Parameters(context, this, parameter).expand();
@@ -107,11 +105,8 @@ final class Expander {
               inner.state().options.remove("errexit");
               return Interpreter.run(inner, readingFile(command));
             })
-        .map(
-            status -> {
-              context.state().substitutionStatus = status;
-              return buffer.text();
-            });
+        .peek(status -> context.state().substitutionStatus = status)
+        .map(status -> buffer.text());
   }
 
   /** {@code $(< file)} is {@code $(cat < file)}. */
@@ -128,14 +123,13 @@ final class Expander {
   }
 
   private String pipe(String text) {
-    Call call = context.call();
     String path = "/dev/fd/" + (63 - context.job().cleanups.size() % PIPE_NAMES);
     try {
-      context.files().store(call, path, text, false);
+      context.job().cleanups.add(context.job().session.storePipe(context.call(), path, text));
     } catch (FileException e) {
       throw Jump.abort("bash: cannot make pipe for process substitution: " + e.getMessage());
     }
-    context.job().cleanups.add(() -> context.files().discard(call.host(), path));
+
     return path;
   }
 

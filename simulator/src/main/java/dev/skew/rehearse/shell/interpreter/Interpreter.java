@@ -17,7 +17,7 @@ final class Interpreter {
 
   static Task<Integer> run(Context context, Command command) {
     return Task.defer(() -> dispatch(context, command))
-        .map(
+        .peek(
             status -> {
               context.state().status = status;
               if (status != 0
@@ -26,7 +26,6 @@ final class Interpreter {
                   && canEndShell(command)) {
                 throw new Jump(Kind.ABORT, status);
               }
-              return status;
             });
   }
 

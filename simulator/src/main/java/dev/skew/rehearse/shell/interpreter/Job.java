@@ -5,7 +5,6 @@ import dev.skew.rehearse.shell.Jump;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ShellAnswer.Chunk;
 import dev.skew.rehearse.shell.ToolSession;
-import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.WorkMeter;
 import dev.skew.rehearse.shell.syntax.Glob;
@@ -28,7 +27,7 @@ final class Job {
   /** A loop that waits between iterations does not run out of steps. */
   private static final long NANOS_PER_REFUNDED_STEP = 5 * SimTime.MILLISECOND;
 
-  final ToolSpec.Session session;
+  final ToolSession session;
   final Commands commands;
 
   /** Run before each wait, to flush buffered output. */
@@ -162,12 +161,11 @@ final class Job {
       throw new Jump(Jump.Kind.TIMEOUT, 0);
     }
     long before = session.hosts().premises().nowNanos();
-    return suspension.map(
+    return suspension.peek(
         result -> {
           long passed = Math.max(nanos, session.hosts().premises().nowNanos() - before);
           elapsedNanos += passed;
           steps = Math.max(0, steps - passed / NANOS_PER_REFUNDED_STEP);
-          return result;
         });
   }
 
@@ -176,11 +174,6 @@ final class Job {
     if (isCancelled) {
       throw new Jump(Jump.Kind.STOP, Jump.INTERRUPTED);
     }
-    return new Task.Suspend<T>(turn)
-        .map(
-            result -> {
-              meter.restartClock();
-              return result;
-            });
+    return new Task.Suspend<T>(turn).peek(result -> meter.restartClock());
   }
 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,13 +41,9 @@ final class Logins {
       Options.gnu("scp").flags("-q -p -C -3").values("-o", "-i").unsupported("-r -P -l -v -J -F");
   private static final Options SUDO =
       Options.gnu("sudo")
-          .flags(
-              "-E --preserve-env",
-              "-i --login",
-              "-s --shell",
-              "-n --non-interactive -H --set-home -S --stdin",
-              "-v --validate -k -K",
-              "-l --list")
+          .flags("-E --preserve-env", "-i --login", "-s --shell")
+          .flags("-n --non-interactive -H --set-home -S --stdin", "-v --validate -k -K")
+          .flags("-l --list")
           .values("-u --user")
           .unsupported("-b --background -e --edit -g --group -A -p")
           .stopAtOperand();
@@ -108,25 +105,16 @@ final class Logins {
         destination.contains("@")
             ? destination.substring(0, destination.lastIndexOf('@'))
             : arguments.value("-l", ShellState.USER);
-    Supplier<Task<NodeId>> connection =
-        () -> connect(context, destination, arguments.values("-o"), arguments.value("-p", "22"));
-    Supplier<Task<Integer>> session =
+    Supplier<Task<Integer>> login =
         () ->
-            Task.attempt(
-                () ->
-                    connection
-                        .get()
-                        .then(
-                            host ->
-                                remote(
-                                    context,
-                                    ShellState.login(context.job().session, host, user),
-                                    arguments)),
-                jump ->
-                    context.printError(
-                        jump.only(Jump.Kind.FAILURE).number,
-                        arguments.has("-q") ? "" : jump.errorText));
-    return Commands.paced(context, context.call("ssh", words), session);
+            connect(context, destination, arguments.values("-o"), arguments.value("-p", "22"))
+                .map(host -> ShellState.login(context.job().session, host, user))
+                .then(shell -> remote(context, shell, arguments));
+    Function<Jump, Task<Integer>> report =
+        jump ->
+            context.printError(
+                jump.only(Jump.Kind.FAILURE).number, arguments.has("-q") ? "" : jump.errorText);
+    return Commands.paced(context, context.call("ssh", words), () -> Task.attempt(login, report));
   }
 
   /** Like the real ssh, joins the words for the remote shell and consumes standard input. */
@@ -205,13 +193,8 @@ final class Logins {
     String user = remote.group(1).startsWith("root@") ? "root" : ShellState.USER;
     String path = remote.group(2).isEmpty() ? "." : remote.group(2).replaceFirst("^~", ".");
     return connect(context, remote.group(1), arguments.values("-o"), "22")
-        .map(
-            host ->
-                new Location(
-                    context
-                        .with(ShellState.login(context.job().session, host, user))
-                        .call("scp", List.of()),
-                    path));
+        .map(host -> ShellState.login(context.job().session, host, user))
+        .map(shell -> new Location(context.with(shell).call("scp", List.of()), path));
   }
 
   private static Task<Integer> copy(Context context, Location source, Location target) {

@@ -4,8 +4,10 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.rehearse.handbook.PlainText;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.StandardTools;
+import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.syntax.Parser;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,15 +94,11 @@ public final class Manual {
     if (name.equals(SHELL) || Parser.KEYWORDS.contains(name)) {
       return ShellAnswer.of(SYNTAX);
     }
+    Optional<ToolSpec> installed =
+        Optional.ofNullable(commands.tools.get(name)).map(Commands.Installed::spec);
     Optional<String> tool =
         find(name)
-            .or(
-                () ->
-                    Optional.ofNullable(commands.tools.get(name))
-                        .map(
-                            each ->
-                                StandardTools.page(
-                                    name, each.spec().about(), each.spec().usage())));
+            .or(() -> installed.map(each -> StandardTools.page(name, each.about(), each.usage())));
     if (tool.isPresent()) {
       return ShellAnswer.of(tool.get());
     }
@@ -125,7 +123,7 @@ public final class Manual {
   static List<String> topics() {
     List<String> topics = new ArrayList<>(List.of(OPERATIONS, SHELL));
     Handbook.read().pages().forEach(page -> topics.add(page.name()));
-    topics.addAll(RulePack.alertNames());
+    topics.addAll(RulePack.alertNames(Model.DEFAULT.rules()));
     return topics;
   }
 }

@@ -7,6 +7,7 @@ import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.Jump;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.WorkMeter;
 import dev.skew.rehearse.shell.syntax.Escapes;
 import dev.skew.rehearse.shell.syntax.Printf;
@@ -204,11 +205,8 @@ final class OutputBuiltins {
     for (String path : isMultiple ? arguments.operands() : List.of(arguments.operand(0))) {
       String trimmed = withoutSlashes(path);
       String name = trimmed.equals("/") ? trimmed : trimmed.substring(trimmed.lastIndexOf('/') + 1);
-      text.append(
-              name,
-              0,
-              name.length() - (name.endsWith(suffix) && !name.equals(suffix) ? suffix.length() : 0))
-          .append('\n');
+      boolean hasSuffix = name.endsWith(suffix) && !name.equals(suffix);
+      text.append(name, 0, name.length() - (hasSuffix ? suffix.length() : 0)).append('\n');
     }
     return context.print(text.toString());
   }
@@ -257,13 +255,11 @@ final class OutputBuiltins {
       path.setCharAt(i, Character.forDigit(context.job().commands.random() % 36, 36));
     }
     try {
-      if (arguments.has("-d")) {
-        context.files().makeDirectory(context.call(), path.toString(), false);
-        return context.print(path + "\n");
-      }
-      return context
-          .drive(context.files().write(context.call(), path.toString(), "", true))
-          .then(created -> context.print(path + "\n"));
+      Turn creation =
+          arguments.has("-d")
+              ? context.files().createDirectory(context.call(), path.toString(), false)
+              : context.files().write(context.call(), path.toString(), "", true);
+      return context.drive(creation).then(created -> context.print(path + "\n"));
     } catch (FileException e) {
       throw Jump.failure(
           1, "mktemp: failed to create file via template '" + template + "': " + e.getMessage());

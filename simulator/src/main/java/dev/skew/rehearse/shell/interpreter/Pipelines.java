@@ -83,11 +83,7 @@ final class Pipelines {
     return inner
         .reading(input)
         .subshell(subshell -> Interpreter.run(subshell, stages.get(index)))
-        .map(
-            status -> {
-              statuses.add(status);
-              return status;
-            });
+        .peek(statuses::add);
   }
 
   private Task<Integer> previewed(Sink.Buffer pipe, Input input) {

@@ -119,14 +119,11 @@ final class Redirections {
                         : result.text().strip().replaceFirst(".*: ", "");
                 throw Jump.failure(1, "bash: " + path + ": " + reason);
               }
+              String warning = "skew: sending data to " + path + " is not supported; use curl\n";
               Sink unsent =
                   text -> {
                     if (!text.isBlank()) {
-                      context
-                          .job()
-                          .print(
-                              true,
-                              "skew: sending data to " + path + " is not supported; use curl\n");
+                      context.job().print(true, warning);
                     }
                     return Task.OK;
                   };
@@ -152,7 +149,7 @@ final class Redirections {
 
   private Task<Integer> create(int descriptor, String path, boolean isAppend) {
     Call call = context.call();
-    if (context.files().isSimulated(call, path)) {
+    if (context.job().session.isSimulated(call, path)) {
       // A change to simulated state is one action, so its source gets the whole text at once.
       Sink.Buffer buffer = new Sink.Buffer();
       closings.add(() -> write(call, path, buffer.text(), isAppend));

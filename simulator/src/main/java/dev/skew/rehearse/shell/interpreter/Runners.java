@@ -1,14 +1,12 @@
 package dev.skew.rehearse.shell.interpreter;
 
 import dev.skew.rehearse.shell.Arguments;
+import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.Jump;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,8 +27,6 @@ final class Runners {
 
   private static final Pattern INTERVAL =
       Pattern.compile("(\\d{1,9}\\.?\\d{0,9}|\\.\\d{1,9})([smhd]?)");
-  private static final DateTimeFormatter CLOCK =
-      DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US).withZone(ZoneOffset.UTC);
 
   private static final Options TIMEOUT =
       Options.gnu("timeout")
@@ -41,15 +37,8 @@ final class Runners {
           .exitCode(RUNNER_FAILED);
   private static final Options WATCH =
       Options.gnu("watch")
-          .flags(
-              "-t --no-title",
-              "-g --chgexit",
-              "-e --errexit",
-              "-x --exec",
-              "-c --color",
-              "-p --precise",
-              "-w --no-wrap",
-              "-b --beep")
+          .flags("-t --no-title", "-g --chgexit", "-e --errexit", "-x --exec")
+          .flags("-c --color", "-p --precise", "-w --no-wrap", "-b --beep")
           .optionalValues("-d --differences")
           .values("-n --interval")
           .unsupported("-q --equexit")
@@ -203,16 +192,10 @@ final class Runners {
     private String title(String line) {
       long nanos = context.job().session.hosts().premises().dateNanos(context.state().host);
       String left = String.format(Locale.ROOT, "Every %.1fs: %s", pause.toMillis() / 1e3, line);
-      String right =
-          context.state().hostName() + ": " + CLOCK.format(Instant.EPOCH.plusNanos(nanos));
+      String right = context.state().hostName() + ": " + Dates.format(nanos, "%c");
       String clear = context.streams().out().isTerminal() ? OutputBuiltins.CLEAR_SCREEN : "";
-      return arguments.has("-t")
-          ? clear
-          : clear
-              + left
-              + " ".repeat(Math.max(2, 80 - left.length() - right.length()))
-              + right
-              + "\n\n";
+      String gap = " ".repeat(Math.max(2, 80 - left.length() - right.length()));
+      return arguments.has("-t") ? clear : clear + left + gap + right + "\n\n";
     }
   }
 

@@ -107,13 +107,12 @@ public final class Shell {
    * @param threadCpuNanos the CPU time of the calling thread
    */
   public void shareThread(LongSupplier threadCpuNanos) {
-    session.queries().offload();
-    session.meter().useClock(threadCpuNanos);
+    session.shareThread(threadCpuNanos);
   }
 
   /** Gives {@code amtool} the Alertmanager of the run. */
   public void connect(Supplier<Alertmanager> alertmanager) {
-    session.queries().connect(alertmanager);
+    session.connect(alertmanager);
   }
 
   /** The prompt text. */

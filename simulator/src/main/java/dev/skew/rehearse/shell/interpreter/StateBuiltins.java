@@ -133,12 +133,9 @@ final class StateBuiltins {
         throw Jump.failure(1, "bash: declare: " + name + ": not found");
       }
       if (variable.attributes().contains(attribute)) {
-        text.append("declare -")
-            .append(variable.attributes().isEmpty() ? "-" : variable.attributes());
-        text.append(' ')
-            .append(name)
-            .append(variable.elements().isEmpty() ? "" : "=" + formatValue(variable))
-            .append('\n');
+        String flags = variable.attributes().isEmpty() ? "-" : variable.attributes();
+        String value = variable.elements().isEmpty() ? "" : "=" + formatValue(variable);
+        text.append("declare -" + flags + " " + name + value + "\n");
       }
     }
     return context.print(text.toString());
@@ -259,11 +256,7 @@ final class StateBuiltins {
       } else if (equals > 0) {
         ShellState.define(aliases, word.substring(0, equals), word.substring(equals + 1));
       } else if (aliases.containsKey(word)) {
-        text.append("alias ")
-            .append(word)
-            .append("='")
-            .append(aliases.get(word).replace("'", "'\\''"))
-            .append("'\n");
+        text.append("alias " + word + "='" + aliases.get(word).replace("'", "'\\''") + "'\n");
       } else {
         throw Jump.failure(1, "bash: alias: " + word + ": not found");
       }

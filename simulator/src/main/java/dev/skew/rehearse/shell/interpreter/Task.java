@@ -5,6 +5,7 @@ import dev.skew.rehearse.shell.Turn;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -48,11 +49,7 @@ sealed interface Task<T> {
               cleanup.run();
               throw jump;
             })
-        .map(
-            value -> {
-              cleanup.run();
-              return value;
-            });
+        .peek(value -> cleanup.run());
   }
 
   /** Runs a task for each item in order, and collects the results. */
@@ -84,6 +81,15 @@ sealed interface Task<T> {
 
   default <R> Task<R> map(Function<T, R> function) {
     return then(value -> of(function.apply(value)));
+  }
+
+  /** The same task, followed by an action on its result. */
+  default Task<T> peek(Consumer<T> action) {
+    return map(
+        value -> {
+          action.accept(value);
+          return value;
+        });
   }
 
   /** The same task with another result. */

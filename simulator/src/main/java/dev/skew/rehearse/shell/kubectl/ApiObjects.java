@@ -23,7 +23,8 @@ record ApiObjects(Hosts hosts) {
 
   static final String VERSION = "v1.31.4";
   private static final String SYSTEM = "Debian GNU/Linux 12 (bookworm)";
-  private static final String NONE = "<none>";
+  static final String NONE = "<none>";
+  static final String NAME_LABEL = "app.kubernetes.io/name";
 
   /** Sorted by name, except for events, which are sorted by time. */
   List<Resource> list(Kind kind) {
@@ -48,168 +49,92 @@ record ApiObjects(Hosts hosts) {
           case CLAIM -> derived.claims();
           case NAMESPACE ->
               Stream.of(
-                  resource(
-                      kind,
-                      KubernetesApi.NAMESPACE,
-                      0,
-                      map(),
-                      map("status", map("phase", "Active")),
-                      KubernetesApi.NAMESPACE,
-                      "Active",
-                      age(0)));
+                  resource(kind, KubernetesApi.NAMESPACE, 0)
+                      .set("status.phase", "Active")
+                      .row(KubernetesApi.NAMESPACE, "Active", age(0)));
           case EVENT -> api.events().list(hosts.premises().nowNanos()).stream().map(this::event);
         };
     return (kind == Kind.EVENT ? all : all.sorted(Comparator.comparing(Resource::name))).toList();
   }
 
-  Resource resource(
-      Kind kind,
-      String name,
-      long createdNanos,
-      Map<String, Object> metadata,
-      Map<String, Object> body,
-      String... cells) {
-    metadata.putAll(
-        map(
-            "name",
-            name,
-            "creationTimestamp",
-            time(createdNanos),
-            "namespace",
-            Optional.of(KubernetesApi.NAMESPACE).filter(each -> kind.isNamespaced())));
-    body.putAll(map("apiVersion", kind.apiVersion(), "kind", kind.title(), "metadata", metadata));
-    return new Resource(kind, name, body, List.of(cells));
+  /** An object with only the fields that all kinds have. */
+  Resource resource(Kind kind, String name, long createdNanos) {
+    return new Resource(
+            kind, name, map("apiVersion", kind.apiVersion(), "kind", kind.title()), List.of())
+        .set("metadata.name", name)
+        .set("metadata.creationTimestamp", time(createdNanos))
+        .set("metadata.namespace", namespace(kind));
+  }
+
+  private static Optional<String> namespace(Kind kind) {
+    return Optional.of(KubernetesApi.NAMESPACE).filter(each -> kind.isNamespaced());
   }
 
   private Resource pod(KubePod pod) {
     String name = pod.id().name();
     Map<String, String> environment =
         WorkloadProvider.of(pod.container()).environment(hosts, pod.owner());
-    Map<String, Object> container = containerStatus(pod);
-    Map<String, Object> status =
-        map(
-            "phase",
-            pod.phase(),
-            "podIP",
-            pod.address(),
-            "hostIP",
-            KubeNode.address(pod.id()),
-            "startTime",
-            time(pod.createdNanos()),
-            "containerStatuses",
-            List.of(container),
-            "conditions",
+    return resource(Kind.POD, name, pod.createdNanos())
+        .set("metadata.labels", labels(pod.container(), pod.owner()))
+        .set(
+            "metadata.deletionTimestamp",
+            pod.deletionNanos().stream().mapToObj(this::time).findFirst())
+        .set("spec.nodeName", name)
+        .set("spec.restartPolicy", "Always")
+        .set("spec.containers", containers(pod.container(), pod.image(), environment))
+        .set("status.phase", pod.phase())
+        .set("status.podIP", pod.address())
+        .set("status.hostIP", KubeNode.address(pod.id()))
+        .set("status.startTime", time(pod.createdNanos()))
+        .set("status.containerStatuses", List.of(containerStatus(pod)))
+        .set(
+            "status.conditions",
             List.of(
                 condition("Ready", pod.isReady()),
                 condition("ContainersReady", pod.isContainerReady()),
-                condition("PodScheduled", true)));
-    return resource(
-        Kind.POD,
-        name,
-        pod.createdNanos(),
-        map(
-            "labels",
-            labels(pod),
-            "deletionTimestamp",
-            pod.deletionNanos().stream().mapToObj(this::time).findFirst()),
-        map(
-            "spec",
-            map(
-                "nodeName",
-                name,
-                "restartPolicy",
-                "Always",
-                "containers",
-                containers(pod.container(), pod.image(), environment)),
-            "status",
-            status),
-        name,
-        pod.isReady() ? "1/1" : "0/1",
-        podStatus(pod),
-        String.valueOf(pod.restarts()),
-        age(pod.createdNanos()),
-        pod.address(),
-        name,
-        NONE,
-        NONE);
+                condition("PodScheduled", true)))
+        .row(name, pod.isReady() ? "1/1" : "0/1", podStatus(pod), pod.restarts())
+        .row(age(pod.createdNanos()), pod.address(), name, NONE, NONE);
   }
 
   private Map<String, Object> containerStatus(KubePod pod) {
     return map(
-        "name",
-        pod.container(),
-        "image",
-        pod.image(),
-        "ready",
-        pod.isContainerReady(),
-        "restartCount",
-        pod.restarts(),
-        "state",
-        state(pod),
-        "lastState",
-        pod.lastTermination().map(ApiObjects::terminated));
+        "name", pod.container(),
+        "image", pod.image(),
+        "ready", pod.isContainerReady(),
+        "restartCount", pod.restarts(),
+        "state", state(pod),
+        "lastState", pod.lastTermination().map(ApiObjects::terminated));
   }
 
   /** The pod of a client program, which runs on no simulated machine. */
   private Resource clientPod(Workload owner) {
     String name = owner.name() + "-0";
     Map<String, Object> container =
-        map(
-            "name",
-            owner.name(),
-            "image",
-            owner.image(),
-            "ready",
-            true,
-            "restartCount",
-            0,
-            "state",
-            map("running", map("startedAt", time(owner.createdNanos()))));
-    Map<String, Object> status =
-        map(
-            "phase",
-            "Running",
-            "containerStatuses",
-            List.of(container),
-            "conditions",
-            List.of(condition("Ready", true)));
-    return resource(
-        Kind.POD,
-        name,
-        owner.createdNanos(),
-        map("labels", map("app", owner.name(), "app.kubernetes.io/name", owner.name())),
-        map(
-            "spec",
-            map("containers", containers(owner.name(), owner.image(), Map.of())),
-            "status",
-            status),
-        name,
-        "1/1",
-        "Running",
-        "0",
-        age(owner.createdNanos()),
-        NONE,
-        NONE,
-        NONE,
-        NONE);
+        map("name", owner.name(), "image", owner.image(), "ready", true, "restartCount", 0);
+    container.put("state", running(owner.createdNanos()));
+    return resource(Kind.POD, name, owner.createdNanos())
+        .set("metadata.labels", labels(owner.name(), owner.name()))
+        .set("spec.containers", containers(owner.name(), owner.image(), Map.of()))
+        .set("status.phase", "Running")
+        .set("status.containerStatuses", List.of(container))
+        .set("status.conditions", List.of(condition("Ready", true)))
+        .row(name, "1/1", "Running", 0, age(owner.createdNanos()), NONE, NONE, NONE, NONE);
   }
 
-  static Map<String, Object> labels(KubePod pod) {
-    return map("app", pod.container(), "app.kubernetes.io/name", pod.owner());
+  static Map<String, Object> labels(String container, String owner) {
+    return map("app", container, NAME_LABEL, owner);
   }
 
   private static List<Object> containers(
       String name, String image, Map<String, String> environment) {
-    return List.of(
-        map(
-            "name",
-            name,
-            "image",
-            image,
-            "env",
-            environment.entrySet().stream()
-                .map(each -> map("name", each.getKey(), "value", each.getValue()))
-                .toList()));
+    List<Object> variables = new ArrayList<>();
+    environment.forEach((key, value) -> variables.add(map("name", key, "value", value)));
+    return List.of(map("name", name, "image", image, "env", variables));
+  }
+
+  private static Map<String, Object> condition(KubeNode.Condition type, KubeNode.Status status) {
+    return map("type", type.label(), "status", status.label(), "reason", reason(type, status));
   }
 
   private static Map<String, Object> condition(String type, boolean holds) {
@@ -228,9 +153,11 @@ record ApiObjects(Hosts hosts) {
             .mapToLong(KubeEvents.Event::atNanos)
             .max()
             .orElse(pod.createdNanos());
-    return pod.termination()
-        .map(ApiObjects::terminated)
-        .orElseGet(() -> map("running", map("startedAt", time(started))));
+    return pod.termination().map(ApiObjects::terminated).orElseGet(() -> running(started));
+  }
+
+  private Map<String, Object> running(long startedNanos) {
+    return map("running", map("startedAt", time(startedNanos)));
   }
 
   private static Map<String, Object> terminated(KubePod.Termination end) {
@@ -249,75 +176,41 @@ record ApiObjects(Hosts hosts) {
         : pod.termination().map(KubePod.Termination::reason).orElse(pod.phase());
   }
 
-  private Map<String, Object> nodeStatus(KubeNode node, String name) {
-    return map(
-        "capacity",
-        amounts(node.capacity()),
-        "allocatable",
-        amounts(node.allocatable()),
-        "conditions",
-        Stream.of(KubeNode.Condition.values())
-            .map(
-                each ->
-                    map(
-                        "type",
-                        each.label(),
-                        "status",
-                        node.status(each).label(),
-                        "reason",
-                        reason(each, node.status(each))))
-            .toList(),
-        "addresses",
-        List.of(
-            map("type", "InternalIP", "address", KubeNode.address(node.id())),
-            map("type", "Hostname", "address", name)),
-        "nodeInfo",
-        map("kubeletVersion", VERSION, "osImage", SYSTEM));
-  }
-
   private Resource node(KubeNode node) {
     String name = node.id().name();
+    String address = KubeNode.address(node.id());
+    Map<String, Object> labels =
+        map(
+            "app", node.role(),
+            "kubernetes.io/hostname", name,
+            "topology.kubernetes.io/region", node.region());
+    labels.put("node-role.kubernetes.io/" + node.role(), "");
     List<?> taints =
         Stream.of(KubeNode.Taint.values())
             .filter(node::has)
             .map(each -> map("key", each.key(), "effect", each.effect()))
             .toList();
-    Map<String, Object> status = nodeStatus(node, name);
+    List<?> conditions =
+        Stream.of(KubeNode.Condition.values())
+            .map(each -> condition(each, node.status(each)))
+            .toList();
+    List<?> addresses =
+        List.of(
+            map("type", "InternalIP", "address", address),
+            map("type", "Hostname", "address", name));
     String summary =
         (node.status(KubeNode.Condition.READY) == KubeNode.Status.TRUE ? "Ready" : "NotReady")
             + (node.isUnschedulable() ? ",SchedulingDisabled" : "");
-    return resource(
-        Kind.NODE,
-        name,
-        0,
-        map(
-            "labels",
-            map(
-                "app",
-                node.role(),
-                "kubernetes.io/hostname",
-                name,
-                "node-role.kubernetes.io/" + node.role(),
-                "",
-                "topology.kubernetes.io/region",
-                node.region())),
-        map(
-            "spec",
-            map(
-                "taints",
-                taints,
-                "unschedulable",
-                Optional.of(true).filter(each -> node.isUnschedulable())),
-            "status",
-            status),
-        name,
-        summary,
-        node.role(),
-        age(0),
-        VERSION,
-        KubeNode.address(node.id()),
-        NONE,
-        SYSTEM);
+    return resource(Kind.NODE, name, 0)
+        .set("metadata.labels", labels)
+        .set("spec.taints", taints)
+        .set("spec.unschedulable", Optional.of(true).filter(each -> node.isUnschedulable()))
+        .set("status.capacity", amounts(node.capacity()))
+        .set("status.allocatable", amounts(node.allocatable()))
+        .set("status.conditions", conditions)
+        .set("status.addresses", addresses)
+        .set("status.nodeInfo", map("kubeletVersion", VERSION, "osImage", SYSTEM))
+        .row(name, summary, node.role(), age(0), VERSION, address, NONE, SYSTEM);
   }
 
   private static String reason(KubeNode.Condition condition, KubeNode.Status status) {
@@ -345,100 +238,51 @@ record ApiObjects(Hosts hosts) {
   private Resource workload(Workload workload) {
     KubeWorkload now = workload.status();
     String name = workload.name();
-    Map<String, Object> selector = map("app.kubernetes.io/name", name);
-    Map<String, Object> labels = map("app", workload.container(), "app.kubernetes.io/name", name);
-    Map<String, Object> template =
-        map(
-            "metadata",
-            map("labels", labels),
-            "spec",
-            map(
-                "containers",
-                containers(workload.container(), workload.image(), workload.environment())));
-    Map<String, Object> status =
-        map(
-            "replicas",
-            now.replicas(),
-            "readyReplicas",
-            now.ready(),
-            "availableReplicas",
-            now.ready(),
-            "updatedReplicas",
-            now.updated(),
-            "conditions",
-            now.isDeployment()
-                ? List.of(
-                    condition("Available", now.ready() >= now.replicas() - now.replicas() / 4))
-                : List.of());
-    List<String> cells = new ArrayList<>(List.of(name, now.ready() + "/" + now.replicas()));
+    Map<String, Object> labels = labels(workload.container(), name);
+    Resource resource =
+        resource(workload.kind(), name, workload.createdNanos())
+            .set("metadata.labels", labels)
+            .set("spec.replicas", now.replicas())
+            .set("spec.selector.matchLabels", map(NAME_LABEL, name))
+            .set("spec.template.metadata.labels", labels)
+            .set(
+                "spec.template.spec.containers",
+                containers(workload.container(), workload.image(), workload.environment()))
+            .set("status.replicas", now.replicas())
+            .set("status.readyReplicas", now.ready())
+            .set("status.availableReplicas", now.ready())
+            .set("status.updatedReplicas", now.updated())
+            .row(name, now.ready() + "/" + now.replicas());
     if (now.isDeployment()) {
-      cells.addAll(List.of(String.valueOf(now.updated()), String.valueOf(now.ready())));
+      boolean isAvailable = now.ready() >= now.replicas() - now.replicas() / 4;
+      resource =
+          resource
+              .set("status.conditions", List.of(condition("Available", isAvailable)))
+              .row(now.updated(), now.ready());
     }
-    cells.addAll(
-        List.of(
-            age(workload.createdNanos()),
-            workload.container(),
-            workload.image(),
-            "app.kubernetes.io/name=" + name));
-    return resource(
-        workload.kind(),
-        name,
-        workload.createdNanos(),
-        map("labels", labels),
-        map(
-            "spec",
-            map(
-                "replicas",
-                now.replicas(),
-                "selector",
-                map("matchLabels", selector),
-                "template",
-                template),
-            "status",
-            status),
-        cells.toArray(String[]::new));
+    return resource.row(
+        age(workload.createdNanos()),
+        workload.container(),
+        workload.image(),
+        NAME_LABEL + "=" + name);
   }
 
   private Resource event(KubeEvents.Event event) {
     Kind kind = event.cause().isOfPod() ? Kind.POD : Kind.NODE;
-    String name =
-        event.name()
-            + "."
-            + Long.toHexString(event.atNanos())
-            + "."
-            + event.cause().name().toLowerCase(Locale.ROOT).replace('_', '-');
-    return resource(
-        Kind.EVENT,
-        name,
-        event.atNanos(),
-        map(),
-        map(
-            "type",
-            event.cause().type(),
-            "reason",
-            event.cause().reason(),
-            "message",
-            event.message(),
-            "count",
-            1,
-            "firstTimestamp",
-            time(event.atNanos()),
-            "lastTimestamp",
-            time(event.atNanos()),
-            "involvedObject",
-            map(
-                "kind",
-                kind.title(),
-                "name",
-                event.name(),
-                "namespace",
-                Optional.of(KubernetesApi.NAMESPACE).filter(each -> kind.isNamespaced()))),
-        age(event.atNanos()),
-        event.cause().type(),
-        event.cause().reason(),
-        kind.singular() + "/" + event.name(),
-        event.message(),
-        name);
+    String cause = event.cause().name().toLowerCase(Locale.ROOT).replace('_', '-');
+    String name = event.name() + "." + Long.toHexString(event.atNanos()) + "." + cause;
+    return resource(Kind.EVENT, name, event.atNanos())
+        .set("type", event.cause().type())
+        .set("reason", event.cause().reason())
+        .set("message", event.message())
+        .set("count", 1)
+        .set("firstTimestamp", time(event.atNanos()))
+        .set("lastTimestamp", time(event.atNanos()))
+        .set("involvedObject.kind", kind.title())
+        .set("involvedObject.name", event.name())
+        .set("involvedObject.namespace", namespace(kind))
+        .row(age(event.atNanos()), event.cause().type(), event.cause().reason())
+        .row(kind.singular() + "/" + event.name(), event.message(), name);
   }
 
   private String time(long virtualNanos) {

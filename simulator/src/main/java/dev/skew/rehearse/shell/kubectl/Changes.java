@@ -31,15 +31,8 @@ record Changes(Request request) {
       Request.GLOBAL
           .optionalValues("--dry-run")
           .values("--grace-period", "--timeout", "--replicas", "-p --patch", "--type")
-          .flags(
-              "--force",
-              "--now",
-              "--wait",
-              "--ignore-not-found",
-              "--ignore-daemonsets",
-              "--delete-emptydir-data",
-              "--delete-local-data",
-              "--disable-eviction")
+          .flags("--force", "--now", "--wait", "--ignore-not-found", "--ignore-daemonsets")
+          .flags("--delete-emptydir-data", "--delete-local-data", "--disable-eviction")
           .unsupported("-f --cascade --current-replicas --pod-selector");
 
   private static final Pattern REPLICAS =
@@ -54,8 +47,9 @@ record Changes(Request request) {
     return change(line.toString(), success);
   }
 
-  private static ChaosLine cordonCommand(Resource node, boolean isCordoned) {
-    return chaos(isCordoned ? new Mitigation.Cordon() : new Mitigation.Uncordon()).on(node.name());
+  private static Turn changeCordon(Resource node, boolean isCordoned, String verb) {
+    Mitigation action = isCordoned ? new Mitigation.Cordon() : new Mitigation.Uncordon();
+    return change(chaos(action).on(node.name()), node.reference() + " " + verb);
   }
 
   /** The nodes of {@code NAME...} or of the selector. */
@@ -111,7 +105,7 @@ record Changes(Request request) {
     boolean isCordoned = request.hosts().premises().isCordoned(request.machine(node).id());
     return isCordoned == command.equals("cordon")
         ? Turn.print(node.reference() + " already " + command + "ed")
-        : change(cordonCommand(node, !isCordoned), node.reference() + " " + command + "ed");
+        : changeCordon(node, !isCordoned, command + "ed");
   }
 
   /** Runs the second step if the first succeeds. */
@@ -130,17 +124,13 @@ record Changes(Request request) {
 
   private Turn evict(Machine node) {
     String refusal = "error when evicting pods/\"" + node.id() + "\" -n \"default\": ";
-    return ToolProvider.of(node)
-        .evictCommand(node.id(), request.args().has("--force"))
-        .map(
-            line ->
-                Acts.of(
-                    line, "pod/" + node.id() + " evicted\nnode/" + node.id() + " drained", refusal))
-        .orElseGet(
-            () ->
-                Turn.fail(
-                    1,
-                    refusal + "Cannot evict pod as it would violate the pod's disruption budget."));
+    Optional<String> line =
+        ToolProvider.of(node).evictCommand(node.id(), request.args().has("--force"));
+    return line.isPresent()
+        ? Acts.of(
+            line.get(), "pod/" + node.id() + " evicted\nnode/" + node.id() + " drained", refusal)
+        : Turn.fail(
+            1, refusal + "Cannot evict pod as it would violate the pod's disruption budget.");
   }
 
   /** Volumes go first, so that a pod that is deleted with its volume starts without it. */
@@ -179,14 +169,11 @@ record Changes(Request request) {
    */
   private Turn deletePod(Resource pod, String success) {
     if (!request.isPowered(pod)) {
-      return Turn.done(
-          ShellAnswer.of(success)
-              .then(
-                  ShellAnswer.failure(
-                      request.args().has("--force") ? 0 : 1,
-                      "warning: node "
-                          + pod.name()
-                          + " is unreachable, so the pod is not replaced until the node returns")));
+      String warning =
+          "warning: node %s is unreachable, so the pod is not replaced until the node returns"
+              .formatted(pod.name());
+      int status = request.args().has("--force") ? 0 : 1;
+      return Turn.done(ShellAnswer.of(success).then(ShellAnswer.failure(status, warning)));
     }
     return then(
         change(chaos(new UnitAct.Restart()).on(pod.name()), success),
@@ -212,7 +199,7 @@ record Changes(Request request) {
     }
     return request.hosts().premises().isCordoned(request.machine(node).id()) == isUnschedulable
         ? Turn.print(node.reference() + " patched (no change)")
-        : change(cordonCommand(node, isUnschedulable), node.reference() + " patched");
+        : changeCordon(node, isUnschedulable, "patched");
   }
 
   /**
@@ -248,15 +235,11 @@ record Changes(Request request) {
     if (count == current) {
       return Turn.print(success);
     }
-    return change(
-        workload
-            .stopCommand()
-            .filter(line -> count == 0)
-            .orElseThrow(
-                () ->
-                    KubectlException.error(
-                        "cannot scale %s from %d to %d; only api-server and client programs can be scaled in the simulation"
-                            .formatted(workload.name(), current, count))),
-        success);
+    if (count != 0 || workload.stopCommand().isEmpty()) {
+      throw KubectlException.error(
+          "cannot scale %s from %d to %d; only api-server and client programs can be scaled in the simulation"
+              .formatted(workload.name(), current, count));
+    }
+    return change(workload.stopCommand().orElseThrow(), success);
   }
 }

@@ -1,7 +1,6 @@
 package dev.skew.rehearse.shell.kubectl;
 
 import dev.skew.rehearse.monitor.KubernetesApi;
-import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +14,7 @@ record Describe(Request request) {
   Turn run(List<String> words) {
     List<Resource> found = find(words);
     return found.isEmpty()
-        ? Turn.done(
-            ShellAnswer.failure(0, "No resources found in " + request.namespace() + " namespace."))
+        ? request.nothingFound()
         : Turn.print(found.stream().map(this::text).collect(Collectors.joining("\n\n")));
   }
 
@@ -47,24 +45,14 @@ record Describe(Request request) {
               line("Selector", resource.cells().get(6))
                   + line("Type", resource.text("spec.type"))
                   + line("IP", resource.text("spec.clusterIP"))
-                  + line(
-                      "Endpoints",
-                      request
-                          .find(List.of("endpoints", resource.name()))
-                          .all()
-                          .get(0)
-                          .cells()
-                          .get(1));
+                  + line("Endpoints", endpoints(resource).cells().get(1));
           case ENDPOINTS ->
               line("Addresses", resource.text("subsets[*].addresses[*].ip"))
                   + line("NotReadyAddresses", resource.text("subsets[*].notReadyAddresses[*].ip"));
           case REPLICA_SET ->
               line(
                       "Replicas",
-                      resource.text("status.replicas")
-                          + " current / "
-                          + resource.text("spec.replicas")
-                          + " desired")
+                      resource.render("{.status.replicas} current / {.spec.replicas} desired"))
                   + line("Image", resource.cells().get(5));
           case VOLUME ->
               line("Status", resource.text("status.phase"))
@@ -81,6 +69,10 @@ record Describe(Request request) {
         + line("CreationTimestamp", resource.text("metadata.creationTimestamp"))
         + body
         + events(resource);
+  }
+
+  private Resource endpoints(Resource service) {
+    return request.find(List.of("endpoints", service.name())).all().get(0);
   }
 
   private static String line(String name, String value) {
@@ -129,39 +121,34 @@ record Describe(Request request) {
 
   private static String environment(Resource resource, String spec) {
     String variables =
-        JsonPath.render(
-            "{range " + spec + ".containers[0].env[*]}  {.name}:  {.value}\n{end}",
-            resource.body());
+        resource.render("{range " + spec + ".containers[0].env[*]}  {.name}:  {.value}\n{end}");
     return variables.isEmpty() ? line("Environment", "") : "Environment:\n" + variables;
   }
 
   private static String node(Resource node) {
-    String taints = JsonPath.render("{range .spec.taints[*]}{.key}:{.effect}\n{end}", node.body());
+    String taints = node.render("{range .spec.taints[*]}{.key}:{.effect}\n{end}");
     return line("Roles", node.cells().get(2))
         + line("Taints", taints.strip().replace("\n", "\n" + " ".repeat(20)))
         + line("Unschedulable", String.valueOf(!node.text("spec.unschedulable").isEmpty()))
         + conditions(node, "Type", "Status", "Reason")
-        + JsonPath.render(
-            "Addresses:\n{range .status.addresses[*]}  {.type}:  {.address}\n{end}", node.body())
+        + node.render("Addresses:\n{range .status.addresses[*]}  {.type}:  {.address}\n{end}")
         + amounts("Capacity", node)
         + amounts("Allocatable", node);
   }
 
   private static String amounts(String title, Resource node) {
-    return JsonPath.render(
+    return node.render(
         title
             + ":\n{range .status."
             + title.toLowerCase(Locale.ROOT)
-            + "}  cpu:     {.cpu}\n  memory:  {.memory}\n  pods:    {.pods}\n{end}",
-        node.body());
+            + "}  cpu:     {.cpu}\n  memory:  {.memory}\n  pods:    {.pods}\n{end}");
   }
 
   private static String workload(Resource workload) {
     String spec = ".spec.template.spec";
     String replicas =
-        JsonPath.render(
-            "{.spec.replicas} desired | {.status.updatedReplicas} updated | {.status.replicas} total | {.status.availableReplicas} available",
-            workload.body());
+        workload.render(
+            "{.spec.replicas} desired | {.status.updatedReplicas} updated | {.status.replicas} total | {.status.availableReplicas} available");
     return line("Selector", "app.kubernetes.io/name=" + workload.name())
         + line("Replicas", replicas)
         + "Pod Template:\n  Containers:\n   "
@@ -174,15 +161,11 @@ record Describe(Request request) {
   }
 
   private static String conditions(Resource resource, String... fields) {
+    List<String> paths =
+        Stream.of(fields).map(field -> "{." + field.toLowerCase(Locale.ROOT) + "}").toList();
     List<List<String>> rows =
         JsonPath.select(".status.conditions[*]", resource.body()).stream()
-            .map(
-                each ->
-                    Stream.of(fields)
-                        .map(
-                            field ->
-                                JsonPath.render("{." + field.toLowerCase(Locale.ROOT) + "}", each))
-                        .toList())
+            .map(each -> paths.stream().map(path -> JsonPath.render(path, each)).toList())
             .toList();
     return rows.isEmpty() ? "" : section("Conditions", List.of(fields), rows);
   }

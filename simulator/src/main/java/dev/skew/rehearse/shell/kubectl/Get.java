@@ -82,18 +82,13 @@ record Get(Request request) {
         resources.isEmpty()
             && args.value("-o", "").matches("|wide")
             && !args.has("--ignore-not-found");
+    String scope = args.has("-A") ? "" : " in " + request.namespace() + " namespace.";
+    String hint =
+        request.namespace().equals("kube-system")
+            ? "hint: the simulated pods are in the namespace " + KubernetesApi.NAMESPACE + "\n"
+            : "";
     return Turn.done(
-        isEmptyTable
-            ? printed.withHints(
-                "No resources found"
-                    + (args.has("-A") ? "" : " in " + request.namespace() + " namespace.")
-                    + "\n"
-                    + (request.namespace().equals("kube-system")
-                        ? "hint: the simulated pods are in the namespace "
-                            + KubernetesApi.NAMESPACE
-                            + "\n"
-                        : ""))
-            : printed);
+        isEmptyTable ? printed.withHints("No resources found" + scope + "\n" + hint) : printed);
   }
 
   /** A missing field prints nothing, which must not look like a finding. */
@@ -144,17 +139,11 @@ record Get(Request request) {
   private String format(List<Resource> resources, boolean isSingle, boolean hasHeader) {
     String[] format = request.args().value("-o", "").split("=", 2);
     String argument = format.length > 1 ? format[1] : "";
+    List<?> items = resources.stream().map(Resource::body).toList();
     Object document =
         isSingle
-            ? resources.get(0).body()
-            : new TreeMap<>(
-                Map.of(
-                    "apiVersion",
-                    "v1",
-                    "kind",
-                    "List",
-                    "items",
-                    resources.stream().map(Resource::body).toList()));
+            ? items.get(0)
+            : new TreeMap<>(Map.of("apiVersion", "v1", "kind", "List", "items", items));
     if (format[0].matches("jsonpath|custom-columns") && argument.isEmpty()) {
       throw KubectlException.error(format[0] + " format specified but no template given");
     }
@@ -245,12 +234,6 @@ record Get(Request request) {
 
   /** Aligns rows, of which the first is the header. */
   static String table(List<List<String>> all, boolean hasHeader) {
-    List<List<String>> rows = all.subList(hasHeader ? 0 : 1, all.size());
-    if (rows.isEmpty()) {
-      return "";
-    }
-    Columns table = new Columns(rows.get(0).toArray(String[]::new));
-    rows.stream().skip(1).forEach(row -> table.add(row.toArray(String[]::new)));
-    return table.render(rows.get(0).size());
+    return Columns.align(all.subList(hasHeader ? 0 : 1, all.size()), 3, false);
   }
 }

@@ -6,6 +6,7 @@ import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Input;
+import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.ToolProvider;
@@ -21,25 +22,8 @@ final class Kubectl implements Tool {
 
   static final List<String> COMMANDS =
       List.of(
-          "get",
-          "events",
-          "describe",
-          "top",
-          "logs",
-          "exec",
-          "wait",
-          "cordon",
-          "uncordon",
-          "drain",
-          "delete",
-          "patch",
-          "scale",
-          "rollout",
-          "set",
-          "version",
-          "config",
-          "auth",
-          "api-resources");
+          "get events describe top logs exec wait cordon uncordon drain delete patch scale rollout set version config auth api-resources"
+              .split(" "));
 
   private static final String UNSIMULATED =
       "create|expose|run|explain|edit|autoscale|certificate|taint|attach|port-forward|proxy|cp|debug|diff|apply|replace|kustomize|label|annotate|completion|api-versions|plugin";
@@ -56,34 +40,28 @@ final class Kubectl implements Tool {
 
   @Override
   public Turn run(Call call) {
-    return Request.GLOBAL
-        .stopAtOperand()
-        .run(
-            call,
-            global -> {
-              String command = global.operand(0);
-              if (command.matches("|help")) {
-                return Turn.print(KubectlTools.USAGE);
-              }
-              if (command.equals("cluster-info")) {
-                throw global.error("kubectl cluster-info" + KubectlException.NO_CONTROL_PLANE);
-              }
-              if (!COMMANDS.contains(command)) {
-                throw global.error(
-                    command.matches(UNSIMULATED)
-                        ? "kubectl "
-                            + command
-                            + " is not supported in the simulation; see man kubectl"
-                        : "unknown command \"%s\" for \"kubectl\"%s"
-                            .formatted(command, Suggestions.hint(command, COMMANDS)));
-              }
-              return options(command)
-                  .run(
-                      call,
-                      args ->
-                          KubectlException.guard(
-                              () -> run(command, new Request(session.hosts(), call, args))));
-            });
+    return Request.GLOBAL.stopAtOperand().run(call, global -> dispatch(call, global));
+  }
+
+  private Turn dispatch(Call call, Arguments global) throws OptionException {
+    String command = global.operand(0);
+    if (command.matches("|help")) {
+      return Turn.print(KubectlTools.USAGE);
+    }
+    if (command.equals("cluster-info")) {
+      throw global.error("kubectl cluster-info" + KubectlException.NO_CONTROL_PLANE);
+    }
+    if (!COMMANDS.contains(command)) {
+      throw global.error(
+          command.matches(UNSIMULATED)
+              ? "kubectl " + command + " is not supported in the simulation; see man kubectl"
+              : "unknown command \"%s\" for \"kubectl\"%s"
+                  .formatted(command, Suggestions.hint(command, COMMANDS)));
+    }
+    Options.Handler handler =
+        args ->
+            KubectlException.guard(() -> run(command, new Request(session.hosts(), call, args)));
+    return options(command).run(call, handler);
   }
 
   static Options options(String command) {

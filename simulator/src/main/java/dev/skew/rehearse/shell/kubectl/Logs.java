@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** {@code kubectl logs}: the output of a pod's program, timestamped by its own clock. */
 record Logs(Request request) {
@@ -40,17 +40,10 @@ record Logs(Request request) {
     long sinceNanos = sinceNanos();
     List<Resource> pods = request.pods(name);
     if (pods.isEmpty()) {
-      return Turn.done(
-          ShellAnswer.failure(0, "No resources found in " + request.namespace() + " namespace."));
+      return request.nothingFound();
     }
-    Turn printed =
-        Request.each(
-            pods,
-            pod ->
-                print(
-                    pod,
-                    sinceNanos,
-                    tail.equals("-1") ? Integer.MAX_VALUE : Integer.parseInt(tail)));
+    int lines = tail.equals("-1") ? Integer.MAX_VALUE : Integer.parseInt(tail);
+    Turn printed = Request.each(pods, pod -> print(pod, sinceNanos, lines));
     long deadlineNanos = request.nowNanos() + Request.MAX_WATCH.toNanos();
     return printed.andThen(
         answer ->
@@ -134,20 +127,16 @@ record Logs(Request request) {
         deadlineNanos,
         "hint: following ends after 5 minutes",
         () -> {
-          String text =
-              pods.stream()
-                  .map(
-                      pod ->
-                          text(
-                              pod,
-                              lines(pod).stream()
-                                  .filter(each -> each.ingestedNanos() > shownNanos)
-                                  .toList()))
-                  .collect(Collectors.joining());
+          StringBuilder text = new StringBuilder();
+          for (Resource pod : pods) {
+            Stream<LogRecord> added =
+                lines(pod).stream().filter(each -> each.ingestedNanos() > shownNanos);
+            text.append(text(pod, added.toList()));
+          }
           boolean isRunning = pods.stream().anyMatch(pod -> request.machine(pod).process() != null);
           return isRunning
-              ? new Turn.Output(ShellAnswer.of(text), () -> follow(pods, deadlineNanos))
-              : Turn.print(text);
+              ? new Turn.Output(ShellAnswer.of(text.toString()), () -> follow(pods, deadlineNanos))
+              : Turn.print(text.toString());
         });
   }
 

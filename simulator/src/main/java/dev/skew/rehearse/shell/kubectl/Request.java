@@ -7,8 +7,10 @@ import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.Quantities;
+import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.NodeHandle;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** One call of kubectl: finds the objects that its arguments name. */
 record Request(Hosts hosts, Call call, Arguments args) {
@@ -39,13 +42,8 @@ record Request(Hosts hosts, Call call, Arguments args) {
 
   static final Options GLOBAL =
       Options.cobra("kubectl")
-          .values(
-              "-n --namespace",
-              "-l --selector",
-              "--field-selector",
-              "--request-timeout",
-              "--kubeconfig",
-              "--context")
+          .values("-n --namespace", "-l --selector", "--field-selector", "--request-timeout")
+          .values("--kubeconfig", "--context")
           .flags("-A --all-namespaces", "--all")
           .unsupported("--cluster --as --server -s --token -v --dry-run -k --kustomize --filename");
 
@@ -75,25 +73,15 @@ record Request(Hosts hosts, Call call, Arguments args) {
     if (hasSlashes) {
       return named(words);
     }
-    List<String> types =
-        List.of(
-            words
-                .get(0)
-                .replaceFirst("^all$", "pods,services,deployments,replicasets,statefulsets")
-                .split(",", -1));
-    return words.size() == 1
-        ? new Found(
-            types.stream()
-                .map(Kind::named)
-                .distinct()
-                .flatMap(kind -> selected(kind).stream())
-                .toList(),
-            List.of(),
-            false)
-        : named(
-            types.stream()
-                .flatMap(type -> words.stream().skip(1).map(name -> type + "/" + name))
-                .toList());
+    String all = "pods,services,deployments,replicasets,statefulsets";
+    List<String> types = List.of(words.get(0).replaceFirst("^all$", all).split(",", -1));
+    if (words.size() > 1) {
+      List<String> names = words.subList(1, words.size());
+      return named(
+          types.stream().flatMap(type -> names.stream().map(name -> type + "/" + name)).toList());
+    }
+    Stream<Kind> kinds = types.stream().map(Kind::named).distinct();
+    return new Found(kinds.flatMap(kind -> selected(kind).stream()).toList(), List.of(), false);
   }
 
   /** The objects to change. A whole type requires a selector or {@code --all}. */
@@ -185,6 +173,15 @@ record Request(Hosts hosts, Call call, Arguments args) {
                         + "; to stop it, scale its deployment to 0"));
   }
 
+  OperatingSystem host(Resource resource) {
+    return hosts.premises().operatingSystem(machine(resource).id());
+  }
+
+  /** The answer of a command that selects nothing. */
+  Turn nothingFound() {
+    return Turn.fail(0, "No resources found in " + namespace() + " namespace.");
+  }
+
   boolean isPowered(Resource resource) {
     NodeHandle handle = machine(resource).handle();
     return handle != null && handle.isPowered();
@@ -210,22 +207,7 @@ record Request(Hosts hosts, Call call, Arguments args) {
 
   /** Runs steps one after another. All run, and the call fails if one does. */
   static <T> Turn each(List<T> items, Function<T, Turn> step) {
-    if (items.size() < 2) {
-      return items.isEmpty()
-          ? Turn.print("")
-          : KubectlException.guard(() -> step.apply(items.get(0)));
-    }
-    int half = items.size() / 2;
-    return each(items.subList(0, half), step)
-        .andThen(
-            first ->
-                each(items.subList(half, items.size()), step)
-                    .andThen(
-                        rest ->
-                            Turn.done(
-                                first
-                                    .then(rest)
-                                    .withExitCode(Math.max(first.exitCode(), rest.exitCode())))));
+    return Steps.each(items, item -> KubectlException.guard(() -> step.apply(item)));
   }
 
   /** Continues a second later, or fails at the deadline. */

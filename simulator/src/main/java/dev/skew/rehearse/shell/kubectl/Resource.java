@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An object as the API server returns it.
@@ -27,11 +28,40 @@ record Resource(Kind kind, String name, Map<String, Object> body, List<String> c
     return map;
   }
 
+  /** Sets the field at a dotted path while the object is built, unless the value is empty. */
+  @SuppressWarnings("unchecked") // Only maps are stored above a field.
+  Resource set(String path, Object value) {
+    List<String> keys = List.of(path.split("\\."));
+    Map<String, Object> field = map(keys.get(keys.size() - 1), value);
+    if (!field.isEmpty()) {
+      Map<String, Object> parent = body;
+      for (String key : keys.subList(0, keys.size() - 1)) {
+        parent = (Map<String, Object>) parent.computeIfAbsent(key, absent -> map());
+      }
+      parent.putAll(field);
+    }
+    return this;
+  }
+
+  /** The same object with more cells in its row. */
+  Resource row(Object... more) {
+    return new Resource(
+        kind,
+        name,
+        body,
+        Stream.concat(cells.stream(), Stream.of(more).map(String::valueOf)).toList());
+  }
+
   /** The values at a path, separated by commas. */
   String text(String path) {
     return JsonPath.select(path, body).stream()
         .map(Documents::inline)
         .collect(Collectors.joining(","));
+  }
+
+  /** Fills in a JSONPath template. */
+  String render(String template) {
+    return JsonPath.render(template, body);
   }
 
   Map<String, String> labels() {

@@ -13,6 +13,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.UnitAct;
 import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.time.Duration;
@@ -107,7 +108,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
             .filter(
                 pod ->
                     pod.image().equals(image)
-                        && incarnation(pod) > restarted.getOrDefault(pod.id(), -1))
+                        && server(pod).life() > restarted.getOrDefault(pod.id(), -1))
             .count();
     if (ready == pods.size() && updated == pods.size()) {
       return Optional.empty();
@@ -127,8 +128,8 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
                 .formatted(updated, pods.size()));
   }
 
-  private int incarnation(KubePod pod) {
-    return request.hosts().premises().operatingSystem(pod.id()).server().life();
+  private NodeHandle server(KubePod pod) {
+    return request.hosts().premises().operatingSystem(pod.id()).server();
   }
 
   private Turn history(Resource target) {
@@ -201,16 +202,12 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
   /** Pods on dead machines are skipped. */
   private Turn restart(Resource target) {
     List<KubePod> pods =
-        workload(target).pods().stream()
-            .filter(
-                pod -> request.hosts().premises().operatingSystem(pod.id()).server().isPowered())
-            .toList();
+        workload(target).pods().stream().filter(pod -> server(pod).isPowered()).toList();
     String success = target.reference() + " restarted";
-    pods.forEach(
-        pod ->
-            restarted.put(
-                pod.id(),
-                incarnation(pod) - (request.hosts().machine(pod.id()).process() == null ? 1 : 0)));
+    for (KubePod pod : pods) {
+      boolean isDown = request.hosts().machine(pod.id()).process() == null;
+      restarted.put(pod.id(), server(pod).life() - (isDown ? 1 : 0));
+    }
     return pods.isEmpty()
         ? Turn.print(success)
         : Changes.change(
@@ -284,11 +281,9 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
       throw KubectlException.error("invalid value in " + change + "; man kubectl lists the values");
     }
     try {
+      String name = parts[0].replaceFirst("-$", "");
       List<String> lines =
-          workload
-              .provider()
-              .setVariable(
-                  request.hosts(), workload.name(), parts[0].replaceFirst("-$", ""), value);
+          workload.provider().setVariable(request.hosts(), workload.name(), name, value);
       for (String line : lines) {
         FaultGrammar.parse(line);
       }

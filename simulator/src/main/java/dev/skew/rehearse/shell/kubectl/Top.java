@@ -17,6 +17,8 @@ record Top(Request request) {
           .flags("--no-headers", "--containers")
           .unsupported("--sum --show-capacity");
 
+  private static final String UNKNOWN = "<unknown>";
+
   private record Usage(Resource resource, long millicores, long bytes) {}
 
   Turn run(List<String> words) {
@@ -45,10 +47,7 @@ record Top(Request request) {
     if (kind == Kind.NODE) {
       found.stream()
           .filter(each -> !isMeasured(each))
-          .forEach(
-              each ->
-                  rows.add(
-                      List.of(each.name(), "<unknown>", "<unknown>", "<unknown>", "<unknown>")));
+          .forEach(each -> rows.add(List.of(each.name(), UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN)));
     }
     if (rows.size() == 1) {
       throw KubectlException.error(
@@ -59,18 +58,14 @@ record Top(Request request) {
     return Turn.print(Get.table(rows, !request.args().has("--no-headers")));
   }
 
-  private OperatingSystem host(Resource resource) {
-    return request.hosts().premises().operatingSystem(request.machine(resource).id());
-  }
-
   private boolean isMeasured(Resource resource) {
     return resource.kind() == Kind.POD
-        ? host(resource).server().isUp()
+        ? request.host(resource).server().isUp()
         : request.isPowered(resource);
   }
 
   private Usage usage(Resource resource) {
-    OperatingSystem host = host(resource);
+    OperatingSystem host = request.host(resource);
     boolean isPod = resource.kind() == Kind.POD;
     double cores =
         isPod
@@ -86,7 +81,7 @@ record Top(Request request) {
 
   private List<String> row(Usage usage) {
     Resource resource = usage.resource();
-    HostSpec spec = host(resource).spec();
+    HostSpec spec = request.host(resource).spec();
     String cpu = usage.millicores() + "m";
     String memory = (usage.bytes() >> 20) + "Mi";
     return resource.kind() == Kind.POD

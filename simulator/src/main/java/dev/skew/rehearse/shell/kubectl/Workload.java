@@ -29,26 +29,16 @@ record Workload(
     for (KubeWorkload each : api.workloads()) {
       List<KubePod> pods =
           api.pods().stream().filter(pod -> pod.owner().equals(each.name())).toList();
-      all.add(
-          new Workload(
-              hosts, each, pods.isEmpty() ? Topology.CLIENT : pods.get(0).container(), pods, 0));
+      String role = pods.isEmpty() ? Topology.CLIENT : pods.get(0).container();
+      all.add(new Workload(hosts, each, role, pods, 0));
     }
-    hosts
-        .premises()
-        .find(AddedClients.class)
-        .ifPresent(
-            clients ->
-                clients
-                    .addedClients()
-                    .forEach(
-                        (name, since) ->
-                            all.add(
-                                new Workload(
-                                    hosts,
-                                    new KubeWorkload(name, true, 1, 1, 1, 1, name, name),
-                                    "",
-                                    List.of(),
-                                    since))));
+    Map<String, Long> clients =
+        hosts.premises().find(AddedClients.class).map(AddedClients::addedClients).orElse(Map.of());
+    clients.forEach(
+        (name, since) -> {
+          KubeWorkload status = new KubeWorkload(name, true, 1, 1, 1, 1, name, name);
+          all.add(new Workload(hosts, status, "", List.of(), since));
+        });
     return all;
   }
 

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.shell.kubectl;
 
+import static dev.skew.rehearse.shell.kubectl.ApiObjects.NAME_LABEL;
+import static dev.skew.rehearse.shell.kubectl.ApiObjects.NONE;
 import static dev.skew.rehearse.shell.kubectl.Resource.map;
 
 import dev.skew.rehearse.monitor.KubePod;
@@ -14,38 +16,20 @@ import java.util.stream.Stream;
 /** The objects that follow from the workloads: services, replica sets and volumes. */
 record WorkloadObjects(Hosts hosts, ApiObjects objects) {
 
-  private static final String NAME_LABEL = "app.kubernetes.io/name";
-  private static final String NONE = "<none>";
-
   /** The number of addresses that kubectl lists in a table. */
   private static final int SHOWN_ADDRESSES = 3;
 
   /** Clients address pods directly, so every service is headless. */
   Stream<Resource> services() {
-    return withPods()
-        .map(
-            each ->
-                objects.resource(
-                    Kind.SERVICE,
-                    each.name(),
-                    0,
-                    metadata(each),
-                    map(
-                        "spec",
-                        map(
-                            "type",
-                            "ClusterIP",
-                            "clusterIP",
-                            "None",
-                            "selector",
-                            map(NAME_LABEL, each.name()))),
-                    each.name(),
-                    "ClusterIP",
-                    "None",
-                    NONE,
-                    NONE,
-                    objects.age(0),
-                    NAME_LABEL + "=" + each.name()));
+    return withPods().map(this::service);
+  }
+
+  private Resource service(Workload owner) {
+    return ownedBy(owner, Kind.SERVICE, owner.name(), 0)
+        .set("spec.type", "ClusterIP")
+        .set("spec.clusterIP", "None")
+        .set("spec.selector", map(NAME_LABEL, owner.name()))
+        .row("ClusterIP", "None", NONE, NONE, objects.age(0), NAME_LABEL + "=" + owner.name());
   }
 
   Stream<Resource> endpoints() {
@@ -56,41 +40,27 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
     List<KubePod> pods =
         workload.pods().stream().filter(pod -> pod.deletionNanos().isEmpty()).toList();
     List<KubePod> ready = pods.stream().filter(KubePod::isReady).toList();
+    List<KubePod> waiting = pods.stream().filter(pod -> !pod.isReady()).toList();
     Map<String, Object> subset =
-        map(
-            "addresses",
-            addresses(ready),
-            "notReadyAddresses",
-            addresses(pods.stream().filter(pod -> !pod.isReady()).toList()));
+        map("addresses", addresses(ready), "notReadyAddresses", addresses(waiting));
     String shown =
         ready.stream()
             .limit(SHOWN_ADDRESSES)
             .map(KubePod::address)
             .collect(Collectors.joining(","));
     int more = ready.size() - SHOWN_ADDRESSES;
-    return objects.resource(
-        Kind.ENDPOINTS,
-        workload.name(),
-        0,
-        metadata(workload),
-        map("subsets", pods.isEmpty() ? List.of() : List.of(subset)),
-        workload.name(),
-        ready.isEmpty() ? NONE : shown + (more > 0 ? " + " + more + " more..." : ""),
-        objects.age(0));
+    return ownedBy(workload, Kind.ENDPOINTS, workload.name(), 0)
+        .set("subsets", pods.isEmpty() ? List.of() : List.of(subset))
+        .row(ready.isEmpty() ? NONE : shown + (more > 0 ? " + " + more + " more..." : ""))
+        .row(objects.age(0));
   }
 
   private static List<Map<String, Object>> addresses(List<KubePod> pods) {
-    return pods.stream()
-        .map(
-            pod ->
-                map(
-                    "ip",
-                    pod.address(),
-                    "nodeName",
-                    pod.id().name(),
-                    "targetRef",
-                    map("kind", "Pod", "name", pod.id().name())))
-        .toList();
+    return pods.stream().map(pod -> address(pod.address(), pod.id().name())).toList();
+  }
+
+  private static Map<String, Object> address(String ip, String pod) {
+    return map("ip", ip, "nodeName", pod, "targetRef", map("kind", "Pod", "name", pod));
   }
 
   /** One for each revision of a deployment. */
@@ -108,22 +78,10 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
         owner.pods().isEmpty()
             ? owner.status().ready()
             : pods.stream().filter(KubePod::isReady).count();
-    return objects.resource(
-        Kind.REPLICA_SET,
-        name,
-        owner.createdNanos(),
-        metadata(owner),
-        map(
-            "spec",
-            map("replicas", replicas),
-            "status",
-            map("replicas", replicas, "readyReplicas", ready)),
-        name,
-        String.valueOf(replicas),
-        String.valueOf(replicas),
-        String.valueOf(ready),
-        owner.container(),
-        image);
+    return ownedBy(owner, Kind.REPLICA_SET, name, owner.createdNanos())
+        .set("spec.replicas", replicas)
+        .set("status", map("replicas", replicas, "readyReplicas", ready))
+        .row(replicas, replicas, ready, owner.container(), image);
   }
 
   Stream<Resource> claims() {
@@ -134,21 +92,14 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
     String name = "data-" + pod.id();
     boolean isTerminating =
         WorkloadProvider.of(pod.container()).isVolumeTerminating(hosts, pod.id());
-    return objects.resource(
-        Kind.CLAIM,
-        name,
-        0,
-        map("labels", ApiObjects.labels(pod)),
-        map(
-            "spec", map("accessModes", List.of("ReadWriteOnce"), "volumeName", volumeName(pod)),
-            "status", map("phase", "Bound", "capacity", map("storage", capacity(pod)))),
-        name,
-        isTerminating ? "Terminating" : "Bound",
-        volumeName(pod),
-        capacity(pod),
-        "RWO",
-        objects.age(0),
-        "Filesystem");
+    return objects
+        .resource(Kind.CLAIM, name, 0)
+        .set("metadata.labels", ApiObjects.labels(pod.container(), pod.owner()))
+        .set("spec", map("accessModes", List.of("ReadWriteOnce"), "volumeName", volumeName(pod)))
+        .set("status.phase", "Bound")
+        .set("status.capacity.storage", capacity(pod))
+        .row(name, isTerminating ? "Terminating" : "Bound", volumeName(pod), capacity(pod))
+        .row("RWO", objects.age(0), "Filesystem");
   }
 
   Stream<Resource> volumes() {
@@ -157,29 +108,16 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
 
   private Resource volume(KubePod pod) {
     String claim = "data-" + pod.id();
-    Map<String, Object> spec =
-        map(
-            "accessModes",
-            List.of("ReadWriteOnce"),
-            "capacity",
-            map("storage", capacity(pod)),
-            "claimRef",
-            map("namespace", KubernetesApi.NAMESPACE, "name", claim),
-            "local",
-            map("path", hosts.premises().operatingSystem(pod.id()).storage().dataDirectory()));
-    return objects.resource(
-        Kind.VOLUME,
-        volumeName(pod),
-        0,
-        map(),
-        map("spec", spec, "status", map("phase", "Bound")),
-        volumeName(pod),
-        capacity(pod),
-        "RWO",
-        "Bound",
-        KubernetesApi.NAMESPACE + "/" + claim,
-        objects.age(0),
-        "Filesystem");
+    String path = hosts.premises().operatingSystem(pod.id()).storage().dataDirectory();
+    return objects
+        .resource(Kind.VOLUME, volumeName(pod), 0)
+        .set("spec.accessModes", List.of("ReadWriteOnce"))
+        .set("spec.capacity.storage", capacity(pod))
+        .set("spec.claimRef", map("namespace", KubernetesApi.NAMESPACE, "name", claim))
+        .set("spec.local.path", path)
+        .set("status.phase", "Bound")
+        .row(volumeName(pod), capacity(pod), "RWO", "Bound", KubernetesApi.NAMESPACE + "/" + claim)
+        .row(objects.age(0), "Filesystem");
   }
 
   private static String volumeName(KubePod pod) {
@@ -203,7 +141,11 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
         .flatMap(each -> each.pods().stream());
   }
 
-  private static Map<String, Object> metadata(Workload owner) {
-    return map("labels", map("app", owner.container(), NAME_LABEL, owner.name()));
+  /** An object with the labels of a workload, and its name in the first cell. */
+  private Resource ownedBy(Workload owner, Kind kind, String name, long createdNanos) {
+    return objects
+        .resource(kind, name, createdNanos)
+        .set("metadata.labels", ApiObjects.labels(owner.container(), owner.name()))
+        .row(name);
   }
 }

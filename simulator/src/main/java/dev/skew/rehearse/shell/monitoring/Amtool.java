@@ -10,6 +10,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.shell.Alertmanager.Entry;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
+import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolSpec;
@@ -21,7 +22,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -141,7 +141,7 @@ final class Amtool {
               : List.of(
                   labels, Filter.format(episode.annotations()), start, "", "", alert.state()));
     }
-    return Turn.print(table(rows));
+    return Turn.print(Columns.align(rows, 2, true));
   }
 
   private Turn silences(List<LabelMatcher> matchers) {
@@ -174,7 +174,7 @@ final class Amtool {
               entry.author(),
               entry.comment()));
     }
-    return Turn.print(table(rows));
+    return Turn.print(Columns.align(rows, 2, true));
   }
 
   /** The simple format has no start and update times. */
@@ -282,19 +282,5 @@ final class Amtool {
 
   private static String date(long millis) {
     return DATE.format(Instant.ofEpochMilli(millis));
-  }
-
-  /** Pads every cell, including the last, as amtool does. */
-  private static String table(List<List<String>> rows) {
-    int[] widths = new int[rows.get(0).size()];
-    Arrays.setAll(widths, i -> rows.stream().mapToInt(row -> row.get(i).length()).max().orElse(0));
-    StringBuilder text = new StringBuilder();
-    for (List<String> row : rows) {
-      for (int i = 0; i < widths.length; i++) {
-        text.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 2));
-      }
-      text.append('\n');
-    }
-    return text.toString();
   }
 }

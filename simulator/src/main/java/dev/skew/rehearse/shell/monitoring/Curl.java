@@ -99,9 +99,8 @@ final class Curl {
     }
   }
 
-  static Turn run(ToolSpec.Session session, Call call) {
-    return OPTIONS.run(
-        call, args -> new Curl(session, call, args).transfer(0, ShellAnswer.NOTHING));
+  static Turn run(ToolSpec.Session session, Call call, Arguments args) throws OptionException {
+    return new Curl(session, call, args).transfer(0, ShellAnswer.NOTHING);
   }
 
   private long timeoutNanos() throws OptionException {

@@ -9,9 +9,9 @@ import java.util.List;
 public final class MonitoringTools implements Toolbox {
 
   private static final ToolSpec CURL =
-      new ToolSpec(
-              "curl",
-              "request a health, metrics or API endpoint",
+      ToolSpec.of(
+          "curl",
+          "request a health, metrics or API endpoint",
 """
 curl [-sSfiIk] [-m SECONDS] [-o FILE] [-w FORMAT] [--cacert FILE] URL...
 curl http://etcd-0:2379/health      also /version, /metrics and, from 3.5.12, /livez and /readyz
@@ -19,9 +19,8 @@ curl -s http://NODE:9100/metrics | grep PATTERN
 curl -sG http://prometheus:9090/api/v1/query --data-urlencode 'query=up == 0'
 curl -s http://alertmanager:9093/api/v2/alerts
 """,
-              ToolSpec.EVERYWHERE,
-              session -> call -> Curl.run(session, call))
-          .completing(Curl.OPTIONS);
+          Curl.OPTIONS,
+          Curl::run);
 
   private static final ToolSpec AMTOOL =
       new ToolSpec(

@@ -19,7 +19,6 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.nemesis.FaultEvent;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -137,16 +136,13 @@ public final class Bastion implements AutoCloseable {
    */
   public void type(
       String user, long atNanos, String line, Permission permission, Consumer<ShellAnswer> then) {
-    at(atNanos, () -> session(user).handle(new Line(line, permission, then)));
+    Line typed = new Line(line, permission, then);
+    steps.add(new Step(atNanos, sequence++, () -> session(user).handle(typed)));
   }
 
   /** Interrupts a user's waiting line, as Ctrl-C does. Lines typed ahead then run. */
   public void cancel(String user) {
     session(user).cancel();
-  }
-
-  private void at(long atNanos, Runnable action) {
-    steps.add(new Step(atNanos, sequence++, action));
   }
 
   /** Advances the run to the given time, executing the steps that are due. */
@@ -219,7 +215,7 @@ public final class Bastion implements AutoCloseable {
     /** Executes a turn; null if the line has to wait. */
     private @Nullable Turn handle(Turn turn) {
       if (turn instanceof Turn.Sleep sleep) {
-        resumeAt(after(sleep.time()), () -> drive(sleep.then().get()));
+        resumeAt(run.nowNanos() + sleep.time().toNanos(), () -> drive(sleep.then().get()));
         return null;
       }
       if (turn instanceof Turn.Tick tick) {
@@ -250,10 +246,6 @@ public final class Bastion implements AutoCloseable {
       return act.then()
           .apply(Outcome.of(events.stream().filter(each -> each.entry().equals(id)).toList()));
     }
-  }
-
-  private long after(Duration time) {
-    return run.nowNanos() + time.toNanos();
   }
 
   private String perform(String line) {

@@ -3,9 +3,7 @@ package dev.skew.rehearse.shell.syntax;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +22,6 @@ public final class Printf {
    * @param errors one line for each bad argument or conversion
    */
   public record Result(String text, String errors) {}
-
-  /** One conversion; a precision of -1 is none. */
-  private record Spec(String flags, int width, int precision, char letter) {
-    boolean has(char flag) {
-      return flags.indexOf(flag) >= 0;
-    }
-  }
 
   private final List<String> arguments;
   private final StringBuilder text = new StringBuilder();
@@ -60,9 +51,7 @@ public final class Printf {
       int width = size(conversion.group(2), 0);
       int precision = size(conversion.group(3), -1);
       char letter = conversion.group(4).isEmpty() ? ' ' : conversion.group(4).charAt(0);
-      convert(
-          new Spec(
-              conversion.group(1) + (width < 0 ? "-" : ""), Math.abs(width), precision, letter));
+      text.append(convert(new Conversion(conversion.group(1), width, precision, letter)));
       isDone |= text.length() > limit;
     }
     if (!isDone) {
@@ -82,103 +71,36 @@ public final class Printf {
     return (int) size;
   }
 
-  private void convert(Spec spec) {
-    switch (spec.letter()) {
-      case '%' -> text.append('%');
-      case 's' -> string(spec, argument());
-      case 'c' -> string(new Spec(spec.flags(), spec.width(), 1, 'c'), argument());
-      case 'q' -> string(spec, backslashed(argument()));
+  private String convert(Conversion spec) {
+    return switch (spec.letter()) {
+      case '%' -> "%";
+      case 's', 'c' -> spec.string(argument());
+      case 'q' -> spec.string(backslashed(argument()));
       case 'b' -> {
         Escapes.Echoed echoed = Escapes.echo(argument());
-        string(spec, echoed.text());
         isDone |= echoed.isCut();
+        yield spec.string(echoed.text());
       }
-      case 'd', 'i', 'u', 'o', 'x', 'X' -> appendInteger(spec, integer());
-      case 'f', 'F', 'e', 'E', 'g', 'G' -> appendDecimal(spec, decimal());
+      case 'd', 'i' -> {
+        long value = integer();
+        yield spec.integer(spec.sign(value < 0), BigInteger.valueOf(value).abs().toString());
+      }
+      case 'u', 'o', 'x', 'X' -> {
+        long value = integer();
+        yield spec.integer(
+            spec.radixPrefix(value == 0), Long.toUnsignedString(value, spec.radix()));
+      }
+      case 'f', 'F', 'e', 'E', 'g', 'G' -> spec.decimal(decimal());
       case '(', 'a', 'A', 'Q' -> fail("%" + spec.letter() + " is not supported in Skew");
       case ' ' -> fail("`%': missing format character");
       default -> fail("`" + spec.letter() + "': invalid format character");
-    }
+    };
   }
 
   private static String backslashed(String value) {
     return value.isEmpty() || value.contains("\n")
         ? Escapes.quote(value)
         : value.replaceAll("[ \t!\"$&'()*,;<>?\\[\\\\\\]^`{|}]|^[#~]", "\\\\$0");
-  }
-
-  private void string(Spec spec, String value) {
-    boolean isCut = spec.precision() >= 0 && spec.precision() < value.length();
-    pad(spec, "", isCut ? value.substring(0, spec.precision()) : value, false);
-  }
-
-  private void appendInteger(Spec spec, long value) {
-    boolean isSigned = spec.letter() == 'd' || spec.letter() == 'i';
-    int radix = spec.letter() == 'o' ? 8 : spec.letter() == 'x' || spec.letter() == 'X' ? 16 : 10;
-    String digits = Long.toUnsignedString(isSigned && value < 0 ? -value : value, radix);
-    String prefix = isSigned ? sign(spec, value < 0) : "";
-    if (spec.has('#') && value != 0 && radix != 10) {
-      prefix = radix == 8 ? "0" : "0" + spec.letter();
-    }
-    digits = "0".repeat(Math.max(0, spec.precision() - digits.length())) + digits;
-    pad(
-        spec,
-        prefix,
-        spec.letter() == 'X' ? digits.toUpperCase(Locale.ROOT) : digits,
-        spec.precision() < 0);
-  }
-
-  private void appendDecimal(Spec spec, BigDecimal signed) {
-    BigDecimal value = signed.abs();
-    int precision = spec.precision() < 0 ? 6 : spec.precision();
-    String digits =
-        switch (Character.toLowerCase(spec.letter())) {
-          case 'f' -> value.setScale(precision, RoundingMode.HALF_EVEN).toPlainString();
-          case 'e' -> scientific(value, precision);
-          default -> shortest(value, Math.max(1, precision));
-        };
-    boolean isUpper = Character.isUpperCase(spec.letter());
-    pad(
-        spec,
-        sign(spec, signed.signum() < 0),
-        isUpper ? digits.toUpperCase(Locale.ROOT) : digits,
-        true);
-  }
-
-  private static String scientific(BigDecimal value, int precision) {
-    BigDecimal rounded = value.round(new MathContext(precision + 1, RoundingMode.HALF_EVEN));
-    int exponent = exponent(rounded);
-    String mantissa =
-        rounded.movePointLeft(exponent).setScale(precision, RoundingMode.HALF_EVEN).toPlainString();
-    return String.format(Locale.ROOT, "%se%+03d", mantissa, exponent);
-  }
-
-  private static String shortest(BigDecimal value, int precision) {
-    BigDecimal rounded =
-        value.round(new MathContext(precision, RoundingMode.HALF_EVEN)).stripTrailingZeros();
-    int exponent = exponent(rounded);
-    return exponent < -4 || exponent >= precision
-        ? scientific(rounded, rounded.precision() - 1)
-        : rounded.toPlainString();
-  }
-
-  private static int exponent(BigDecimal value) {
-    return value.signum() == 0 ? 0 : value.precision() - value.scale() - 1;
-  }
-
-  private static String sign(Spec spec, boolean isNegative) {
-    return isNegative ? "-" : spec.has('+') ? "+" : spec.has(' ') ? " " : "";
-  }
-
-  private void pad(Spec spec, String prefix, String body, boolean allowsZeros) {
-    int missing = Math.max(0, spec.width() - prefix.length() - body.length());
-    if (spec.has('-')) {
-      text.append(prefix).append(body).append(" ".repeat(missing));
-    } else if (spec.has('0') && allowsZeros) {
-      text.append(prefix).append("0".repeat(missing)).append(body);
-    } else {
-      text.append(" ".repeat(missing)).append(prefix).append(body);
-    }
   }
 
   private String argument() {
@@ -231,8 +153,10 @@ public final class Printf {
     return found.isEmpty() ? "0" : found;
   }
 
-  private void fail(String message) {
+  /** Ends the output with an error, and returns no text. */
+  private String fail(String message) {
     errors.append("bash: printf: ").append(message).append('\n');
     isDone = true;
+    return "";
   }
 }

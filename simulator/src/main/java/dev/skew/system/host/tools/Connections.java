@@ -66,14 +66,8 @@ record Connections(Node node, Arguments args) {
 
   private static Options options(String tool) {
     return Options.gnu(tool)
-        .flags(
-            "-t --tcp",
-            "-u --udp",
-            "-l --listening",
-            "-a --all",
-            "-n --numeric",
-            "-p --processes",
-            "-4 --ipv4");
+        .flags("-t --tcp", "-u --udp", "-l --listening", "-a --all", "-n --numeric")
+        .flags("-p --processes", "-4 --ipv4");
   }
 
   private Turn ss() throws OptionException {

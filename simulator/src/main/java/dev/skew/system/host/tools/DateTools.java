@@ -19,10 +19,11 @@ import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 
-/** {@code date} and {@code timedatectl}. */
+/** {@code date} and {@code timedatectl}, and the declarations of the tools for time daemons. */
 final class DateTools {
 
   private static final Options DATE =
@@ -45,9 +46,63 @@ final class DateTools {
               "show whether a node's clock is synchronized",
               "[status]\nshow [-p NTPSynchronized] [--value]\nset-ntp true|false",
               Options.gnu("timedatectl").flags("--no-pager", "--value").values("-p --property"),
-              DateTools::timedatectl));
+              DateTools::timedatectl),
+          timeTool(
+              "ntpq",
+              "list a node's NTP peers",
+              "ssh NODE ntpq -p\n",
+              Ntpq.OPTIONS,
+              (node, args) -> new Ntpq(node).run(args)),
+          timeTool(
+              "chronyc",
+              "show and control a node's time daemon",
+              """
+            ssh NODE chronyc [-n] [-c] tracking|sources|sourcestats|activity
+            ssh NODE chronyc waitsync [TRIES [CORRECTION [SKEW [INTERVAL]]]]
+            ssh NODE sudo chronyc makestep
+            ssh NODE sudo chronyc add server NAME
+            ssh NODE sudo chronyc delete NAME
+            """,
+              Chronyc.OPTIONS,
+              (node, args) -> new Chronyc(node).run(args)),
+          timeTool(
+              "chronyd",
+              "measure or step a node's clock once",
+              "ssh NODE sudo chronyd -q|-Q ['server NAME iburst']\n",
+              OneShotSync.CHRONYD,
+              (node, args) -> new OneShotSync(node, true).run(args)),
+          timeTool(
+              "ntpd",
+              "step a node's clock once",
+              "ssh NODE sudo ntpd -gq [NAME]\n",
+              OneShotSync.NTPD,
+              (node, args) -> new OneShotSync(node, false).run(args)),
+          timeTool(
+              "ntpdate",
+              "step a node's clock to NTP time",
+              "ssh NODE sudo ntpdate -b pool.ntp.org\nssh NODE ntpdate -q pool.ntp.org\n",
+              Ntpdate.OPTIONS,
+              (node, args) -> new Ntpdate(node).run(args)));
 
   private DateTools() {}
+
+  /** Unlike {@link Node#tool}, it refuses the bastion before it parses options. */
+  private static ToolSpec timeTool(
+      String name, String about, String usage, Options options, Node.Command command) {
+    return new ToolSpec(
+        name,
+        about,
+        usage,
+        ToolSpec.EVERYWHERE,
+        session ->
+            call -> {
+              NodeId host = call.host();
+              return host == null
+                  ? HostTools.notOnBastion(call)
+                  : options.run(
+                      call, args -> command.run(new Node(session.hosts(), host, call), args));
+            });
+  }
 
   private static Turn date(Hosts hosts, Call call, Arguments args) throws OptionException {
     long now = hosts.premises().dateNanos(call.host());
@@ -148,24 +203,16 @@ final class DateTools {
                   now,
                   isSynchronized,
                   daemon == null ? "n/a" : isActive ? "active" : "inactive"));
-      case "show" ->
-          Turn.print(
-              Text.lines(
-                  Stream.of(
-                          "Timezone=Etc/UTC",
-                          "LocalRTC=no",
-                          "CanNTP=" + (daemon == null ? "no" : "yes"),
-                          "NTP=" + (isActive ? "yes" : "no"),
-                          "NTPSynchronized=" + isSynchronized,
-                          "TimeUSec=" + now)
-                      .filter(
-                          line ->
-                              !args.has("-p")
-                                  || args.values("-p")
-                                      .contains(line.substring(0, line.indexOf('='))))
-                      .map(
-                          line ->
-                              args.has("--value") ? line.substring(line.indexOf('=') + 1) : line)));
+      case "show" -> {
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("Timezone", "Etc/UTC");
+        all.put("LocalRTC", "no");
+        all.put("CanNTP", daemon == null ? "no" : "yes");
+        all.put("NTP", isActive ? "yes" : "no");
+        all.put("NTPSynchronized", isSynchronized);
+        all.put("TimeUSec", now);
+        yield Turn.print(Systemctl.properties(all, args.values("-p"), args));
+      }
       case "set-ntp" -> {
         if (!args.operand(1).matches("true|yes|on|1|false|no|off|0")) {
           throw args.error("set-ntp expects true or false");

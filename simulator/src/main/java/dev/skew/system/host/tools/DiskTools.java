@@ -12,7 +12,6 @@ import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.rehearse.shell.VirtualFiles;
 import dev.skew.world.host.Filesystem;
 import dev.skew.world.host.OperatingSystem;
-import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,14 +33,8 @@ final class DiskTools {
               "show free space and inodes",
               "[-h] [-i] [-T] [-t TYPE] [-x TYPE] [--output=FIELD,...] [PATH...]",
               Options.gnu("df")
-                  .flags(
-                      "-h --human-readable",
-                      "-i --inodes",
-                      "-T --print-type",
-                      "-k",
-                      "-m",
-                      "-P --portability",
-                      "-l --local")
+                  .flags("-h --human-readable", "-i --inodes", "-T --print-type", "-k", "-m")
+                  .flags("-P --portability", "-l --local")
                   .values("-t --type", "-x --exclude-type")
                   .optionalValues("--output")
                   .unsupported("-H -B --block-size --total"),
@@ -51,16 +44,9 @@ final class DiskTools {
               "show what takes space or inodes",
               "[-h] [-s|-a|-d DEPTH] [-x] [--inodes] [PATH...]",
               Options.gnu("du")
-                  .flags(
-                      "-h --human-readable",
-                      "-s --summarize",
-                      "-a --all",
-                      "-x --one-file-system",
-                      "-c --total",
-                      "-k",
-                      "-m",
-                      "-b --bytes",
-                      "--inodes")
+                  .flags("-h --human-readable", "-s --summarize", "-a --all")
+                  .flags("-x --one-file-system", "-c --total", "-k", "-m", "-b --bytes")
+                  .flags("--inodes")
                   .values("-d --max-depth")
                   .unsupported("-B --block-size --exclude -t --threshold -S -L --time"),
               DiskTools::du));
@@ -68,14 +54,15 @@ final class DiskTools {
   private DiskTools() {}
 
   static Filesystem filesystemOf(OperatingSystem os, String path) {
-    List<Filesystem> all = os.storage().filesystems();
-    Filesystem last = all.get(all.size() - 1);
-    return VirtualFiles.isWithin(path, last.mountpoint()) ? last : all.get(0);
+    Filesystem data = os.storage().data();
+    return VirtualFiles.isWithin(path, data.mountpoint())
+        ? data
+        : os.storage().filesystems().get(0);
   }
 
   private static Turn df(FileCall df) throws OptionException {
-    NodeId host = df.call().host();
-    if (host == null) {
+    OperatingSystem os = df.os().orElse(null);
+    if (os == null) {
       return HostTools.notOnBastion(df.call());
     }
     Arguments args = df.args();
@@ -83,7 +70,7 @@ final class DiskTools {
         || (args.has("-t") && !args.values("-t").contains("ext4"))) {
       throw args.error("no file systems processed");
     }
-    OperatingSystem os = df.hosts().premises().operatingSystem(host);
+
     List<Filesystem> shown =
         new ArrayList<>(args.operands().isEmpty() ? os.storage().filesystems() : List.of());
     StringBuilder errors = new StringBuilder();
@@ -103,16 +90,9 @@ final class DiskTools {
   private static String fields(List<Filesystem> shown, Arguments args) throws OptionException {
     List<String> names =
         List.of("source", "fstype", "size", "used", "avail", "pcent", "ipcent", "target");
+    String size = args.has("-h") ? "Size" : args.has("-m") ? "1M-blocks" : "1K-blocks";
     List<String> titles =
-        List.of(
-            "Filesystem",
-            "Type",
-            args.has("-h") ? "Size" : args.has("-m") ? "1M-blocks" : "1K-blocks",
-            "Used",
-            "Avail",
-            "Use%",
-            "IUse%",
-            "Mounted on");
+        List.of("Filesystem", "Type", size, "Used", "Avail", "Use%", "IUse%", "Mounted on");
     List<Integer> wanted =
         Stream.of(args.value("--output", "").split(",", -1)).map(names::indexOf).toList();
     if (wanted.contains(-1)) {
@@ -155,17 +135,13 @@ final class DiskTools {
       long used = total - (isInodes ? each.freeInodes() : each.freeBytes());
       long free = isInodes ? each.freeInodes() : each.availableBytes();
 
-      out.append(
-          row(
-              args,
-              each.device(),
-              "ext4",
-              List.of(
-                  amount(total, isInodes, args),
-                  amount(used, isInodes, args),
-                  amount(free, isInodes, args),
-                  percent(used, free)),
-              each.mountpoint()));
+      List<String> cells =
+          List.of(
+              amount(total, isInodes, args),
+              amount(used, isInodes, args),
+              amount(free, isInodes, args),
+              percent(used, free));
+      out.append(row(args, each.device(), "ext4", cells, each.mountpoint()));
     }
     return out.toString();
   }
@@ -185,7 +161,7 @@ final class DiskTools {
 
   private static String amount(long amount, boolean isCount, Arguments args) {
     if (args.has("-h")) {
-      return Sizes.human(amount);
+      return Text.humanSize(amount);
     }
     long unit = isCount ? 1 : args.has("-m") ? 1 << 20 : 1 << 10;
     return Long.toString((amount + unit - 1) / unit);
@@ -208,21 +184,16 @@ final class DiskTools {
                   Comparator.comparing(
                       file -> file.path().replaceFirst("/$", "") + "/" + Character.MAX_VALUE));
               totals.add(total(usage, du.get(path)));
-              return Turn.print(
-                  Text.lines(
-                      tree.stream()
-                          .filter(
-                              file ->
-                                  usage.containsKey(file.path())
-                                      && du.depth(path, file) <= maxDepth)
-                          .filter(
-                              file ->
-                                  file.isDirectory() || args.has("-a") || du.depth(path, file) == 0)
-                          .map(
-                              file ->
-                                  amount(total(usage, file), isCount, args)
-                                      + "\t"
-                                      + du.displayPath(path, file))));
+              StringBuilder out = new StringBuilder();
+              for (VirtualFile file : tree) {
+                long depth = du.depth(path, file);
+                boolean isListed = file.isDirectory() || args.has("-a") || depth == 0;
+                if (isListed && depth <= maxDepth && usage.containsKey(file.path())) {
+                  out.append(amount(total(usage, file), isCount, args));
+                  out.append("\t" + du.displayPath(path, file) + "\n");
+                }
+              }
+              return Turn.print(out.toString());
             });
     String total =
         args.has("-c")
@@ -234,27 +205,16 @@ final class DiskTools {
 
   /** The usage of each file below a path, excluding directory contents. */
   private static Map<String, Long> usage(FileCall du, String path) throws FileException {
-    NodeId host = du.call().host();
     Function<VirtualFile, String> mount =
-        file ->
-            VirtualFiles.isWithin(file.path(), "/proc")
-                ? "/proc"
-                : host == null
-                    ? "/"
-                    : filesystemOf(du.hosts().premises().operatingSystem(host), file.path())
-                        .mountpoint();
+        file -> VirtualFiles.isWithin(file.path(), "/proc") ? "/proc" : du.mountpoint(file.path());
     String top = mount.apply(du.get(path));
     Map<String, Long> usage = new TreeMap<>();
     for (VirtualFile file : du.files().walk(du.call(), path)) {
       if (!du.args().has("-x") || mount.apply(file).equals(top)) {
         long bytes = mount.apply(file).equals("/proc") ? 0 : file.sizeBytes();
-        usage.put(
-            file.path(),
-            du.args().has("--inodes")
-                ? HostFiles.inodes(du.hosts(), du.call(), file)
-                : du.args().has("-b")
-                    ? bytes
-                    : (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES);
+        long allocated = (bytes + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES;
+        long size = du.args().has("-b") ? bytes : allocated;
+        usage.put(file.path(), du.args().has("--inodes") ? du.inodes(file) : size);
       }
     }
     return usage;

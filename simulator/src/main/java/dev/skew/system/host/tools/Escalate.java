@@ -14,14 +14,15 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.host.Team;
 import dev.skew.world.host.Ticket;
 import dev.skew.world.host.Tickets;
+import dev.skew.world.topology.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** {@code escalate}: opens a ticket with another team, and lists the replies. */
 record Escalate(Hosts hosts) {
 
-  private static final int MAX_EVIDENCE = 2000;
   private static final Options OPTIONS =
       Options.gnu("escalate").values("-n --node --nodes", "-e --evidence").exitCode(2);
 
@@ -50,17 +51,14 @@ record Escalate(Hosts hosts) {
           "unexpected argument '" + args.operand(1) + "'; use --node NODE and --evidence 'TEXT'");
     }
     String nodes = nodes(args);
+    String piped = call.hasInput() && !args.has("-e") ? call.input() : "";
     String evidence =
-        (String.join(" ", args.values("-e"))
-                + " "
-                + (call.hasInput() && !args.has("-e") ? call.input() : ""))
-            .replace('"', '\'')
-            .replaceAll("[\\s\\p{Cntrl}]+", " ")
-            .strip();
+        HostAction.Escalate.oneLine(String.join(" ", args.values("-e")) + " " + piped);
     if (evidence.isEmpty()) {
       throw args.error("describe the symptom with --evidence 'TEXT', or pipe in a tool's output");
     }
-    String kept = evidence.substring(0, Math.min(MAX_EVIDENCE, evidence.length()));
+    String kept =
+        evidence.substring(0, Math.min(HostAction.Escalate.MAX_EVIDENCE, evidence.length()));
     return Acts.of(
         chaos(new HostAction.Escalate(team, kept)).on(nodes),
         outcome ->
@@ -90,17 +88,12 @@ record Escalate(Hosts hosts) {
       throw args.error("name the affected nodes with --node NODE[,NODE]");
     }
     Set<String> nodes = new LinkedHashSet<>();
-    for (String name : String.join(",", args.values("-n")).split(",", -1)) {
+    for (String name : Text.list(args, "-n")) {
+      Optional<String> node =
+          name.equals("all") ? Optional.of(name) : hosts.resolve(name).map(NodeId::name);
       nodes.add(
-          name.equals("all")
-              ? name
-              : hosts
-                  .resolve(name)
-                  .orElseThrow(
-                      () ->
-                          args.error(
-                              "unknown node '" + name + "'; list nodes with kubectl get nodes"))
-                  .name());
+          node.orElseThrow(
+              () -> args.error("unknown node '" + name + "'; list nodes with kubectl get nodes")));
     }
     return nodes.contains("all") ? "all" : String.join(",", nodes);
   }
@@ -119,11 +112,8 @@ record Escalate(Hosts hosts) {
               ticket.nodeNames(),
               state(ticket, replies.size())));
       String evidence = ticket.evidence();
-      out.append(
-          message(
-              ticket.openedNanos(),
-              "on-call",
-              evidence.length() > 100 ? evidence.substring(0, 97) + "..." : evidence));
+      String shown = evidence.length() > 100 ? evidence.substring(0, 97) + "..." : evidence;
+      out.append(message(ticket.openedNanos(), "on-call", shown));
       replies.forEach(
           each -> out.append(message(each.atNanos(), each.team().label(), each.text())));
     }

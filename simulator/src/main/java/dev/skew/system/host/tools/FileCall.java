@@ -6,11 +6,15 @@ import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.rehearse.shell.VirtualFiles;
+import dev.skew.world.host.OperatingSystem;
+import dev.skew.world.node.DiskUsage;
 import java.util.List;
+import java.util.Optional;
 
 /** One call of a tool that works on files, on a node or on the bastion. */
 record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
@@ -51,6 +55,31 @@ record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
                 call.tool() + ": cannot " + verb + " '" + path + "': " + e.getMessage());
           }
         });
+  }
+
+  /** Empty on the bastion. */
+  Optional<OperatingSystem> os() {
+    return Optional.ofNullable(call.host()).map(hosts.premises()::operatingSystem);
+  }
+
+  boolean belongsToFault(String path) {
+    String absolute = VirtualFiles.resolve(call, path);
+    return os().filter(os -> HostFiles.belongsToFault(os, absolute)).isPresent();
+  }
+
+  /** The mount point of the disk that holds an absolute path. */
+  String mountpoint(String path) {
+    return os().map(os -> DiskTools.filesystemOf(os, path).mountpoint()).orElse("/");
+  }
+
+  /** The files that a directory holds without listing them, or one for any other file. */
+  long inodes(VirtualFile file) {
+    return os().stream()
+        .flatMap(os -> os.storage().files().stream())
+        .filter(each -> each.path().equals(file.path()))
+        .mapToLong(DiskUsage::files)
+        .findFirst()
+        .orElse(1);
   }
 
   VirtualFile get(String path) throws FileException {

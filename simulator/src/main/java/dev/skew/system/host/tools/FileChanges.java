@@ -9,11 +9,11 @@ import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.rehearse.shell.VirtualFiles;
-import dev.skew.world.topology.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** {@code rm}, {@code truncate}, {@code touch}, {@code mkdir}, {@code cp} and {@code mv}. */
 final class FileChanges {
@@ -76,7 +76,7 @@ final class FileChanges {
           // The files of a spool directory have no names, so the shell leaves their pattern as it
           // is.
           String parent = path.replaceFirst("/\\*$", "");
-          if (!parent.equals(path) && belongsToFault(rm, parent)) {
+          if (!parent.equals(path) && rm.belongsToFault(parent)) {
             return rm.files().remove(rm.call(), parent);
           }
           if (args.has("-f") && rm.files().find(rm.call(), path).isEmpty()) {
@@ -137,7 +137,7 @@ final class FileChanges {
           if (VirtualFiles.isWithin(destination, source.path())) {
             throw new FileException("the target is the source, or inside it");
           }
-          if (belongsToFault(tool, source.path())) {
+          if (tool.belongsToFault(source.path())) {
             throw new FileException(
                 "Operation not supported (this file can only be emptied or deleted)");
           }
@@ -157,16 +157,11 @@ final class FileChanges {
   private static Turn copy(FileCall tool, VirtualFile source, String destination)
       throws FileException {
     Map<String, VirtualFile> copies = new LinkedHashMap<>();
-    tool.files()
-        .walk(tool.call(), source.path())
-        .forEach(
-            file -> copies.put(destination + file.path().substring(source.path().length()), file));
-    NodeId host = tool.call().host();
-    boolean isServerData =
-        host != null
-            && VirtualFiles.isWithin(
-                source.path(),
-                tool.hosts().premises().operatingSystem(host).storage().dataDirectory());
+    for (VirtualFile file : tool.files().walk(tool.call(), source.path())) {
+      copies.put(destination + file.path().substring(source.path().length()), file);
+    }
+    Optional<String> data = tool.os().map(os -> os.storage().dataDirectory());
+    boolean isServerData = data.isPresent() && VirtualFiles.isWithin(source.path(), data.get());
     String note =
         isServerData
             ? tool.call().tool()
@@ -183,12 +178,5 @@ final class FileChanges {
               return tool.files().createDirectory(tool.call(), path, true);
             })
         .andThen(answer -> Turn.done(ShellAnswer.failure(0, note).then(answer)));
-  }
-
-  private static boolean belongsToFault(FileCall tool, String path) {
-    NodeId host = tool.call().host();
-    return host != null
-        && HostFiles.belongsToFault(
-            tool.hosts().premises().operatingSystem(host), VirtualFiles.resolve(tool.call(), path));
   }
 }

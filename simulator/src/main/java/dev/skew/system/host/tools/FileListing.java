@@ -27,16 +27,8 @@ final class FileListing {
               "list files",
               "[-l] [-a] [-h] [-S|-t] [-r] [-d] [PATH...]",
               Options.gnu("ls")
-                  .flags(
-                      "-l",
-                      "-a --all",
-                      "-A --almost-all",
-                      "-h --human-readable",
-                      "-S",
-                      "-t",
-                      "-r --reverse",
-                      "-d --directory",
-                      "-1")
+                  .flags("-l", "-a --all", "-A --almost-all", "-h --human-readable", "-S", "-t")
+                  .flags("-r --reverse", "-d --directory", "-1")
                   .optionalValues("--color")
                   .unsupported("-R --recursive -i -s -F -n --sort --time-style")
                   .exitCode(2),
@@ -96,12 +88,8 @@ final class FileListing {
             .filter(each -> !each.file().isLink())
             .mapToLong(each -> (size(each.file()) + 4095) / 4096 * 4)
             .sum();
-    return (args.has("-l")
-            ? "total "
-                + (args.has("-h") ? Sizes.human(kibibytes << 10) : Long.toString(kibibytes))
-                + "\n"
-            : "")
-        + rows(ls, entries);
+    String total = args.has("-h") ? Text.humanSize(kibibytes << 10) : Long.toString(kibibytes);
+    return (args.has("-l") ? "total " + total + "\n" : "") + rows(ls, entries);
   }
 
   private static String note(FileCall ls, String path) throws FileException {
@@ -109,7 +97,7 @@ final class FileListing {
     if (ls.args().has("-l") && directory.path().matches("/proc/\\d+/fd")) {
       return "ls: a target or inode that is not simulated is shown as " + Text.UNKNOWN;
     }
-    long hidden = HostFiles.inodes(ls.hosts(), ls.call(), directory);
+    long hidden = ls.inodes(directory);
     return hidden > 1
         ? "ls: " + path + " holds " + hidden + " files, which are not simulated one by one"
         : "";
@@ -127,34 +115,26 @@ final class FileListing {
     List<Named> sorted =
         entries.stream().sorted(args.has("-r") ? order.reversed() : order).toList();
     if (!args.has("-l")) {
+      String gap = ls.call().environment().isTerminal() && !args.has("-1") ? "  " : "\n";
       return sorted.stream()
           .map(Named::name)
-          .collect(
-              Collectors.joining(
-                  ls.call().environment().isTerminal() && !args.has("-1") ? "  " : "\n",
-                  "",
-                  sorted.isEmpty() ? "" : "\n"));
+          .collect(Collectors.joining(gap, "", sorted.isEmpty() ? "" : "\n"));
     }
     Function<Named, String> size =
-        each -> args.has("-h") ? Sizes.human(size(each.file())) : Long.toString(size(each.file()));
+        each ->
+            args.has("-h") ? Text.humanSize(size(each.file())) : Long.toString(size(each.file()));
     int sizeWidth = sorted.stream().map(size).mapToInt(String::length).max().orElse(1);
     int ownerWidth = sorted.stream().mapToInt(each -> each.file().owner().length()).max().orElse(1);
-    return Text.lines(
-        sorted.stream()
-            .map(
-                each -> {
-                  VirtualFile file = each.file();
-                  String owner = file.owner() + " ".repeat(ownerWidth - file.owner().length() + 1);
-                  return mode(file)
-                      + (file.isDirectory() ? " 2 " : " 1 ")
-                      + owner
-                      + owner
-                      + " ".repeat(sizeWidth - size.apply(each).length())
-                      + size.apply(each)
-                      + Dates.format(file.modifiedNanos(), " %b %e %R ")
-                      + each.name()
-                      + (file.isLink() ? " -> " + file.target() : "");
-                }));
+    StringBuilder out = new StringBuilder();
+    for (Named each : sorted) {
+      VirtualFile file = each.file();
+      String owner = file.owner() + " ".repeat(ownerWidth - file.owner().length() + 1);
+      out.append(mode(file) + (file.isDirectory() ? " 2 " : " 1 ") + owner + owner);
+      out.append(" ".repeat(sizeWidth - size.apply(each).length()) + size.apply(each));
+      out.append(Dates.format(file.modifiedNanos(), " %b %e %R ") + each.name());
+      out.append(file.isLink() ? " -> " + file.target() : "").append('\n');
+    }
+    return out.toString();
   }
 
   static long size(VirtualFile file) {

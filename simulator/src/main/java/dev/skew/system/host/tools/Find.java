@@ -8,12 +8,11 @@ import dev.skew.rehearse.shell.Input;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.rehearse.shell.VirtualFiles;
-import dev.skew.world.host.OperatingSystem;
-import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,18 +32,8 @@ final class Find {
   private static final Options OPTIONS =
       Options.gnu("find")
           .flags("-print", "-print0", "-delete", "-xdev -mount", "-not")
-          .values(
-              "-name",
-              "-iname",
-              "-path",
-              "-type",
-              "-size",
-              "-maxdepth",
-              "-mindepth",
-              "-mtime",
-              "-mmin",
-              "-user",
-              "-printf")
+          .values("-name", "-iname", "-path", "-type", "-size", "-maxdepth", "-mindepth", "-mtime")
+          .values("-mmin", "-user", "-printf")
           .unsupported("-execdir -o -or -newer -perm -ls -prune -regex -empty -atime -ctime");
 
   static final ToolSpec SPEC =
@@ -160,11 +149,9 @@ final class Find {
         path -> {
           List<VirtualFile> found =
               find.files().walk(find.call(), path).stream()
-                  .filter(
-                      file ->
-                          isOnFilesystem(find, path, file)
-                              && find.depth(path, file) >= minDepth
-                              && find.depth(path, file) <= maxDepth)
+                  .filter(file -> isOnFilesystem(find, path, file))
+                  .filter(file -> find.depth(path, file) >= minDepth)
+                  .filter(file -> find.depth(path, file) <= maxDepth)
                   .toList();
           List<VirtualFile> matched =
               found.stream()
@@ -191,18 +178,12 @@ final class Find {
 
   /** Deletes contents before their directory, and the unnamed files of a spool directory. */
   private static Turn delete(FileCall find, List<String> matched, List<VirtualFile> visited) {
-    NodeId host = find.call().host();
     List<String> paths = new ArrayList<>(matched);
-    if (host != null
+    if (find.args().has("-type")
         && find.args().inOrder().stream()
             .allMatch(each -> each.name().equals("-delete") || each.value().equals("f"))) {
       visited.stream()
-          .filter(
-              file ->
-                  file.isDirectory()
-                      && find.args().has("-type")
-                      && HostFiles.belongsToFault(
-                          find.hosts().premises().operatingSystem(host), file.path()))
+          .filter(file -> file.isDirectory() && find.belongsToFault(file.path()))
           .forEach(file -> paths.add(file.path()));
     }
     Collections.reverse(paths);
@@ -218,13 +199,9 @@ final class Find {
   }
 
   private static boolean isOnFilesystem(FileCall find, String top, VirtualFile file) {
-    NodeId host = find.call().host();
-    if (host == null || !find.args().has("-xdev")) {
-      return true;
-    }
-    OperatingSystem os = find.hosts().premises().operatingSystem(host);
-    return DiskTools.filesystemOf(os, file.path())
-        .equals(DiskTools.filesystemOf(os, VirtualFiles.resolve(find.call(), top)));
+    return !find.args().has("-xdev")
+        || find.mountpoint(file.path())
+            .equals(find.mountpoint(VirtualFiles.resolve(find.call(), top)));
   }
 
   private static boolean matches(FileCall find, VirtualFile file, String path) {

@@ -29,7 +29,15 @@ public interface HostAction extends Fault {
   /** Replaces the text of a server's configuration file. */
   record WriteFile(String path, String text) implements HostAction {}
 
-  record Escalate(Team team, String evidence) implements HostAction {}
+  record Escalate(Team team, String evidence) implements HostAction {
+
+    public static final int MAX_EVIDENCE = 2000;
+
+    /** Evidence in the form that fits between the double quotes of a command. */
+    public static String oneLine(String text) {
+      return text.replace('"', '\'').replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+    }
+  }
 
   /**
    * Installs a firewall rule. An empty address matches any.

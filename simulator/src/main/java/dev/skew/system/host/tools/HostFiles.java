@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The files that take space on a node. Deleting or emptying those of a fault repairs it. */
@@ -37,21 +38,13 @@ record HostFiles(Hosts hosts) implements FileSource {
                 VirtualFile.directory("/var/spool", now),
                 VirtualFile.directory(os.storage().dataDirectory(), now).withOwner(os.unit())));
     files.add(log(host, "/var/log/syslog", entry -> true, JournalEntry::line));
-    files.add(
-        log(
-            host,
-            "/var/log/kern.log",
-            entry -> entry.identifier().equals(JournalEntry.KERNEL),
-            JournalEntry::line));
+    Predicate<JournalEntry> isKernel = entry -> entry.identifier().equals(JournalEntry.KERNEL);
+    files.add(log(host, "/var/log/kern.log", isKernel, JournalEntry::line));
     for (LogFile each : ToolProvider.of(hosts.machine(host)).logFiles()) {
-      files.add(
-          log(
-              host,
-              each.path(),
-              entry -> entry.identifier().equals(os.unit()),
-              entry ->
-                  each.format()
-                      .line(entry.source().level(), entry.writtenNanos(), entry.message())));
+      Function<JournalEntry, String> format =
+          entry ->
+              each.format().line(entry.source().level(), entry.writtenNanos(), entry.message());
+      files.add(log(host, each.path(), entry -> entry.identifier().equals(os.unit()), format));
     }
     for (DiskUsage each : os.storage().files()) {
       // An entry can represent many files, and is then a directory without a listing.
@@ -60,14 +53,8 @@ record HostFiles(Hosts hosts) implements FileSource {
           each.path().startsWith(os.storage().dataDirectory())
               ? os.unit()
               : belongsToFault(os, each.path()) ? "app" : "root";
-      files.add(
-          new VirtualFile(
-              each.path(),
-              !isFile,
-              owner,
-              now,
-              each::bytes,
-              () -> each.bytes() == 0 ? "" : VirtualFile.NO_CONTENT));
+      Supplier<String> content = () -> each.bytes() == 0 ? "" : VirtualFile.NO_CONTENT;
+      files.add(new VirtualFile(each.path(), !isFile, owner, now, each::bytes, content));
     }
     return files;
   }
@@ -127,16 +114,5 @@ record HostFiles(Hosts hosts) implements FileSource {
 
   private static boolean isFiller(OperatingSystem os, String path) {
     return os.storage().filler().filter(file -> file.path().equals(path)).isPresent();
-  }
-
-  /** The files that a directory holds without listing them, or one for any other file. */
-  static long inodes(Hosts hosts, Call call, VirtualFile file) {
-    return call.host() == null
-        ? 1
-        : hosts.premises().operatingSystem(call.host()).storage().files().stream()
-            .filter(each -> each.path().equals(file.path()))
-            .mapToLong(DiskUsage::files)
-            .findFirst()
-            .orElse(1);
   }
 }

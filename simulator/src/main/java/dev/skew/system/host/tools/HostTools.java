@@ -46,7 +46,18 @@ public final class HostTools {
           .flatMap(List::stream)
           .toList();
 
+  /** The names by which the unit of an NTP daemon is known. */
+  public static final List<String> TIME_DAEMONS =
+      List.of("ntp", "ntpd", "ntpsec", "chrony", "chronyd", "systemd-timesyncd");
+
+  /** The pattern of a host name or an address. */
+  static final String HOST = "[a-zA-Z0-9][a-zA-Z0-9._:-]{0,252}";
+
   private HostTools() {}
+
+  public static boolean isHost(String text) {
+    return text.matches(HOST);
+  }
 
   public static List<FileSource> files(Hosts hosts) {
     return List.of(
@@ -58,14 +69,14 @@ public final class HostTools {
   }
 
   /** The error of a tool that needs a simulated machine. */
-  public static Turn notOnBastion(Call call) {
+  static Turn notOnBastion(Call call) {
     return Turn.fail(
         1,
         call.tool() + ": not available on the bastion; run it on a node: ssh NODE " + call.tool());
   }
 
   /** The command that changes the state of a time daemon. */
-  public static ChaosLine ntp(NtpState state) {
+  static ChaosLine ntp(NtpState state) {
     return chaos(TimeFault.Ntp.class).with("state", state);
   }
 }

@@ -28,33 +28,13 @@ record Iptables(Node node, Arguments args) {
 
   private static final Options OPTIONS =
       Options.gnu("iptables")
-          .flags(
-              "-A --append",
-              "-I --insert",
-              "-D --delete",
-              "-C --check",
-              "-F --flush",
-              "-L --list",
-              "-S --list-rules",
-              "-P --policy",
-              "-X --delete-chain",
-              "-n --numeric",
-              "-v --verbose",
-              "-x --exact",
-              "--line-numbers",
-              "-w --wait")
-          .values(
-              "-s --source --src",
-              "-d --destination --dst",
-              "-j --jump",
-              "-m --match",
-              "--mode",
-              "--probability",
-              "-t --table",
-              "-p --protocol",
-              "-i --in-interface",
-              "-o --out-interface",
-              "--dport --sport --dports --sports --destination-port --source-port")
+          .flags("-A --append", "-I --insert", "-D --delete", "-C --check", "-F --flush")
+          .flags("-L --list", "-S --list-rules", "-P --policy", "-X --delete-chain")
+          .flags("-n --numeric", "-v --verbose", "-x --exact", "--line-numbers", "-w --wait")
+          .values("-s --source --src", "-d --destination --dst", "-j --jump", "-m --match")
+          .values("--mode", "--probability", "-t --table", "-p --protocol", "-i --in-interface")
+          .values("-o --out-interface")
+          .values("--dport --sport --dports --sports --destination-port --source-port")
           .unsupported(
               "--state --ctstate --comment --reject-with", "-N --new-chain -Z --zero -R --replace")
           .exitCode(2);

@@ -27,31 +27,11 @@ record Journalctl(Node node, Arguments args) {
 
   private static final Options OPTIONS =
       Options.gnu("journalctl")
-          .flags(
-              "-k --dmesg",
-              "-r --reverse",
-              "-f --follow",
-              "-e --pager-end",
-              "-x --catalog",
-              "-q --quiet",
-              "-l --full",
-              "-a --all",
-              "--no-pager",
-              "--utc",
-              "--no-hostname",
-              "--disk-usage",
-              "--rotate",
-              "-1")
-          .values(
-              "-u --unit",
-              "-t --identifier",
-              "-p --priority",
-              "-S --since",
-              "-U --until",
-              "-o --output",
-              "-g --grep",
-              "--vacuum-size",
-              "--vacuum-time")
+          .flags("-k --dmesg", "-r --reverse", "-f --follow", "-e --pager-end", "-x --catalog")
+          .flags("-q --quiet", "-l --full", "-a --all", "--no-pager", "--utc", "--no-hostname")
+          .flags("--disk-usage", "--rotate", "-1")
+          .values("-u --unit", "-t --identifier", "-p --priority", "-S --since", "-U --until")
+          .values("-o --output", "-g --grep", "--vacuum-size", "--vacuum-time")
           .optionalValues("-n --lines", "-b --boot")
           .unsupported("--list-boots --cursor --after-cursor --user", "-2 -3");
 
@@ -79,7 +59,7 @@ record Journalctl(Node node, Arguments args) {
       long bytes =
           entries(entry -> true).stream().mapToLong(entry -> entry.line().length() + 1).sum();
       return Turn.print(
-          "Archived and active journals take up " + Sizes.human(bytes) + " in the file system.");
+          "Archived and active journals take up " + Text.humanSize(bytes) + " in the file system.");
     }
     if (args.has("--vacuum-size") || args.has("--vacuum-time")) {
       return Turn.fail(0, "Vacuuming done, freed 0B of archived journals from /var/log/journal.");
@@ -150,15 +130,12 @@ record Journalctl(Node node, Arguments args) {
       return Turn.fail(0, "journalctl: stopped following after " + FOLLOW_SECONDS + " s");
     }
     long seenNanos = node.hosts().premises().dateNanos(null);
+    Predicate<JournalEntry> isNew = filter.and(entry -> entry.source().ingestedNanos() > seenNanos);
     return new Turn.Sleep(
         Duration.ofSeconds(1),
         () ->
             new Turn.Output(
-                ShellAnswer.of(
-                    Text.lines(
-                        entries(filter.and(entry -> entry.source().ingestedNanos() > seenNanos))
-                            .stream()
-                            .map(format))),
+                ShellAnswer.of(Text.lines(entries(isNew).stream().map(format))),
                 () -> follow(filter, format, seconds - 1)));
   }
 
@@ -286,25 +263,17 @@ record Journalctl(Node node, Arguments args) {
       levels.add(priority(level));
     }
     long boot = bootNanos();
-    return Turn.print(
-        Text.lines(
-            entries(
-                    entry ->
-                        entry.identifier().equals(JournalEntry.KERNEL)
-                            && entry.source().ingestedNanos() >= boot
-                            && levels.contains(entry.priority()))
-                .stream()
-                .map(
-                    entry -> {
-                      String time =
-                          args.has("-T")
-                              ? Dates.format(entry.writtenNanos(), "%c")
-                              : Text.format(
-                                  "%12.6f",
-                                  Math.max(
-                                      0,
-                                      (double) (entry.source().ingestedNanos() - boot) / 1e9 - 1));
-                      return (args.has("-t") ? "" : "[" + time + "] ") + entry.message();
-                    })));
+    StringBuilder out = new StringBuilder();
+    for (JournalEntry entry : entries(each -> each.identifier().equals(JournalEntry.KERNEL))) {
+      long sinceBoot = entry.source().ingestedNanos() - boot;
+      if (sinceBoot >= 0 && levels.contains(entry.priority())) {
+        String time =
+            args.has("-T")
+                ? Dates.format(entry.writtenNanos(), "%c")
+                : Text.format("%12.6f", Math.max(0, (double) sinceBoot / 1e9 - 1));
+        out.append((args.has("-t") ? "" : "[" + time + "] ") + entry.message() + "\n");
+      }
+    }
+    return Turn.print(out.toString());
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.system.host.tools;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.VirtualFile;
@@ -11,12 +12,12 @@ import dev.skew.world.host.NetworkInterface;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.DiskCounters;
 import dev.skew.world.topology.NodeId;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The files below {@code /proc} and {@code /sys}, and those in {@code /etc} that name hosts. */
@@ -33,78 +34,59 @@ record KernelFiles(Hosts hosts) implements FileSource {
 
   @Override
   public List<VirtualFile> files(@Nullable NodeId host) {
-    long now = hosts.premises().dateNanos(host);
-    List<VirtualFile> files = new ArrayList<>();
-    files.add(
-        VirtualFile.text(
-            "/etc/hostname", now, () -> (host == null ? SystemTools.BASTION : host.name()) + "\n"));
-    files.add(
-        VirtualFile.text(
-            "/etc/hosts",
-            now,
-            () ->
-                "127.0.0.1\tlocalhost\n"
-                    + Text.lines(
-                        hosts.premises().machines().stream()
-                            .map(each -> Hosts.address(each.id()) + "\t" + each.id()))));
-    files.add(VirtualFile.text("/etc/os-release", now, () -> OS_RELEASE));
+    Map<String, Supplier<String>> files = new LinkedHashMap<>();
+    files.put("/etc/hostname", () -> (host == null ? SystemTools.BASTION : host.name()) + "\n");
+    files.put("/etc/hosts", this::hostNames);
+    files.put("/etc/os-release", () -> OS_RELEASE);
     if (host != null) {
       OperatingSystem os = hosts.premises().operatingSystem(host);
-      parameters(os)
+      addProc(files, os);
+      interfaceValues(os.network())
           .forEach(
-              (key, value) ->
-                  files.add(
-                      VirtualFile.text(
-                          "/proc/sys/" + key.replace('.', '/'), now, () -> value + "\n")));
-      files.addAll(counters(os, now));
-      files.addAll(interfaceFiles(os.network(), now));
-      files.add(VirtualFile.text("/proc/meminfo", now, () -> meminfo(os.memory())));
-      files.add(
-          VirtualFile.text(
-              "/proc/loadavg",
-              now,
-              () ->
-                  Text.format(
-                      "%.2f %.2f %.2f %.0f/- -\n",
-                      os.activity().load1(),
-                      os.activity().load5(),
-                      os.activity().load15(),
-                      os.activity().running())));
+              (name, value) -> files.put("/sys/class/net/eth0/" + name, () -> value.get() + "\n"));
     }
-    return files;
+    long now = hosts.premises().dateNanos(host);
+    return files.entrySet().stream()
+        .map(each -> VirtualFile.text(each.getKey(), now, each.getValue()))
+        .toList();
   }
 
-  private List<VirtualFile> counters(OperatingSystem os, long now) {
+  private void addProc(Map<String, Supplier<String>> files, OperatingSystem os) {
     Activity activity = os.activity();
     double uptime = (double) (hosts.premises().nowNanos() - os.server().poweredNanos()) / 1e9;
-    return List.of(
-        VirtualFile.text(
-            "/proc/uptime", now, () -> Text.format("%.2f %.2f\n", uptime, activity.idleSeconds())),
-        VirtualFile.text(
-            "/proc/cpuinfo",
-            now,
-            () ->
-                Text.lines(
-                    IntStream.range(0, os.spec().cores())
-                        .mapToObj(cpu -> "processor\t: " + cpu + "\n"))),
-        VirtualFile.text(
-            "/proc/mounts",
-            now,
-            () ->
-                Text.lines(
-                    os.storage().filesystems().stream()
-                        .map(
-                            each ->
-                                each.device()
-                                    + " "
-                                    + each.mountpoint()
-                                    + " ext4 rw,relatime 0 0"))),
-        VirtualFile.text("/proc/diskstats", now, () -> diskStatistics(os)),
-        VirtualFile.text("/proc/net/dev", now, () -> devices(os.network())),
-        VirtualFile.text("/proc/pressure/cpu", now, () -> pressure(activity.cpuStallSeconds())),
-        VirtualFile.text("/proc/pressure/io", now, () -> pressure(activity.ioStallSeconds())),
-        VirtualFile.text(
-            "/proc/pressure/memory", now, () -> pressure(activity.memoryStallSeconds())));
+    parameters(os)
+        .forEach(
+            (key, value) -> files.put("/proc/sys/" + key.replace('.', '/'), () -> value + "\n"));
+    files.put("/proc/uptime", () -> Text.format("%.2f %.2f\n", uptime, activity.idleSeconds()));
+    files.put("/proc/cpuinfo", () -> processors(os.spec().cores()));
+    files.put("/proc/mounts", () -> mounts(os));
+    files.put("/proc/diskstats", () -> diskStatistics(os));
+    files.put("/proc/net/dev", () -> devices(os.network()));
+    files.put("/proc/pressure/cpu", () -> pressure(activity.cpuStallSeconds()));
+    files.put("/proc/pressure/io", () -> pressure(activity.ioStallSeconds()));
+    files.put("/proc/pressure/memory", () -> pressure(activity.memoryStallSeconds()));
+    files.put("/proc/meminfo", () -> meminfo(os.memory()));
+    files.put("/proc/loadavg", () -> load(os.activity()));
+  }
+
+  private String hostNames() {
+    Stream<NodeId> nodes = hosts.premises().machines().stream().map(Machine::id);
+    return "127.0.0.1\tlocalhost\n" + Text.lines(nodes.map(id -> Hosts.address(id) + "\t" + id));
+  }
+
+  private static String processors(int count) {
+    return Text.lines(IntStream.range(0, count).mapToObj(cpu -> "processor\t: " + cpu + "\n"));
+  }
+
+  private static String mounts(OperatingSystem os) {
+    return Text.lines(
+        os.storage().filesystems().stream()
+            .map(each -> each.device() + " " + each.mountpoint() + " ext4 rw,relatime 0 0"));
+  }
+
+  private static String load(Activity tasks) {
+    return Text.format(
+        "%.2f %.2f %.2f %.0f/- -\n", tasks.load1(), tasks.load5(), tasks.load15(), tasks.running());
   }
 
   private static String diskStatistics(OperatingSystem os) {
@@ -122,7 +104,7 @@ record KernelFiles(Hosts hosts) implements FileSource {
         disk.weightedNanos() / SimTime.MILLISECOND);
   }
 
-  private static List<VirtualFile> interfaceFiles(NetworkInterface nic, long now) {
+  private static Map<String, Supplier<Object>> interfaceValues(NetworkInterface nic) {
     Map<String, Supplier<Object>> values = new LinkedHashMap<>();
     values.put("operstate", () -> "up");
     values.put("mtu", () -> 1500);
@@ -135,14 +117,7 @@ record KernelFiles(Hosts hosts) implements FileSource {
     values.put("statistics/tx_packets", () -> nic.counters().sentPackets());
     values.put("statistics/tx_dropped", () -> nic.counters().sendDrops());
     values.put("statistics/tx_errors", nic::sendErrors);
-    return values.entrySet().stream()
-        .map(
-            each ->
-                VirtualFile.text(
-                    "/sys/class/net/eth0/" + each.getKey(),
-                    now,
-                    () -> each.getValue().get() + "\n"))
-        .toList();
+    return values;
   }
 
   private static String devices(NetworkInterface nic) {

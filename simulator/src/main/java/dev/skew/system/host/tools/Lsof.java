@@ -77,36 +77,32 @@ record Lsof(Node node, Arguments args) {
       return Turn.print(
           Text.lines(rows.stream().map(open -> Integer.toString(open.task().pid())).distinct()));
     }
-    return Turn.done(
-        ShellAnswer.of(
-                "COMMAND       PID   USER    FD    TYPE DEVICE     SIZE/OFF NODE NAME\n"
-                    + Text.lines(
-                        rows.stream()
-                            .map(
-                                open ->
-                                    Text.format(
-                                        "%-11.11s %5d %6s %4d%c %7s      - %12s %4s %s",
-                                        open.task().name(),
-                                        open.task().pid(),
-                                        open.task().user(),
-                                        open.descriptor(),
-                                        open.type().equals("REG") ? 'w' : 'u',
-                                        open.type(),
-                                        open.size(),
-                                        open.type().equals("IPv4") ? "TCP" : Text.UNKNOWN,
-                                        open.name()))))
-            .then(ShellAnswer.failure(0, notes.toString())));
+    String out =
+        "COMMAND       PID   USER    FD    TYPE DEVICE     SIZE/OFF NODE NAME\n"
+            + Text.lines(rows.stream().map(Lsof::row));
+    return Turn.done(ShellAnswer.of(out).then(ShellAnswer.failure(0, notes.toString())));
+  }
+
+  private static String row(Open open) {
+    return Text.format(
+        "%-11.11s %5d %6s %4d%c %7s      - %12s %4s %s",
+        open.task().name(),
+        open.task().pid(),
+        open.task().user(),
+        open.descriptor(),
+        open.type().equals("REG") ? 'w' : 'u',
+        open.type(),
+        open.size(),
+        open.type().equals("IPv4") ? "TCP" : Text.UNKNOWN,
+        open.name());
   }
 
   private List<Predicate<Open>> selections() throws OptionException {
     List<Predicate<Open>> selections = new ArrayList<>();
-    args.values("-p")
-        .forEach(
-            pids ->
-                selections.add(
-                    open ->
-                        List.of(pids.split(",", -1))
-                            .contains(Integer.toString(open.task().pid()))));
+    for (String pids : args.values("-p")) {
+      List<String> listed = List.of(pids.split(",", -1));
+      selections.add(open -> listed.contains(Integer.toString(open.task().pid())));
+    }
     args.values("-c")
         .forEach(prefix -> selections.add(open -> open.task().name().startsWith(prefix)));
     String address = args.value("-i", "");
@@ -151,27 +147,18 @@ record Lsof(Node node, Arguments args) {
   /** The files by descriptor. Known ones follow the standard streams, and connections come last. */
   private static IntFunction<Open> files(Node node, Task task) {
     List<Open> files = new ArrayList<>();
-    neighbor(node, task)
-        .filter(each -> each.fault() instanceof HostFault.LogGrowth)
-        .ifPresent(
-            each ->
-                files.add(
-                    new Open(
-                        task,
-                        3,
-                        "REG",
-                        Long.toString(each.diskBytes()),
-                        "/var/log/"
-                            + each.name()
-                            + ".log"
-                            + (each.file().isEmpty() ? " (deleted)" : ""))));
-    Sockets.listeners(node).stream()
-        .filter(each -> each.process().equals(task))
-        .forEach(
-            each ->
-                files.add(
-                    new Open(
-                        task, 3 + files.size(), "IPv4", "0t0", "*:" + each.port() + " (LISTEN)")));
+    Neighbor writer = neighbor(node, task).orElse(null);
+    if (writer != null && writer.fault() instanceof HostFault.LogGrowth) {
+      String log =
+          "/var/log/" + writer.name() + ".log" + (writer.file().isEmpty() ? " (deleted)" : "");
+      files.add(new Open(task, 3, "REG", Long.toString(writer.diskBytes()), log));
+    }
+    for (Sockets.Listener each : Sockets.listeners(node)) {
+      if (each.process().equals(task)) {
+        String address = "*:" + each.port() + " (LISTEN)";
+        files.add(new Open(task, 3 + files.size(), "IPv4", "0t0", address));
+      }
+    }
     int firstConnection =
         task.kind() == Task.Kind.SERVER
             ? node.os().server().usage().openFiles()

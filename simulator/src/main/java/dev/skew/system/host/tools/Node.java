@@ -10,6 +10,7 @@ import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.clock.NodeSources;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.NodeSelector;
@@ -18,7 +19,7 @@ import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +35,7 @@ record Node(Hosts hosts, NodeId id, Call call) {
   /** Declares a tool that the bastion does not have. */
   static ToolSpec tool(
       String name, String description, String usage, Options options, Command command) {
-    String forms =
-        usage
-            .lines()
-            .map(line -> ("ssh NODE " + name + " " + line).strip() + "\n")
-            .collect(Collectors.joining());
+    String forms = Text.lines(usage.lines().map(line -> ("ssh NODE " + name + " " + line).strip()));
     return ToolSpec.of(
         name,
         description,
@@ -63,6 +60,13 @@ record Node(Hosts hosts, NodeId id, Call call) {
 
   @Nullable TimeDaemon timeDaemon() {
     return hosts.machine(id).timeDaemon();
+  }
+
+  /** The response of a time server; empty if there is none, or if NTP is disabled. */
+  Optional<NodeSources.Answer> queryTime(String server) {
+    return Optional.ofNullable(timeDaemon())
+        .filter(daemon -> !daemon.isCutOff())
+        .flatMap(daemon -> daemon.sources().query(hosts.premises().nowNanos(), server));
   }
 
   /** The node's own date, in nanoseconds since the epoch. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -104,14 +105,13 @@ final class Probes {
           if (args.operands().size() != 1) {
             throw args.error("usage error: name exactly one destination");
           }
-          return command.run(
-              Route.of(session.hosts(), call, args.operand(0))
-                  .orElseThrow(
-                      () ->
-                          args.error(
-                              args.operand(0)
-                                  + ": Name or service not known (only the cluster's nodes can be probed)")),
-              args);
+          Optional<Route> route = Route.of(session.hosts(), call, args.operand(0));
+          if (route.isEmpty()) {
+            throw args.error(
+                args.operand(0)
+                    + ": Name or service not known (only the cluster's nodes can be probed)");
+          }
+          return command.run(route.get(), args);
         });
   }
 

@@ -45,12 +45,10 @@ record ProcessFiles(Hosts hosts) implements FileSource {
         files.add(VirtualFile.directory(top + "/fd", now));
         if (VirtualFiles.isWithin(path, top + "/fd")) {
           IntFunction<String> targets = Lsof.targets(node, task);
-          numbers(path.substring((top + "/fd").length()), count)
-              .forEach(
-                  each ->
-                      files.add(
-                          VirtualFile.link(top + "/fd/" + each, now, targets.apply(each))
-                              .withOwner(task.user())));
+          for (int fd : numbers(path.substring((top + "/fd").length()), count).toArray()) {
+            VirtualFile link = VirtualFile.link(top + "/fd/" + fd, now, targets.apply(fd));
+            files.add(link.withOwner(task.user()));
+          }
         }
       }
     }

@@ -44,37 +44,23 @@ final class Resolver {
   /** Declares a tool that takes a name and, unless it is empty, a keyword. */
   private static ToolSpec tool(String tool, String keyword, Answer answer) {
     String usage = (tool + " " + keyword).strip() + " NODE";
-    return new ToolSpec(
-        tool,
-        "look up the name or address of a node",
-        usage + "\n",
-        ToolSpec.EVERYWHERE,
-        session ->
-            call ->
-                Options.gnu(tool)
-                    .run(
-                        call,
-                        args -> {
-                          List<String> names = new ArrayList<>(args.operands());
-                          if ((!keyword.isEmpty() && !names.remove(keyword)) || names.size() != 1) {
-                            throw args.error("only " + usage + " is supported in Skew");
-                          }
-                          NodeId node =
-                              session
-                                  .hosts()
-                                  .resolve(names.get(0))
-                                  .orElseThrow(
-                                      () ->
-                                          args.error(
-                                              names.get(0)
-                                                  + " is not a node; other names are not supported in Skew"));
-                          boolean isReverse = !node.name().equals(names.get(0));
-                          return Turn.print(
-                              answer.of(
-                                  node.name(),
-                                  isReverse ? names.get(0) : Hosts.address(node),
-                                  isReverse));
-                        }));
+    ToolSpec.Body body =
+        (session, call, args) -> {
+          List<String> names = new ArrayList<>(args.operands());
+          if ((!keyword.isEmpty() && !names.remove(keyword)) || names.size() != 1) {
+            throw args.error("only " + usage + " is supported in Skew");
+          }
+          String name = names.get(0);
+          NodeId node = session.hosts().resolve(name).orElse(null);
+          if (node == null) {
+            throw args.error(name + " is not a node; other names are not supported in Skew");
+          }
+          boolean isReverse = !node.name().equals(name);
+          return Turn.print(
+              answer.of(node.name(), isReverse ? name : Hosts.address(node), isReverse));
+        };
+    return ToolSpec.of(
+        tool, "look up the name or address of a node", usage + "\n", Options.gnu(tool), body);
   }
 
   private static String pointer(String address) {

@@ -53,7 +53,7 @@ final class Sampler {
 
   /** The first report covers the time since boot, unless it is skipped. */
   Turn run(boolean skipsFirst, String header, Function<Sample, String> report) {
-    Supplier<Turn> reports = () -> Steps.repeat(node, count, interval, () -> report.apply(next()));
+    Supplier<Turn> reports = () -> repeat(node, count, interval, () -> report.apply(next()));
     if (skipsFirst && hasInterval) {
       next();
       return new Turn.Output(ShellAnswer.of(header), () -> new Turn.Sleep(interval, reports));
@@ -78,5 +78,18 @@ final class Sampler {
     Sample increase = now.since(previous);
     previous = now;
     return increase;
+  }
+
+  /** Prints a report several times, and ends with the connection if the machine goes down. */
+  static Turn repeat(Node node, long count, Duration interval, Supplier<String> report) {
+    if (!node.os().server().isPowered()) {
+      return Turn.fail(255, "Connection to " + node.id() + " closed by remote host.");
+    }
+    return new Turn.Output(
+        ShellAnswer.of(report.get()),
+        () ->
+            count <= 1
+                ? Turn.print("")
+                : new Turn.Sleep(interval, () -> repeat(node, count - 1, interval, report)));
   }
 }

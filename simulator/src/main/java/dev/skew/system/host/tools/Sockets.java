@@ -6,6 +6,7 @@ import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import java.util.ArrayList;

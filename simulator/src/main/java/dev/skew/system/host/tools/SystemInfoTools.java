@@ -83,13 +83,17 @@ final class SystemInfoTools {
     out.append(
         Text.format(
             "sda      8:0    0 %5s  0 disk\n",
-            Sizes.human(all.stream().mapToLong(Filesystem::sizeBytes).sum())));
+            Text.humanSize(all.stream().mapToLong(Filesystem::sizeBytes).sum())));
     for (int i = 1; i <= all.size(); i++) {
       Filesystem each = all.get(i - 1);
       out.append(
           Text.format(
               "%s─sda%d   8:%d    0 %5s  0 part %s\n",
-              i == all.size() ? "└" : "├", i, i, Sizes.human(each.sizeBytes()), each.mountpoint()));
+              i == all.size() ? "└" : "├",
+              i,
+              i,
+              Text.humanSize(each.sizeBytes()),
+              each.mountpoint()));
     }
     return listing(args, out.toString());
   }

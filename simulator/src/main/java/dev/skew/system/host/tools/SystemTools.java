@@ -26,13 +26,8 @@ final class SystemTools {
           .flags("-f --fqdn", "-s --short", "-i --ip-address", "-I --all-ip-addresses");
   private static final Options UNAME =
       Options.gnu("uname")
-          .flags(
-              "-a --all",
-              "-s --kernel-name",
-              "-n --nodename",
-              "-r --kernel-release",
-              "-m --machine",
-              "-o --operating-system")
+          .flags("-a --all", "-s --kernel-name", "-n --nodename", "-r --kernel-release")
+          .flags("-m --machine", "-o --operating-system")
           .unsupported("-v -p -i");
 
   static final List<ToolSpec> ALL =

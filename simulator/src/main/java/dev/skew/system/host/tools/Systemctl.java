@@ -8,6 +8,7 @@ import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.Fault;
@@ -29,17 +30,8 @@ record Systemctl(Node node, Arguments args) {
 
   private static final Options OPTIONS =
       Options.gnu("systemctl")
-          .flags(
-              "--failed",
-              "-a --all",
-              "--no-pager",
-              "--no-legend",
-              "--plain",
-              "-l --full",
-              "-q --quiet",
-              "--now",
-              "--value",
-              "--no-block")
+          .flags("--failed", "-a --all", "--no-pager", "--no-legend", "--plain", "-l --full")
+          .flags("-q --quiet", "--now", "--value", "--no-block")
           .values("-t --type", "--state", "-n --lines", "-p --property")
           .unsupported("-H --host --user -o --output -s --signal -f --force");
 
@@ -99,13 +91,7 @@ record Systemctl(Node node, Arguments args) {
 
   private Turn unitFiles(List<String> patterns) {
     Columns table = new Columns("UNIT FILE", "STATE", "PRESET");
-    Unit.list(node).stream()
-        .filter(
-            unit ->
-                patterns.isEmpty()
-                    || patterns.stream()
-                        .anyMatch(pattern -> Text.matchesGlob(pattern, unit.service())))
-        .forEach(unit -> table.add(unit.service(), "enabled", "enabled"));
+    matching(patterns).forEach(unit -> table.add(unit.service(), "enabled", "enabled"));
     return Turn.print(table.render(3));
   }
 
@@ -136,15 +122,21 @@ record Systemctl(Node node, Arguments args) {
         names,
         name ->
             name.matches(".*[*?].*")
-                ? Steps.each(matching(name), action)
+                ? Steps.each(matching(List.of(name)), action)
                 : Unit.named(node, name)
                     .map(action)
                     .orElseGet(
                         () -> missing(verb, name.replaceFirst("\\.service$", "") + ".service")));
   }
 
-  private List<Unit> matching(String glob) {
-    return Unit.list(node).stream().filter(unit -> Text.matchesGlob(glob, unit.service())).toList();
+  /** The units that match one of the globs, or all if there is none. */
+  private List<Unit> matching(List<String> globs) {
+    return Unit.list(node).stream()
+        .filter(
+            unit ->
+                globs.isEmpty()
+                    || globs.stream().anyMatch(glob -> Text.matchesGlob(glob, unit.service())))
+        .toList();
   }
 
   private Turn missing(String verb, String service) {
@@ -194,23 +186,16 @@ record Systemctl(Node node, Arguments args) {
                 symbol, unit.service(), unit.service(), unit.active()));
     out.append(unit.isFailed() ? "" : " (" + unit.sub() + ")")
         .append(unit.result().isEmpty() ? "" : " (Result: " + unit.result() + ")");
-    // The start time of the NTP daemon is not recorded.
-    unit.main()
-        .filter(task -> task.kind() != Task.Kind.TIME_DAEMON)
-        .ifPresent(
-            task ->
-                out.append(" since ")
-                    .append(task.started(node, "%a %F %T %Z"))
-                    .append("; ")
-                    .append(age(task.ageNanos() / SimTime.SECOND))
-                    .append(" ago"));
-    unit.main()
-        .ifPresent(
-            task ->
-                out.append(
-                    Text.format(
-                        "\n   Main PID: %d (%s)\n     Memory: %s",
-                        task.pid(), task.name(), Sizes.human(task.residentBytes()))));
+    Task main = unit.main().orElse(null);
+    if (main != null) {
+      // The start time of the NTP daemon is not recorded.
+      if (main.kind() != Task.Kind.TIME_DAEMON) {
+        String age = age(main.ageNanos() / SimTime.SECOND);
+        out.append(" since " + main.started(node, "%a %F %T %Z") + "; " + age + " ago");
+      }
+      out.append("\n   Main PID: " + main.pid() + " (" + main.name() + ")");
+      out.append("\n     Memory: " + Text.humanSize(main.residentBytes()));
+    }
     List<JournalEntry> entries =
         JournalEntry.list(node.hosts(), node.id()).stream()
             .filter(entry -> entry.unit().equals(unit.name()))
@@ -252,19 +237,20 @@ record Systemctl(Node node, Arguments args) {
               all.put("ExecMainStartTimestamp", date);
               all.put("ActiveEnterTimestamp", date);
             });
-    List<String> wanted =
-        args.has("-p")
-            ? List.of(String.join(",", args.values("-p")).split(",", -1))
-            : List.copyOf(all.keySet());
+    List<String> wanted = args.has("-p") ? Text.list(args, "-p") : List.of();
     if (!all.keySet().containsAll(wanted)) {
       return Turn.fail(
           1, "systemctl: only these properties are supported: " + String.join(", ", all.keySet()));
     }
-    return Turn.print(
-        Text.lines(
-            all.keySet().stream()
-                .filter(wanted::contains)
-                .map(key -> (args.has("--value") ? "" : key + "=") + all.get(key))));
+    return Turn.print(properties(all, wanted, args));
+  }
+
+  /** The output of systemd's {@code show}: the wanted properties, or all if none is named. */
+  static String properties(Map<String, Object> all, List<String> wanted, Arguments args) {
+    return Text.lines(
+        all.keySet().stream()
+            .filter(key -> wanted.isEmpty() || wanted.contains(key))
+            .map(key -> (args.has("--value") ? "" : key + "=") + all.get(key)));
   }
 
   private Turn list(List<String> patterns) throws OptionException {
@@ -273,17 +259,12 @@ record Systemctl(Node node, Arguments args) {
     }
     String state = args.has("--failed") ? "failed" : args.value("--state", "");
     List<Unit> units =
-        Unit.list(node).stream()
+        matching(patterns).stream()
             .filter(
                 unit ->
                     state.isEmpty()
                         ? args.has("-a") || !unit.active().equals("inactive")
                         : state.equals(unit.active()) || state.equals(unit.sub()))
-            .filter(
-                unit ->
-                    patterns.isEmpty()
-                        || patterns.stream()
-                            .anyMatch(pattern -> Text.matchesGlob(pattern, unit.service())))
             .toList();
     String rows =
         Text.lines(

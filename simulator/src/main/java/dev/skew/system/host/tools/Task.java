@@ -9,6 +9,7 @@ import dev.skew.world.node.TimeDaemon;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A process as {@code ps} shows it.
@@ -106,13 +107,8 @@ record Task(
     if (kind != Kind.SERVER) {
       return (kind == Kind.NEIGHBOR ? "/usr/bin/" : "/usr/sbin/") + name;
     }
-    return "/usr/"
-        + node.system().unitAliases().stream()
-            .findFirst()
-            .map(alias -> "lib/" + alias)
-            .orElse("bin")
-        + "/"
-        + name;
+    Optional<String> alias = node.system().unitAliases().stream().findFirst();
+    return "/usr/" + alias.map(each -> "lib/" + each).orElse("bin") + "/" + name;
   }
 
   /** The date of its start, to the nearest second. */

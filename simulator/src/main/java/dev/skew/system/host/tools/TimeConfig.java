@@ -24,16 +24,13 @@ record TimeConfig(Hosts hosts) implements FileSource {
 
   private static final int MAX_SERVERS = 10;
   private static final Pattern SERVER =
-      Pattern.compile("(?:server|pool)\\s+([a-zA-Z0-9][a-zA-Z0-9._:-]{0,252})(?:\\s+iburst)?");
+      Pattern.compile("(?:server|pool)\\s+(" + HostTools.HOST + ")(?:\\s+iburst)?");
 
   @Override
   public List<VirtualFile> files(@Nullable NodeId host) {
-    return daemon(host)
-        .map(
-            daemon ->
-                VirtualFile.text(
-                    path(daemon), hosts.premises().dateNanos(host), () -> content(daemon)))
-        .stream()
+    long now = hosts.premises().dateNanos(host);
+    return daemon(host).stream()
+        .map(daemon -> VirtualFile.text(path(daemon), now, () -> content(daemon)))
         .toList();
   }
 

@@ -49,13 +49,8 @@ final class Top {
               "show a node's memory",
               "[-h|-m|-g]",
               Options.gnu("free")
-                  .flags(
-                      "-h --human",
-                      "-b --bytes",
-                      "-k --kibi",
-                      "-m --mebi",
-                      "-g --gibi",
-                      "-t --total")
+                  .flags("-h --human", "-b --bytes", "-k --kibi", "-m --mebi", "-g --gibi")
+                  .flags("-t --total")
                   .unsupported("-s -c -w -l --si"),
               Top::free));
 
@@ -98,7 +93,7 @@ final class Top {
           case "%MEM", "RES" -> Comparator.comparingLong(Task::residentBytes);
           default -> throw args.error("only sorting by %CPU, %MEM or RES is supported");
         };
-    return Steps.repeat(
+    return Sampler.repeat(
         node,
         (long) Text.number(args, args.value("-n", "1"), 1, 1000),
         Text.seconds(Text.number(args, args.value("-d", "3"), 0.1, 3600)),
@@ -114,8 +109,8 @@ final class Top {
   }
 
   private static boolean isSelected(Task task, Arguments args) {
-    List<String> pids = List.of(String.join(",", args.values("-p")).split(",", -1));
-    return (!args.has("-p") || pids.contains(Integer.toString(task.pid())))
+
+    return (!args.has("-p") || Text.list(args, "-p").contains(Integer.toString(task.pid())))
         && args.value("-u", task.user()).equals(task.user());
   }
 
@@ -180,7 +175,7 @@ final class Top {
     LongFunction<String> text =
         bytes ->
             args.has("-h")
-                ? Sizes.human(bytes) + (bytes < 1024 ? "B" : "i")
+                ? Text.humanSize(bytes) + (bytes < 1024 ? "B" : "i")
                 : Long.toString(bytes >> shift);
     String none = text.apply(0);
     return Turn.print(

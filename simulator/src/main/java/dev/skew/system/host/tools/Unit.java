@@ -1,6 +1,7 @@
 package dev.skew.system.host.tools;
 
 import dev.skew.kernel.text.Keyword;
+import dev.skew.world.host.Neighbor;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.ServiceUnit;
 import dev.skew.world.node.TimeDaemon;
@@ -24,9 +25,6 @@ record Unit(
     int restarts,
     Optional<Task> main) {
 
-  private static final List<String> TIME_DAEMONS =
-      List.of("ntp", "ntpd", "ntpsec", "chrony", "chronyd", "systemd-timesyncd");
-
   /** A node's units, sorted by name. */
   static List<Unit> list(Node node) {
     List<Task> tasks = Task.list(node);
@@ -40,23 +38,15 @@ record Unit(
                 simple(Task.EXPORTER, Task.Kind.SYSTEM, 0, task.apply(Task.EXPORTER))));
     TimeDaemon time = node.timeDaemon();
     if (time != null) {
-      units.add(
-          simple(
-              time.isChrony() ? "chrony" : "ntp",
-              Task.Kind.TIME_DAEMON,
-              0,
-              task.apply(time.program().name())));
+      String name = time.isChrony() ? "chrony" : "ntp";
+      units.add(simple(name, Task.Kind.TIME_DAEMON, 0, task.apply(time.program().name())));
     }
-    node.os().neighbors().stream()
-        .filter(each -> !each.isInServer())
-        .forEach(
-            each ->
-                units.add(
-                    simple(
-                        each.name(),
-                        Task.Kind.NEIGHBOR,
-                        each.restarts(),
-                        task.apply(each.name()))));
+    for (Neighbor each : node.os().neighbors()) {
+      if (!each.isInServer()) {
+        units.add(
+            simple(each.name(), Task.Kind.NEIGHBOR, each.restarts(), task.apply(each.name())));
+      }
+    }
     units.sort(Comparator.comparing(Unit::name));
     return units;
   }
@@ -75,19 +65,15 @@ record Unit(
                     || (unit.kind == Task.Kind.SERVER
                         && (name.equals(node.hosts().machine(node.id()).role())
                             || node.system().unitAliases().contains(name)))
-                    || (unit.kind == Task.Kind.TIME_DAEMON && TIME_DAEMONS.contains(name)))
+                    || (unit.kind == Task.Kind.TIME_DAEMON
+                        && HostTools.TIME_DAEMONS.contains(name)))
         .findFirst();
   }
 
   private static Unit simple(String name, Task.Kind kind, int restarts, Optional<Task> main) {
-    return new Unit(
-        name,
-        kind,
-        main.isPresent() ? "active" : "inactive",
-        main.isPresent() ? "running" : "dead",
-        "",
-        restarts,
-        main);
+    return main.isPresent()
+        ? new Unit(name, kind, "active", "running", "", restarts, main)
+        : new Unit(name, kind, "inactive", "dead", "", restarts, main);
   }
 
   private static Unit server(OperatingSystem os, Optional<Task> main) {

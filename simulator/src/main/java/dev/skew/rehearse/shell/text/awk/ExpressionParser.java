@@ -43,14 +43,11 @@ final class ExpressionParser {
   }
 
   Node expression() {
-    lexer.enter();
-    Node node = conditional();
-    lexer.leave();
-    return node;
+    return nested(this::conditional);
   }
 
   private Node conditional() {
-    Node test = or();
+    Node test = logical("||", () -> logical("&&", this::membership));
     if (!lexer.accept("?")) {
       return test;
     }
@@ -62,24 +59,14 @@ final class ExpressionParser {
     return state -> (state.isTrue(test) ? yes : no).evaluate(state);
   }
 
-  private Node or() {
-    Node node = and();
-    while (lexer.accept("||")) {
+  private Node logical(String operator, Supplier<Node> operand) {
+    boolean decisive = operator.equals("||");
+    Node node = operand.get();
+    while (lexer.accept(operator)) {
       lexer.skip("\n");
       Node left = node;
-      Node right = and();
-      node = state -> Values.of(state.isTrue(left) || state.isTrue(right));
-    }
-    return node;
-  }
-
-  private Node and() {
-    Node node = membership();
-    while (lexer.accept("&&")) {
-      lexer.skip("\n");
-      Node left = node;
-      Node right = membership();
-      node = state -> Values.of(state.isTrue(left) && state.isTrue(right));
+      Node right = operand.get();
+      node = state -> Values.of(state.isTrue(left) == decisive ? decisive : state.isTrue(right));
     }
     return node;
   }

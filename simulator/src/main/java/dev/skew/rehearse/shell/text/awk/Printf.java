@@ -1,14 +1,11 @@
 package dev.skew.rehearse.shell.text.awk;
 
+import dev.skew.rehearse.shell.syntax.Conversion;
 import dev.skew.rehearse.shell.text.Budget;
 import dev.skew.rehearse.shell.text.ToolException;
 import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -56,95 +53,41 @@ final class Printf {
   }
 
   private String convert(Matcher conversion) {
-    char type = conversion.group(4).charAt(0);
-    if (type == '%') {
+    char letter = conversion.group(4).charAt(0);
+    if (letter == '%') {
       return "%";
     }
-    String flags = conversion.group(1);
     int width = size(conversion.group(2));
     int precision = conversion.group(3) == null ? -1 : size(conversion.group(3));
-    boolean isLeft = flags.contains("-") || width < 0;
+    int limited = letter == 's' ? precision : Math.min(precision, MAX_DIGITS);
+    Conversion spec = new Conversion(conversion.group(1), width, limited, letter);
     Object value = next();
-    String sign = "";
-    String body;
-    if (type == 's' || type == 'c') {
-      body = text(type, value, precision);
-    } else {
-      double number = Values.number(value);
-      boolean isInteger = "diouxX".indexOf(type) >= 0;
-      body = digits(Character.toLowerCase(type), number, Math.min(precision, MAX_DIGITS));
-      sign = sign(type, isInteger && Math.abs(number) < 1 ? 0 : number, flags);
-      if (flags.contains("0") && !isLeft && (!isInteger || precision < 0)) {
-        body = zeros(body, width - sign.length());
-      }
+    if (letter == 'c' && Values.isNumeric(value)) {
+      return spec.string(String.valueOf((char) Values.number(value)));
     }
-    String text =
-        Character.isUpperCase(type) ? (sign + body).toUpperCase(Locale.ROOT) : sign + body;
-    String padding = " ".repeat(Math.max(0, Math.abs(width) - text.length()));
-    return isLeft ? text + padding : padding + text;
+    return letter == 's' || letter == 'c'
+        ? spec.string(state.string(value))
+        : number(spec, Values.number(value));
   }
 
-  private String text(char type, Object value, int precision) {
-    if (type == 'c' && Values.isNumeric(value)) {
-      return String.valueOf((char) Values.number(value));
+  private static String number(Conversion spec, double value) {
+    boolean isUnsigned = "ouxX".indexOf(spec.letter()) >= 0;
+    boolean isInteger = isUnsigned || "di".indexOf(spec.letter()) >= 0;
+    String prefix =
+        isUnsigned
+            ? spec.radixPrefix(Math.abs(value) < 1)
+            : spec.sign(isInteger ? value <= -1 : value < 0);
+    if (!Double.isFinite(value)) {
+      return spec.number(
+          prefix, Double.isNaN(value) ? "nan" : "inf", !isInteger || spec.precision() < 0);
     }
-    String text = state.string(value);
-    int maxLength = type == 'c' ? 1 : precision;
-    return maxLength >= 0 && maxLength < text.length() ? text.substring(0, maxLength) : text;
-  }
-
-  private static String sign(char type, double number, String flags) {
-    if ("ouxX".indexOf(type) >= 0) {
-      return !flags.contains("#") || number == 0 || type == 'u' ? "" : type == 'o' ? "0" : "0x";
+    if (!isInteger) {
+      return spec.decimal(new BigDecimal(value));
     }
-    return number < 0 ? "-" : flags.contains("+") ? "+" : flags.contains(" ") ? " " : "";
-  }
-
-  private static String digits(char type, double number, int precision) {
-    if (!Double.isFinite(number)) {
-      return Double.isNaN(number) ? "nan" : "inf";
-    }
-    BigDecimal size = new BigDecimal(Math.abs(number));
-    int places = precision < 0 ? 6 : precision;
-    return switch (type) {
-      case 'd', 'i' -> zeros(size.toBigInteger().toString(), precision);
-      case 'f' -> size.setScale(places, RoundingMode.HALF_EVEN).toPlainString();
-      case 'e' -> scientific(rounded(size, places + 1), places);
-      case 'g' -> general(size, Math.max(1, places));
-      default -> {
-        BigInteger whole = number < 0 ? unsigned((long) number) : size.toBigInteger();
-        yield zeros(whole.toString(type == 'x' ? 16 : type == 'o' ? 8 : 10), precision);
-      }
-    };
-  }
-
-  private static BigInteger unsigned(long number) {
-    return new BigInteger(Long.toUnsignedString(number));
-  }
-
-  private static BigDecimal rounded(BigDecimal size, int digits) {
-    return size.round(new MathContext(digits, RoundingMode.HALF_EVEN)).stripTrailingZeros();
-  }
-
-  private static int exponent(BigDecimal size) {
-    return size.precision() - size.scale() - 1;
-  }
-
-  private static String general(BigDecimal size, int digits) {
-    BigDecimal value = rounded(size, digits);
-    return exponent(value) < -4 || exponent(value) >= digits
-        ? scientific(value, value.precision() - 1)
-        : value.toPlainString();
-  }
-
-  private static String scientific(BigDecimal value, int places) {
-    int exponent = exponent(value);
-    return value.movePointLeft(exponent).setScale(places, RoundingMode.HALF_EVEN).toPlainString()
-        + (exponent < 0 ? "e-" : "e+")
-        + zeros(Integer.toString(Math.abs(exponent)), 2);
-  }
-
-  private static String zeros(String digits, int length) {
-    return "0".repeat(Math.max(0, length - digits.length())) + digits;
+    return spec.integer(
+        prefix,
+        isUnsigned && value < 0
+            ? Long.toUnsignedString((long) value, spec.radix())
+            : new BigDecimal(Math.abs(value)).toBigInteger().toString(spec.radix()));
   }
 }

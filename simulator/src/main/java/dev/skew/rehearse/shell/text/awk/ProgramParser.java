@@ -78,7 +78,7 @@ final class ProgramParser {
     if (lexer.is("{")) {
       action = block();
     } else {
-      action = simple(state -> state.write(state.printed(List.of())));
+      action = simple(state -> state.invocation().print(state.printed(List.of())));
       endStatement();
     }
     program.rules().add(new Program.Rule(pattern, until, action));
@@ -272,7 +272,7 @@ final class ProgramParser {
     Node text =
         isFormatted ? Builtins.call("sprintf", arguments) : state -> state.printed(arguments);
     if (!lexer.is(">", ">>")) {
-      return simple(state -> state.write(state.text(text)));
+      return simple(state -> state.invocation().print(state.text(text)));
     }
     boolean appends = lexer.take().equals(">>");
     Node file = expressions.concatenation();

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.shell.text.awk;
 
 import dev.skew.rehearse.shell.text.Escapes;
+import dev.skew.rehearse.shell.text.Invocation;
 import dev.skew.rehearse.shell.text.Lines;
 import dev.skew.rehearse.shell.text.ToolException;
 import java.util.Collections;
@@ -91,14 +92,11 @@ final class Records {
   }
 
   private void open(String name) {
+    Invocation io = state.invocation();
     String text =
-        state
-            .invocation()
-            .tryRead(name)
+        io.tryRead(name)
             .orElseThrow(
-                () ->
-                    new ToolException(
-                        2, "cannot open " + name + " (" + state.invocation().readError() + ")"));
+                () -> new ToolException(2, "cannot open " + name + " (" + io.readError() + ")"));
     hasOpenedFile = true;
     state.set("FILENAME", name);
     state.set("FNR", 0.0);

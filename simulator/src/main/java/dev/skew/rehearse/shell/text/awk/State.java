@@ -234,10 +234,6 @@ final class State {
         + text("ORS");
   }
 
-  void write(String text) {
-    invocation.print(text);
-  }
-
   void write(String file, String text, boolean appends) {
     budget().scan(text.length());
     StringBuilder content = openFiles.get(file);

@@ -1,4 +1,4 @@
-package dev.skew.system.host;
+package dev.skew.system.host.tools;
 
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.world.clock.NtpServer;
@@ -36,8 +36,7 @@ record ChronyText(boolean isNumeric, boolean isCsv) {
     NtpServer reference = tracking.reference();
     String leap = reference == null ? "Not synchronised" : "Normal";
     if (isCsv) {
-      return String.format(
-          Locale.ROOT,
+      return Text.format(
           "%s,%s,%d,%.9f,%.9f,%.9f,%.9f,%.3f,%.3f,%.3f,%.9f,%.9f,%.1f,%s\n",
           tracking.referenceId(),
           reference == null ? "" : name(reference),
@@ -55,8 +54,7 @@ record ChronyText(boolean isNumeric, boolean isCsv) {
           leap);
     }
     long referenceNanos = Math.round(tracking.referenceSeconds(wallNanos / 1e9)) * 1_000_000_000L;
-    return String.format(
-        Locale.ROOT,
+    return Text.format(
         """
         Reference ID    : %s (%s)
         Stratum         : %d
@@ -75,7 +73,7 @@ record ChronyText(boolean isNumeric, boolean isCsv) {
         tracking.referenceId(),
         reference == null ? "" : name(reference),
         tracking.stratum(),
-        Dates.unix(referenceNanos).substring(0, 8) + Dates.format(referenceNanos, "%d %T %Y"),
+        Dates.format(referenceNanos, "%a %b %d %T %Y"),
         Math.abs(tracking.correction()),
         tracking.correction() > 0 ? "slow" : "fast",
         tracking.lastOffset(),
@@ -180,27 +178,24 @@ record ChronyText(boolean isNumeric, boolean isCsv) {
       return Integer.toUnsignedString((int) Math.max(-1, seconds));
     }
     if (seconds < 1200) {
-      return seconds < 0 ? "   -" : String.format(Locale.ROOT, "%4d", seconds);
+      return seconds < 0 ? "   -" : Text.format("%4d", seconds);
     }
     if (seconds < 36_000) {
-      return String.format(Locale.ROOT, "%3dm", seconds / 60);
+      return Text.format("%3dm", seconds / 60);
     }
     return seconds < 345_600
-        ? String.format(Locale.ROOT, "%3dh", seconds / 3600)
-        : String.format(Locale.ROOT, "%3dd", seconds / 86_400);
+        ? Text.format("%3dh", seconds / 3600)
+        : Text.format("%3dd", seconds / 86_400);
   }
 
   private String ppm(String sign, double value) {
-    if (isCsv) {
-      return String.format(Locale.ROOT, "%.3f", value);
-    }
-    return String.format(
-        Locale.ROOT, "%" + sign + (Math.abs(value) < 99_999.5 ? "10.3f" : "10.0f"), value);
+    String format = isCsv ? "%.3f" : "%" + sign + (Math.abs(value) < 99_999.5 ? "10.3f" : "10.0f");
+    return String.format(Locale.ROOT, format, value);
   }
 
   private String signed(double seconds) {
     if (isCsv) {
-      return String.format(Locale.ROOT, "%.9f", seconds);
+      return Text.format("%.9f", seconds);
     }
     Unit unit =
         UNITS.stream().filter(each -> Math.abs(seconds) < each.limit()).findFirst().orElseThrow();

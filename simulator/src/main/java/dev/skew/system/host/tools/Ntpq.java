@@ -1,22 +1,17 @@
-package dev.skew.system.host;
+package dev.skew.system.host.tools;
 
 import dev.skew.rehearse.shell.Arguments;
-import dev.skew.rehearse.shell.Call;
-import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.clock.NtpPeerStatus;
 import dev.skew.world.clock.TimeProgram;
 import dev.skew.world.node.TimeDaemon;
-import dev.skew.world.topology.NodeId;
-import java.util.Locale;
 
 /** {@code ntpq}. On a node that runs chronyd, it shows the state of that daemon. */
-record TimeTools(Hosts hosts) {
+record Ntpq(Node node) {
 
-  private static final Options OPTIONS =
+  static final Options OPTIONS =
       Options.gnu("ntpq")
           .flags("-p --peers", "-n --numeric", "-4")
           .values("-c --command")
@@ -27,21 +22,13 @@ record TimeTools(Hosts hosts) {
           + "=".repeat(78)
           + "\n";
 
-  /** {@code ntpq -p}. */
-  Turn ntpq(Call call) {
-    NodeId host = call.host();
-    return host == null
-        ? HostTools.notOnBastion(call)
-        : OPTIONS.run(call, args -> ntpq(host, args));
-  }
-
-  private Turn ntpq(NodeId host, Arguments args) {
+  Turn run(Arguments args) {
     if (!(args.has("-p") || args.has("-c"))
         || !"peers".startsWith(args.value("-c", ""))
         || !args.operands().isEmpty()) {
       return Turn.fail(1, "ntpq: only ntpq -p (list peers) is supported");
     }
-    TimeDaemon daemon = hosts.machine(host).timeDaemon();
+    TimeDaemon daemon = node.timeDaemon();
     if (daemon == null || !daemon.isRunning()) {
       return Turn.fail(0, "ntpq: read: Connection refused"); // exit code 0, as in ntpq 4.2.8
     }
@@ -54,8 +41,7 @@ record TimeTools(Hosts hosts) {
   /** The format of ntp 4.2.8 ({@code doprintpeers}). */
   private static String ntpqLine(NtpPeerStatus peer, boolean isNumeric) {
     boolean hasResponded = peer.whenSeconds() >= 0;
-    return String.format(
-        Locale.ROOT,
+    return Text.format(
         "%c%-15.15s %-15.15s %2d u %4.4s %4.4s  %3s  %7.7s %8.7s %7.7s\n",
         peer.tally(),
         isNumeric ? peer.server().addressText() : peer.server().name(),
@@ -64,13 +50,9 @@ record TimeTools(Hosts hosts) {
         interval(peer.whenSeconds()),
         interval(peer.pollSeconds()),
         peer.reachOctal(),
-        millis(peer.filtered().delayMillis()),
-        millis(peer.filtered().offsetMillis()),
-        millis(peer.filtered().jitterMillis()));
-  }
-
-  private static String millis(double value) {
-    return String.format(Locale.ROOT, "%.3f", value);
+        Text.format("%.3f", peer.filtered().delayMillis()),
+        Text.format("%.3f", peer.filtered().offsetMillis()),
+        Text.format("%.3f", peer.filtered().jitterMillis()));
   }
 
   private static String interval(long seconds) {

@@ -1,44 +1,29 @@
-package dev.skew.system.host;
+package dev.skew.system.host.tools;
 
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
-import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Dates;
-import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
-import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.clock.NodeSources;
 import dev.skew.world.clock.NtpServer;
 import dev.skew.world.fault.TimeFault.NtpState;
 import dev.skew.world.node.TimeDaemon;
-import dev.skew.world.topology.NodeId;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** {@code chronyd -q}, {@code chronyd -Q} and {@code ntpd -gq}, which query one server and exit. */
-record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
+record OneShotSync(Node node, boolean isChrony) {
 
-  private static final Options CHRONYD =
-      Options.gnu("chronyd").flags("-q", "-Q", "-4").values("-t");
-  private static final Options NTPD =
+  static final Options CHRONYD = Options.gnu("chronyd").flags("-q", "-Q", "-4").values("-t");
+  static final Options NTPD =
       Options.gnu("ntpd").flags("-q --quit", "-g --panicgate", "-n --nofork", "-4");
 
   /** ntpd slews a smaller offset. */
   private static final double STEP_THRESHOLD_SECONDS = 0.128;
 
-  @Override
-  public Turn run(Call call) {
-    NodeId host = call.host();
-    return host == null
-        ? HostTools.notOnBastion(call)
-        : (isChrony ? CHRONYD : NTPD).run(call, args -> run(host, args));
-  }
-
-  private Turn run(NodeId host, Arguments args) throws OptionException {
+  Turn run(Arguments args) throws OptionException {
     boolean isQueryOnly = isChrony && args.has("-Q");
     if (!isQueryOnly && !(args.has("-q") && (isChrony || args.has("-g")))) {
       throw args.error(
@@ -46,7 +31,7 @@ record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
               + (isChrony ? "-q and -Q are" : "-gq is")
               + " supported; start the daemon with systemctl");
     }
-    TimeDaemon daemon = hosts.machine(host).timeDaemon();
+    TimeDaemon daemon = node.timeDaemon();
     if (daemon == null) {
       throw args.error("not supported on a node with NTP disabled");
     }
@@ -54,11 +39,8 @@ record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
       throw args.error("another time daemon is running; stop it first");
     }
     String server = server(daemon, args);
-    Optional<NodeSources.Answer> response =
-        daemon.isCutOff()
-            ? Optional.empty()
-            : daemon.sources().query(hosts.premises().nowNanos(), server);
-    String date = Dates.format(hosts.premises().dateNanos(host), "%FT%TZ ");
+    Optional<NodeSources.Answer> response = node.queryTime(server);
+    String date = Dates.format(node.dateNanos(), "%FT%TZ ");
     if (response.isEmpty()) {
       return Turn.fail(
           1, isChrony ? date + "No suitable source for synchronisation" : "ntpd: no servers found");
@@ -71,17 +53,14 @@ record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
         isChrony
             ? Turn.fail(
                 0,
-                String.format(
-                    Locale.ROOT,
+                Text.format(
                     "%sSystem clock wrong by %.6f seconds (%s)",
-                    date,
-                    offset,
-                    isQueryOnly ? "ignored" : "step"))
-            : Turn.print(String.format(Locale.ROOT, "ntpd: time set %+.6fs", offset));
+                    date, offset, isQueryOnly ? "ignored" : "step"))
+            : Turn.print(Text.format("ntpd: time set %+.6fs", offset));
     return isQueryOnly
         ? report
         : Acts.of(
-            HostTools.ntp(NtpState.SYNC).with("source", server).on(host),
+            HostTools.ntp(NtpState.SYNC).with("source", server).on(node.id()),
             outcome -> outcome.isDone() ? report : Turn.fail(1, outcome.said()));
   }
 
@@ -93,7 +72,7 @@ record OneShotSync(Hosts hosts, boolean isChrony) implements Tool {
             : args.operands().stream()
                 .map(each -> each.replaceAll("^(server|pool) +| +iburst$", ""))
                 .toList();
-    if (servers.size() != 1 || !TimeSourceFaults.isHost(servers.get(0))) {
+    if (servers.size() != 1 || !HostTools.isHost(servers.get(0))) {
       throw args.error(
           "only one server is supported, as in "
               + (isChrony ? "chronyd -q 'server NAME iburst'" : "ntpd -gq NAME"));

@@ -1,19 +1,16 @@
-package dev.skew.system.host.tools;
+package dev.skew.rehearse.shell;
 
-import dev.skew.rehearse.shell.ShellAnswer;
-import dev.skew.rehearse.shell.Turn;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Runs the parts of a command one after another. */
-final class Steps {
+public final class Steps {
 
   private Steps() {}
 
   /** Continues after a failure, and exits with the highest status. */
-  static <T> Turn each(List<T> items, Function<T, Turn> action) {
+  public static <T> Turn each(List<T> items, Function<T, Turn> action) {
     return from(0, ShellAnswer.NOTHING, items, action);
   }
 
@@ -36,16 +33,12 @@ final class Steps {
     return one.then(other).withExitCode(Math.max(one.exitCode(), other.exitCode()));
   }
 
-  /** Prints a report several times, and ends with the connection if the machine goes down. */
-  static Turn repeat(Node node, long count, Duration interval, Supplier<String> report) {
-    if (!node.os().server().isPowered()) {
-      return Turn.fail(255, "Connection to " + node.id() + " closed by remote host.");
-    }
-    return new Turn.Output(
-        ShellAnswer.of(report.get()),
-        () ->
-            count <= 1
-                ? Turn.print("")
-                : new Turn.Sleep(interval, () -> repeat(node, count - 1, interval, report)));
+  /** The same slow work, followed by another function of its continuation. */
+  public static Turn continuing(Turn.Offload offload, Function<Supplier<Turn>, Turn> next) {
+    return new Turn.Offload(
+        () -> {
+          Supplier<Turn> then = offload.work().get();
+          return () -> next.apply(then);
+        });
   }
 }

@@ -1,29 +1,24 @@
-package dev.skew.system.host;
+package dev.skew.system.host.tools;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
-import dev.skew.rehearse.shell.Call;
-import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
-import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.system.host.tools.HostTools;
 import dev.skew.world.clock.Tracking;
 import dev.skew.world.fault.TimeAct;
 import dev.skew.world.fault.TimeFault.NtpState;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.node.TimeDaemon;
-import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.List;
 
 /** {@code chronyc}. On a node that runs ntpd, it shows and changes the state of that daemon. */
-record Chronyc(Hosts hosts) implements Tool {
+record Chronyc(Node node) {
 
   private static final List<String> COMMANDS =
       List.of(
@@ -39,26 +34,11 @@ record Chronyc(Hosts hosts) implements Tool {
   /** Commands of the real tool that are not simulated. */
   private static final List<String> UNSUPPORTED =
       List.of(
-          "authdata",
-          "burst",
-          "clients",
-          "maxpoll",
-          "minpoll",
-          "ntpdata",
-          "offline",
-          "online",
-          "refresh",
-          "reload",
-          "reselect",
-          "reset",
-          "rtcdata",
-          "selectdata",
-          "serverstats",
-          "settime",
-          "shutdown");
+          "authdata burst clients maxpoll minpoll ntpdata offline online refresh reload reselect reset rtcdata selectdata serverstats settime shutdown"
+              .split(" "));
 
   /** Only {@code -n} and {@code -c} affect the reports. */
-  private static final Options OPTIONS =
+  static final Options OPTIONS =
       Options.gnu("chronyc").flags("-n", "-N", "-a", "-v", "-c").unsupported("-h -p -m -d -4 -6");
 
   private static final String OK = "200 OK";
@@ -90,16 +70,7 @@ record Chronyc(Hosts hosts) implements Tool {
     }
   }
 
-  @Override
-  public Turn run(Call call) {
-    NodeId host = call.host();
-    if (host == null) {
-      return HostTools.notOnBastion(call);
-    }
-    return OPTIONS.run(call, args -> run(host, args));
-  }
-
-  private Turn run(NodeId host, Arguments args) throws OptionException {
+  Turn run(Arguments args) throws OptionException {
     List<String> words = List.of(String.join(" ", args.operands()).strip().split("\\s+", -1));
     String verb = words.get(0);
     if (verb.isEmpty() || UNSUPPORTED.contains(verb)) {
@@ -108,21 +79,20 @@ record Chronyc(Hosts hosts) implements Tool {
     if (!COMMANDS.contains(verb)) {
       return Turn.fail(1, "Unrecognized command" + Suggestions.hint(verb, COMMANDS));
     }
-    TimeDaemon daemon = hosts.machine(host).timeDaemon();
+    TimeDaemon daemon = node.timeDaemon();
     if (daemon == null || !daemon.isRunning()) {
       return Turn.fail(1, NO_DAEMON);
     }
     ChronyText text = new ChronyText(args.has("-n") || args.has("-c"), args.has("-c"));
     return switch (verb) {
-      case "tracking" ->
-          tracking(daemon, text.tracking(daemon.tracking(), hosts.premises().dateNanos(host)));
+      case "tracking" -> tracking(daemon, text.tracking(daemon.tracking(), node.dateNanos()));
       case "sources" -> report(daemon, text.sources(daemon.sourceStatus()));
       case "sourcestats" -> report(daemon, text.sourceStats(daemon.sourceStatus()));
       case "activity" -> report(daemon, text.activity(daemon.sourceStatus().size()));
       case "waitsync" -> waitSync(daemon, SyncCriteria.of(args, words), text, 1);
-      case "makestep" -> makeStep(words, daemon, host);
-      case "add" -> add(words, daemon, host);
-      default -> delete(words, daemon, host);
+      case "makestep" -> makeStep(words, daemon);
+      case "add" -> add(words, daemon);
+      default -> delete(words, daemon);
     };
   }
 
@@ -153,42 +123,42 @@ record Chronyc(Hosts hosts) implements Tool {
   }
 
   private static Turn report(TimeDaemon daemon, String text) {
-    return TimeTools.report("chronyc", daemon.isChrony(), daemon, text);
+    return Ntpq.report("chronyc", daemon.isChrony(), daemon, text);
   }
 
-  private static Turn makeStep(List<String> words, TimeDaemon daemon, NodeId host) {
+  private Turn makeStep(List<String> words, TimeDaemon daemon) {
     if (words.size() > 1) {
       return unsupported("makestep with a threshold and limit", List.of("makestep"));
     }
     return runChaos(
-        daemon.isChrony() ? chaos(new TimeAct.MakeStep()) : HostTools.ntp(NtpState.SYNC), host);
+        daemon.isChrony() ? chaos(new TimeAct.MakeStep()) : HostTools.ntp(NtpState.SYNC));
   }
 
-  private static Turn add(List<String> words, TimeDaemon daemon, NodeId host) {
+  private Turn add(List<String> words, TimeDaemon daemon) {
     boolean isServer =
         words.size() >= 3
             && words.get(1).equals("server")
-            && TimeSourceFaults.isHost(words.get(2))
+            && HostTools.isHost(words.get(2))
             && words.stream().skip(3).allMatch("iburst"::equals);
     if (!isServer) {
       return unsupported("this form of add", List.of("add server NAME [iburst]"));
     }
     return daemon.polls(words.get(2))
         ? Turn.fail(1, "511 Source already present")
-        : runChaos(chaos(new TimeAct.AddSource(words.get(2), true)), host);
+        : runChaos(chaos(new TimeAct.AddSource(words.get(2), true)));
   }
 
-  private static Turn delete(List<String> words, TimeDaemon daemon, NodeId host) {
-    if (words.size() != 2 || !TimeSourceFaults.isHost(words.get(1))) {
+  private Turn delete(List<String> words, TimeDaemon daemon) {
+    if (words.size() != 2 || !HostTools.isHost(words.get(1))) {
       return Turn.fail(1, "Invalid syntax for delete command");
     }
     return daemon.polls(words.get(1))
-        ? runChaos(chaos(new TimeAct.RemoveSource(words.get(1), true)), host)
+        ? runChaos(chaos(new TimeAct.RemoveSource(words.get(1), true)))
         : Turn.fail(1, "503 No such source");
   }
 
-  private static Turn runChaos(ChaosLine command, NodeId host) {
-    return Acts.of(command.on(host), OK, "chronyc: ");
+  private Turn runChaos(ChaosLine command) {
+    return Acts.of(command.on(node.id()), OK, "chronyc: ");
   }
 
   private static Turn unsupported(String feature, List<String> supported) {
