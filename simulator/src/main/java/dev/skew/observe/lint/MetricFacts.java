@@ -28,6 +28,17 @@ public interface MetricFacts extends Plugin {
     return List.of();
   }
 
+  /** The name of a metric in the latest version of its exporter, which may have renamed it. */
+  default String latestName(String metric) {
+    return metric;
+  }
+
+  /** Whether two names mean the same metric in different versions of an exporter. */
+  static boolean areSameMetric(String one, String other) {
+    return Plugins.of(MetricFacts.class).stream()
+        .anyMatch(each -> each.latestName(one).equals(each.latestName(other)));
+  }
+
   /** Whether any system lists the metric under a fact. */
   static boolean lists(Function<MetricFacts, List<String>> fact, String metric) {
     return Plugins.of(MetricFacts.class).stream()

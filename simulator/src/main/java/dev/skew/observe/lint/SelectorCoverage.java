@@ -98,8 +98,22 @@ public final class SelectorCoverage {
 
   public RuleCoverage of(Expr expression) {
     PossibleSeries result = resultOf(expression);
-    return new RuleCoverage(
-        result.state().isTestable(), result.state().isSpurious(), result.gaps());
+    boolean isTestable = result.state().isTestable();
+    List<Gap> gaps =
+        result.gaps().stream()
+            .filter(gap -> !(isTestable && isOtherName(gap, expression)))
+            .toList();
+    return new RuleCoverage(isTestable, result.state().isSpurious(), gaps);
+  }
+
+  /** A query that reads both names of a renamed metric is complete with either of them. */
+  private boolean isOtherName(Gap gap, Expr query) {
+    return gap.cause() == Gap.Cause.UNKNOWN_METRIC
+        && gap.expression() instanceof VectorSelector missing
+        && ExprTrees.walk(query, VectorSelector.class)
+            .map(VectorSelector::metric)
+            .filter(seriesByMetric::containsKey)
+            .anyMatch(metric -> MetricFacts.areSameMetric(metric, missing.metric()));
   }
 
   /** Returns a predicate for the metrics that the rules may select. */

@@ -207,6 +207,13 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   }
 
   @Override
+  public String latestName(String metric) {
+    return metric.startsWith("mysql_slave_status_")
+        ? metric.replace("status_slave_", "status_replica_").replace("master", "source")
+        : metric;
+  }
+
+  @Override
   public List<String> flagMetrics() {
     return List.of("mysql_up");
   }

@@ -36,6 +36,20 @@ class SelectorCoverageTest {
             - { alert: Blind, expr: missing == 0 }
       """;
 
+  @Test
+  void theOtherNameOfARenamedMetricIsNoGap() {
+    String old = "mysql_slave_status_slave_io_running";
+    SelectorCoverage coverage =
+        new SelectorCoverage(List.of(), List.of(Labels.of(Labels.NAME, old)));
+
+    assertThat(coverage.of(ENGINE.parse(old + " or mysql_slave_status_replica_io_running")).gaps())
+        .isEmpty();
+    assertThat(coverage.of(ENGINE.parse(old + " or mysql_slave_status_replica_sql_running")).gaps())
+        .hasSize(1);
+    assertThat(coverage.of(ENGINE.parse(old + " and mysql_slave_status_replica_io_running")).gaps())
+        .hasSize(1);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -5,6 +5,7 @@ import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.tune.advice.Tuning.Addition;
 import dev.skew.rehearse.tune.rule.Candidates.Setting;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.rehearse.tune.trial.NamedFault;
@@ -52,7 +53,8 @@ record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRul
     List<Rule> present =
         userRules.groups().stream().flatMap(each -> each.rules().stream()).toList();
     reads.removeIf(read -> RuleSet.contains(userRules.groups(), read));
-    if (present.stream().anyMatch(each -> collides(each, rule.rule(), reads))) {
+    if (present.stream().anyMatch(each -> collides(each, rule.rule(), reads))
+        || assumesKubernetes(rule.rule(), present)) {
       return Optional.empty();
     }
     BenignEvidence evidence = new BenignEvidence(rule);
@@ -60,6 +62,17 @@ record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRul
         .filter(each -> each.forMillis() >= rule.rule().forMillis() && evidence.hasMargin(each))
         .min(Comparator.comparingLong(Setting::forMillis))
         .map(setting -> Option.of(rule, setting, reads));
+  }
+
+  /** Only a rule that reads kube-state-metrics shows that the team has it. */
+  static boolean assumesKubernetes(Rule suggestion, List<Rule> present) {
+    return readsKubernetes(suggestion)
+        && present.stream().noneMatch(BuiltInRuleAdvisor::readsKubernetes);
+  }
+
+  private static boolean readsKubernetes(Rule rule) {
+    return ExpressionTraits.metrics(rule.expression()).stream()
+        .anyMatch(name -> name.startsWith("kube_"));
   }
 
   /**

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
@@ -190,6 +191,22 @@ class TuningAnalysisTest {
     assertThat(tuning.additions().values())
         .extracting(each -> each.rule().forMillis())
         .containsExactly(180_000L);
+  }
+
+  @Test
+  void aKubernetesRuleIsSuggestedOnlyBesideAnother() {
+    List<Rule> rules =
+        ruleSet(
+                "{alert: NodeDown, expr: 'kube_node_status_condition == 0'}",
+                "{alert: Down, expr: 'up == 0'}",
+                "{alert: PodDown, expr: 'kube_pod_status_ready == 0'}")
+            .groups()
+            .get(0)
+            .rules();
+
+    assertThat(BuiltInRuleAdvisor.assumesKubernetes(rules.get(0), rules.subList(1, 2))).isTrue();
+    assertThat(BuiltInRuleAdvisor.assumesKubernetes(rules.get(0), rules.subList(1, 3))).isFalse();
+    assertThat(BuiltInRuleAdvisor.assumesKubernetes(rules.get(1), List.of())).isFalse();
   }
 
   @Test
