@@ -1,13 +1,13 @@
 package dev.skew.kernel
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import org.scalacheck.Gen
 
 import scala.collection.mutable
 import scala.collection.mutable.ArrayBuffer
 
 /** Compares the queue with a list sorted by (time, scheduling order). */
-class EventQueueSpec extends SeededSpec {
+class EventQueueSpec extends SeededProperties {
 
   sealed private trait Act
   private case class Schedule(delay: Long) extends Act

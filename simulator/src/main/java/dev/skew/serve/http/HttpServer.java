@@ -131,10 +131,13 @@ public final class HttpServer {
                 drill.all(pacer))
             .flatMap(List::stream)
             .toList();
+    this.router = router(sandboxes, peers, metrics);
+  }
+
+  private RequestRouter router(Sandboxes sandboxes, ClusterPeers peers, ServerMetrics metrics) {
     List<Endpoint> routes = Stream.concat(endpoints.stream(), new WebUi().all().stream()).toList();
-    this.router =
-        new RequestRouter(
-            routes, sandboxes, peers, settings, metrics, Materializer.createMaterializer(system));
+    return new RequestRouter(
+        routes, sandboxes, peers, settings, metrics, Materializer.createMaterializer(system));
   }
 
   /** Uses a separate dispatcher, so that long reports do not delay the probe. */

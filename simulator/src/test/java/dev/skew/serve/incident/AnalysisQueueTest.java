@@ -14,6 +14,7 @@ import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.journal.JournalUnavailableException;
 import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.MemoryBudget;
+import dev.skew.testkit.Poll;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +57,15 @@ final class AnalysisQueueTest {
   void stop() {
     result.complete(0);
     kit.shutdownTestKit();
+    // A write in progress outlives the actor system, and would recreate the deleted journal.
+    Poll.until(() -> !isWriting());
+  }
+
+  private boolean isWriting() {
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(thread -> thread.getKey().getName().startsWith(kit.system().name()))
+        .flatMap(thread -> Stream.of(thread.getValue()))
+        .anyMatch(frame -> frame.getClassName().startsWith(AnalysisQueue.class.getName()));
   }
 
   @Test

@@ -1,13 +1,13 @@
 package dev.skew.observe.exposition
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.observe.telemetry.{Labels, Metric, Samples, TimeSeriesStore}
 import java.io.{BufferedReader, StringReader}
 import org.scalacheck.Gen
 import scala.jdk.CollectionConverters._
 
 /** Checks that a store survives a round trip through OpenMetrics. */
-class OpenMetricsSpec extends SeededSpec {
+class OpenMetricsSpec extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 200)

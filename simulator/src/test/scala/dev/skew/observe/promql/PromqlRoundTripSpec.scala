@@ -1,10 +1,10 @@
 package dev.skew.observe.promql
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import org.scalacheck.{Gen, Shrink}
 
 /** Checks that a printed expression parses back to an equal one. */
-class PromqlRoundTripSpec extends SeededSpec {
+class PromqlRoundTripSpec extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 500)

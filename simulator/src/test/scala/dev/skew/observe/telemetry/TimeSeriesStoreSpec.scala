@@ -1,10 +1,10 @@
 package dev.skew.observe.telemetry
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import org.scalacheck.Gen
 
 /** Checks that a store returns samples with exactly the bits that were written. */
-class TimeSeriesStoreSpec extends SeededSpec {
+class TimeSeriesStoreSpec extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 300)

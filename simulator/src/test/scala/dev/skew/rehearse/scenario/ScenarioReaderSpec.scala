@@ -1,6 +1,6 @@
 package dev.skew.rehearse.scenario
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import com.fasterxml.jackson.databind.ObjectMapper
 import com.networknt.schema.{InputFormat, SchemaRegistry, SpecificationVersion}
 import java.nio.file.{Files, Path}
@@ -9,7 +9,7 @@ import org.snakeyaml.engine.v2.api.{Load, LoadSettings}
 import scala.jdk.CollectionConverters._
 
 /** The reader either parses a randomly corrupted file or reports its problems. */
-class ScenarioReaderSpec extends SeededSpec {
+class ScenarioReaderSpec extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 400)

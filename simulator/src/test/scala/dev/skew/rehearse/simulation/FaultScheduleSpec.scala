@@ -1,6 +1,6 @@
 package dev.skew.rehearse.simulation
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import org.scalacheck.Gen
 import org.scalactic.anyvals.PosInt
 import org.scalatest.Assertion
@@ -10,7 +10,7 @@ import scala.jdk.CollectionConverters._
  * Runs random combinations of faults and operator actions. Unless an action is forced, each system
  * meets its expectations and the core invariants.
  */
-class FaultScheduleSpec extends SeededSpec {
+class FaultScheduleSpec extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(PosInt.ensuringValid(Integer.getInteger("skew.schedules", 15)))

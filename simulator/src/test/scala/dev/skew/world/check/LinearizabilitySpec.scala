@@ -1,11 +1,11 @@
 package dev.skew.world.check
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.kernel.Seed
 import org.scalacheck.{Gen, Shrink}
 
 /** Compares the linearizability checker with a brute-force search. */
-class LinearizabilitySpec extends SeededSpec {
+class LinearizabilitySpec extends SeededProperties {
 
   private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
 

@@ -1,11 +1,11 @@
 package dev.skew.world.clock
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.kernel.Seed
 import org.scalacheck.{Gen, Shrink}
 
 /** Properties of physical clocks and of the daemon that disciplines them. */
-class ClockSpec extends SeededSpec {
+class ClockSpec extends SeededProperties {
 
   private implicit def whole[T]: Shrink[T] = Shrink.shrinkAny
 

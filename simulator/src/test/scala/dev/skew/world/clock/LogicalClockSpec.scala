@@ -1,11 +1,11 @@
 package dev.skew.world.clock
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.world.clock.VectorClock.Order
 import org.scalacheck.Gen
 
 /** The laws of logical clocks. */
-class LogicalClockSpec extends SeededSpec {
+class LogicalClockSpec extends SeededProperties {
 
   private val clocks: Gen[VectorClock] =
     Gen.listOf(Gen.zip(Gen.choose(0, 4), Gen.choose(1L, 4L))).map { entries =>

@@ -1,6 +1,6 @@
 package dev.skew.world.network
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.kernel.SimTime
 import org.scalacheck.Gen
 
@@ -9,7 +9,7 @@ import java.util.{List => JList}
 import scala.jdk.CollectionConverters._
 
 /** On any link, a stream delivers in order and at most once, and its counters add up. */
-class StreamOrderSpec extends SeededSpec {
+class StreamOrderSpec extends SeededProperties {
 
   private val Second = SimTime.SECOND
 

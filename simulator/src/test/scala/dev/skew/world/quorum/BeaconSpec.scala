@@ -1,11 +1,11 @@
 package dev.skew.world.quorum
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.world.version.{BeaconSettings, Releases, Revision, Version}
 import org.scalacheck.{Gen, Shrink}
 
 /** Checks how fast a revision spreads, and that the newest one wins. */
-class BeaconSpec extends SeededSpec {
+class BeaconSpec extends SeededProperties {
 
   // Shrinking a seed does not simplify the run.
   private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny

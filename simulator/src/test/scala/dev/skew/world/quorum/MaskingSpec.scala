@@ -1,6 +1,6 @@
 package dev.skew.world.quorum
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.kernel.SimTime
 import dev.skew.world.kv.{Consistency, Operation}
 import org.scalacheck.Gen
@@ -10,7 +10,7 @@ import scala.jdk.CollectionConverters._
  * Checks that f Byzantine nodes cannot make a client read a forged value, despite lost, duplicated
  * or delayed messages.
  */
-class MaskingSpec extends SeededSpec {
+class MaskingSpec extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 40)

@@ -1,6 +1,6 @@
 package dev.skew.world.quorum
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.kernel.SimTime
 import org.scalacheck.Gen
 import scala.collection.mutable
@@ -10,7 +10,7 @@ import scala.jdk.CollectionConverters._
  * Checks that nodes agree on quarantine decisions despite crashes and lost, duplicated or delayed
  * messages.
  */
-class QuarantineSpec extends SeededSpec {
+class QuarantineSpec extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 60)

@@ -1,6 +1,6 @@
 package dev.skew.world.quorum
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.world.kv.{Consistency, Operation, Outcome}
 import org.scalacheck.{Gen, Shrink}
 
@@ -8,7 +8,7 @@ import scala.collection.mutable
 import scala.jdk.CollectionConverters._
 
 /** Checks the store's guarantees across seeds, faults and policies. */
-class QuorumSpec extends SeededSpec {
+class QuorumSpec extends SeededProperties {
 
   // Shrinking a seed does not simplify the run.
   private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny

@@ -1,13 +1,13 @@
 package dev.skew.world.quorum
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.world.clock.HybridTimestamp
 import org.scalacheck.Gen
 
 /**
  * Checks that rows are semilattices: the order and repetition of merges do not affect the result.
  */
-class RowSpec extends SeededSpec {
+class RowSpec extends SeededProperties {
 
   private val stamped: Gen[Row] =
     for {

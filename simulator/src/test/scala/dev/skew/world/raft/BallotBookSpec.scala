@@ -1,13 +1,13 @@
 package dev.skew.world.raft
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.world.raft.BallotBook.Ballot
 import dev.skew.world.topology.NodeId
 import org.scalacheck.Gen
 import scala.jdk.CollectionConverters._
 
 /** Checks that double vote detection does not depend on the order or duplication of ballots. */
-class BallotBookSpec extends SeededSpec {
+class BallotBookSpec extends SeededProperties {
 
   private val terms = 12L
 

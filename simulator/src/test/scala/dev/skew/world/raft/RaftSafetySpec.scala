@@ -1,10 +1,10 @@
 package dev.skew.world.raft
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import org.scalacheck.{Gen, Shrink}
 
 /** The five properties of the paper's figure 3, and linearizable reads, under arbitrary faults. */
-class RaftSafetySpec extends SeededSpec {
+class RaftSafetySpec extends SeededProperties {
 
   // Shrinking a seed does not simplify the run.
   private implicit def noShrink[T]: Shrink[T] = Shrink.shrinkAny

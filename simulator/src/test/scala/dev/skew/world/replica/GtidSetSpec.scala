@@ -1,10 +1,10 @@
 package dev.skew.world.replica
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import org.scalacheck.Gen
 
 /** Checks the set laws of GTID sets, and that their text can be parsed. */
-class GtidSetSpec extends SeededSpec {
+class GtidSetSpec extends SeededProperties {
 
   private val set: Gen[GtidSet] =
     Gen

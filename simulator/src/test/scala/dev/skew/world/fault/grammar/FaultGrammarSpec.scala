@@ -1,6 +1,6 @@
 package dev.skew.world.fault.grammar
 
-import dev.skew.SeededSpec
+import dev.skew.SeededProperties
 import dev.skew.world.fault.Direction
 import dev.skew.world.fault.Fault
 import dev.skew.world.fault.FaultCommand
@@ -18,7 +18,7 @@ import java.time.Duration
 import org.scalacheck.Gen
 
 /** Every command survives formatting and parsing. */
-class FaultGrammarSpec extends SeededSpec {
+class FaultGrammarSpec extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
     PropertyCheckConfiguration(minSuccessful = 500)

@@ -6,7 +6,7 @@ import org.scalatest.propspec.AnyPropSpec
 import org.scalatestplus.scalacheck.ScalaCheckPropertyChecks
 
 /** Properties that check the same cases in every run. `-Dskew.seed=N` selects other cases. */
-abstract class SeededSpec extends AnyPropSpec with ScalaCheckPropertyChecks {
+abstract class SeededProperties extends AnyPropSpec with ScalaCheckPropertyChecks {
 
   // ScalaTest takes its seed only from its own runner's command line, which JUnit does not use.
   Seed.getClass
