@@ -54,7 +54,8 @@ export function Recommendations(props: {
       )}
       {missed.length > 0 && (
         <p className={styles.small}>
-          No built-in rule detects {list(missed)} without false positives. Add a custom rule.
+          No applicable built-in rule detects {list(missed)} without false positives. Add a custom
+          rule.
         </p>
       )}
       <Evidence rules={report.rules} />

@@ -40,7 +40,7 @@ final class TuneRecommendations {
     Tuning.Seeds seeds = tuning.seeds();
     if (!tuning.missed().isEmpty()) {
       section.addParagraph(
-          "No built-in rule detects these faults without false positives: "
+          "No applicable built-in rule detects these faults without false positives: "
               + String.join(", ", tuning.missed().stream().map(NamedFault::label).toList())
               + ".");
     }

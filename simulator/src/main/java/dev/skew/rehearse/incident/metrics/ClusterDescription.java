@@ -88,10 +88,12 @@ public final class ClusterDescription {
     measured.put("workloads", workloads());
     measured.put("monitoring", ProfileSection.of(inventory));
     Map<String, YamlBlock> sections = new LinkedHashMap<>(Map.of("topology", topology()));
+    // Empty blocks reserve the places of the systems' own sections.
     systemSections.keySet().stream()
         .filter(key -> !measured.containsKey(key))
         .forEach(key -> sections.putIfAbsent(key, new YamlBlock()));
     sections.putAll(measured);
+    // A measured value replaces an estimate, so a conflict needs no note.
     systemSections.forEach(
         (key, estimate) ->
             sections.merge(key, estimate, (own, other) -> own.merged(other, key, path -> {})));

@@ -84,7 +84,7 @@ record DiskFaults(
             .mapToDouble(disk -> disk.baselineSeconds)
             .filter(Double::isFinite)
             .max()
-            .orElse(Double.NaN);
+            .orElse(Double.NaN); // without peers, the comparison is false
     if (baselineSeconds > limit(peers)) {
       evidence.note(
           "Writes on %s took %s throughout, and at most %s on its peers. The scenario treats that as normal; if it is a fault, include earlier data."

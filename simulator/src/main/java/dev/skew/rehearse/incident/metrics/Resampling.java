@@ -35,6 +35,7 @@ final class Resampling {
     target.forEach((labels, curve) -> changes.add(curve.changes(target.intervalMillis())));
     changes.replaceAll(curve -> curve.map(change -> change == 0 ? Double.NaN : 1));
     Curve fresh = Curve.merge(changes, Math::max);
+    // The time from each change to the previous one.
     Curve distances = fresh.compute(time -> (double) time).changes(Episode.OPEN / 2);
     // With few changes, the series are too constant to reveal the scrape interval.
     if (distances.size() < 8) {

@@ -141,7 +141,7 @@ final class Amtool {
               : List.of(
                   labels, Filter.format(episode.annotations()), start, "", "", alert.state()));
     }
-    return Turn.print(Columns.align(rows, 2, true));
+    return Turn.print(Columns.align(rows, 2, true)); // amtool pads the last cell too
   }
 
   private Turn silences(List<LabelMatcher> matchers) {

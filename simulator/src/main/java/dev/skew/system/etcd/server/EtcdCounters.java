@@ -35,9 +35,15 @@ public final class EtcdCounters {
   private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
   private final List<Peer> removed = new ArrayList<>();
   long leaderChanges;
-  long heartbeatSendFailures;
   long proposalsFailed;
+
+  /** Heartbeats that were sent late, because of a slow disk or CPU. */
+  long heartbeatSendFailures;
+
+  /** Reads that failed because the leader changed. */
   long readIndexesFailed;
+
+  /** Reads that timed out. */
   long readIndexesSlow;
 
   /** The counters for one peer. */

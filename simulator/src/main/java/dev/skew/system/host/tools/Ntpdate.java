@@ -97,6 +97,7 @@ record Ntpdate(Node node) {
     return Turn.fail(1, line("no server suitable for synchronization found"));
   }
 
+  /** The time format is that of {@code humanlogtime} in ntp. */
   private String line(String message) {
     return Dates.format(node.dateNanos(), "%e %b %T") + " ntpdate[4711]: " + message;
   }
