@@ -1,5 +1,6 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.world.application.Application;
 import java.time.Duration;
 import java.util.List;
 
@@ -10,9 +11,20 @@ import java.util.List;
  * @param services the first is the entry point for users
  * @param deadlines whether calls propagate their remaining time
  * @param cancellation whether a caller cancels a call that it abandons
+ * @param application the endpoints, pools and components; its type is not part of the Java API
  */
 public record CallGraph(
-    List<Service> services, List<Call> edges, boolean deadlines, boolean cancellation) {
+    List<Service> services,
+    List<Call> edges,
+    boolean deadlines,
+    boolean cancellation,
+    Application application) {
+
+  /** A graph of services that only call each other. */
+  public CallGraph(
+      List<Service> services, List<Call> edges, boolean deadlines, boolean cancellation) {
+    this(services, edges, deadlines, cancellation, Application.NONE);
+  }
 
   public CallGraph {
     services = List.copyOf(services);

@@ -77,7 +77,7 @@ public final class Scalars {
   }
 
   /** A rate per second in (0, max]. */
-  static Shape<Double> frequency(double max) {
+  public static Shape<Double> frequency(double max) {
     return new TextShape<>(
         "rate up to " + Quantities.frequency(max),
         "a rate such as 200/s, up to " + Quantities.frequency(max),

@@ -47,7 +47,7 @@ public final class Shapes {
   }
 
   /** An optional value; reading never returns an empty one. */
-  static <V> Shape<Optional<V>> optional(Shape<V> shape) {
+  public static <V> Shape<Optional<V>> optional(Shape<V> shape) {
     return new OptionalShape<>(shape);
   }
 

@@ -1,7 +1,7 @@
 /**
  * In-process instrumentation.
  *
- * <p>Recording allocates nothing and takes constant time. Imports nothing.
+ * <p>Recording takes constant time. Imports nothing.
  */
 @NullMarked
 package dev.skew.world.meter;

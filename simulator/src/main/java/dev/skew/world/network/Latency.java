@@ -2,6 +2,7 @@ package dev.skew.world.network;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +93,20 @@ public final class Latency {
     double deviation =
         standard == null ? 2 * uniform - 1 : standard[(int) (uniform * standard.length)];
     return Math.max(0, meanNanos + (long) (jitterNanos * deviation));
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Latency latency
+        && name.equals(latency.name)
+        && meanNanos == latency.meanNanos
+        && jitterNanos == latency.jitterNanos
+        && Arrays.equals(table, latency.table);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(name, meanNanos, jitterNanos);
   }
 
   @Override

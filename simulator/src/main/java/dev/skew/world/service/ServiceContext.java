@@ -2,6 +2,8 @@ package dev.skew.world.service;
 
 import dev.skew.kernel.RandomSource;
 import dev.skew.world.clock.NodeClock;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.Signals;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ final class ServiceContext {
   final NodeId self;
   final RandomSource random;
   final ServiceCounters counters = new ServiceCounters();
+  final Signals signals = new Signals();
   private List<ServiceEffect> effects = new ArrayList<>();
   private ServiceGraph graph;
   private ServiceSettings service;
@@ -73,6 +76,9 @@ final class ServiceContext {
   void respond(Job job, Status status) {
     if (job.caller != null) {
       counters.onResponse(status, nowNanos - job.arrivedNanos);
+      signals
+          .durations(Signal.REQUEST_DURATION, "", "", Integer.toString(status.code()))
+          .observe(nowNanos - job.arrivedNanos, 1);
       ServiceMessage.Reply reply = new ServiceMessage.Reply(job.call.id(), status);
       effects.add(new ServiceEffect.Answer(job.caller, reply));
     } else {

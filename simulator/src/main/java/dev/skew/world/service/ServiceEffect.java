@@ -11,6 +11,16 @@ public sealed interface ServiceEffect {
   /** Respond to a caller. */
   record Answer(NodeId to, ServiceMessage.Reply reply) implements ServiceEffect {}
 
+  /**
+   * Send one attempt of an operation to a data store. {@link ServiceInput.Queried} reports its
+   * result.
+   *
+   * @param store the role of the data store's nodes
+   * @param request provides the key, and whether the operation writes
+   */
+  record Query(long id, String store, ServiceRequest request, long timeoutNanos)
+      implements ServiceEffect {}
+
   /** Start a timer on the node's clock. */
   record SetTimer(ServiceTimer timer, long localNanos) implements ServiceEffect {}
 

@@ -1,5 +1,6 @@
 package dev.skew.world.service;
 
+import dev.skew.world.application.Application;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +25,19 @@ public record ServiceGraph(
     Map<String, List<NodeId>> instances,
     Propagation propagation,
     double admitted,
-    Set<NodeId> cordoned) {
+    Set<NodeId> cordoned,
+    Application application) {
+
+  /** A graph of services that only call each other. */
+  public ServiceGraph(
+      List<ServiceSettings> services,
+      List<EdgeSettings> edges,
+      Map<String, List<NodeId>> instances,
+      Propagation propagation,
+      double admitted,
+      Set<NodeId> cordoned) {
+    this(services, edges, instances, propagation, admitted, cordoned, Application.NONE);
+  }
 
   public ServiceGraph {
     services = List.copyOf(services);
@@ -104,7 +117,8 @@ public record ServiceGraph(
     for (ServiceSettings service : services) {
       changed.add(service.name().equals(name) ? change.apply(service) : service);
     }
-    return new ServiceGraph(changed, edges, instances, propagation, admitted, cordoned);
+    return new ServiceGraph(
+        changed, edges, instances, propagation, admitted, cordoned, application);
   }
 
   /** A copy with one edge changed. */
@@ -113,18 +127,25 @@ public record ServiceGraph(
     for (EdgeSettings edge : edges) {
       changed.add(edge.name().equals(name) ? change.apply(edge) : edge);
     }
-    return new ServiceGraph(services, changed, instances, propagation, admitted, cordoned);
+    return new ServiceGraph(
+        services, changed, instances, propagation, admitted, cordoned, application);
   }
 
   public ServiceGraph withAdmitted(double share) {
-    return new ServiceGraph(services, edges, instances, propagation, share, cordoned);
+    return new ServiceGraph(services, edges, instances, propagation, share, cordoned, application);
   }
 
   public ServiceGraph withPropagation(Propagation other) {
-    return new ServiceGraph(services, edges, instances, other, admitted, cordoned);
+    return new ServiceGraph(services, edges, instances, other, admitted, cordoned, application);
   }
 
   public ServiceGraph withCordoned(Set<NodeId> nodes) {
-    return new ServiceGraph(services, edges, instances, propagation, admitted, nodes);
+    return new ServiceGraph(services, edges, instances, propagation, admitted, nodes, application);
+  }
+
+  /** A copy with a changed application. */
+  public ServiceGraph withApplication(UnaryOperator<Application> change) {
+    return new ServiceGraph(
+        services, edges, instances, propagation, admitted, cordoned, change.apply(application));
   }
 }

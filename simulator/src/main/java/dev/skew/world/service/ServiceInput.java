@@ -17,6 +17,14 @@ public sealed interface ServiceInput {
   /** The connection to an instance that was called broke, or none could be opened. */
   record PeerLost(NodeId peer) implements ServiceInput {}
 
+  /**
+   * The result of a {@link ServiceEffect.Query} that did not time out.
+   *
+   * @param error the message of the store or its client library; empty on success
+   * @param connectionFailed whether the connection was refused or lost
+   */
+  record Queried(long id, String error, boolean connectionFailed) implements ServiceInput {}
+
   /** The control plane has pushed another configuration. */
   record Configured(ServiceGraph graph) implements ServiceInput {}
 }

@@ -16,8 +16,13 @@ public sealed interface ServiceMessage extends WireMessage {
    * @param remainingNanos the remaining time, as in gRPC's {@code grpc-timeout} header; 0 if
    *     deadlines are not propagated
    */
-  record Call(long id, ServiceRequest request, int attempt, long remainingNanos)
+  record Call(long id, ServiceRequest request, int attempt, long remainingNanos, Envelope envelope)
       implements ServiceMessage {
+
+    /** One request to any endpoint. */
+    public Call(long id, ServiceRequest request, int attempt, long remainingNanos) {
+      this(id, request, attempt, remainingNanos, Envelope.PLAIN);
+    }
 
     @Override
     public String kind() {
@@ -33,11 +38,25 @@ public sealed interface ServiceMessage extends WireMessage {
     public void describe(TraceFields fields) {
       fields.put("call", id).put("request", request.id()).put("attempt", attempt);
       fields.put("write", request.write()).put("critical", request.critical());
+      if (!envelope.equals(Envelope.PLAIN)) { // absent from the traces of frozen models
+        fields.put("purpose", envelope.purpose().name()).put("endpoint", envelope.endpoint());
+        fields.put("count", envelope.count());
+      }
     }
   }
 
-  /** The response to a {@link Call}. */
-  record Reply(long id, Status status) implements ServiceMessage {
+  /**
+   * The response to a {@link Call}, or to some of the requests that it stands for.
+   *
+   * @param code the HTTP status code; 0 if the request did not reach the HTTP layer
+   * @param count the number of requests that it answers
+   */
+  record Reply(long id, Status status, int code, int count) implements ServiceMessage {
+
+    /** The response to one request, with the usual code of its status. */
+    public Reply(long id, Status status) {
+      this(id, status, status.code(), 1);
+    }
 
     @Override
     public String kind() {
@@ -52,6 +71,9 @@ public sealed interface ServiceMessage extends WireMessage {
     @Override
     public void describe(TraceFields fields) {
       fields.put("call", id).put("status", status.label());
+      if (code != status.code() || count != 1) { // absent from the traces of frozen models
+        fields.put("code", code).put("count", count);
+      }
     }
   }
 

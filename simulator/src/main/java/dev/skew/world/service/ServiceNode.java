@@ -4,6 +4,8 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.RandomSource;
 import dev.skew.world.clock.NodeClock;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
 import dev.skew.world.service.ServiceEvent.EffectApplied;
 import dev.skew.world.service.ServiceEvent.WorkDone;
 import dev.skew.world.topology.NodeId;
@@ -72,6 +74,12 @@ public final class ServiceNode {
   /** The counters of this process's incoming calls. */
   public ServiceCounters counters() {
     return context.counters;
+  }
+
+  /** Reports the current value of every signal. It does not change the instance. */
+  public void collect(long nowNanos, SignalSink sink) {
+    context.signals.collect(sink);
+    sink.value(Signal.REQUEST_IN_FLIGHT, List.of(), inHand() + queueLength());
   }
 
   /** The services that it calls. */

@@ -2,27 +2,34 @@ package dev.skew.world.service;
 
 /** The outcome of a call, as the callee reports it. */
 public enum Status {
-  OK("ok", false),
+  OK("ok", 200, false),
   /** It failed, but a write may have taken effect (HTTP 500). */
-  ERROR("error", true),
+  ERROR("error", 500, true),
   /** It was rejected before any work was done (HTTP 503). */
-  OVERLOADED("overloaded", true),
+  OVERLOADED("overloaded", 503, true),
   /** Its deadline passed before work started (gRPC's DEADLINE_EXCEEDED). */
-  EXPIRED("expired", false),
+  EXPIRED("expired", 504, false),
   /** It returned a response that the caller cannot use. */
-  INVALID("invalid", false);
+  INVALID("invalid", 200, false);
 
   private final String label;
+  private final int code;
   private final boolean retryable;
 
-  Status(String label, boolean retryable) {
+  Status(String label, int code, boolean retryable) {
     this.label = label;
+    this.code = code;
     this.retryable = retryable;
   }
 
   /** The name in traces. */
   public String label() {
     return label;
+  }
+
+  /** Its usual HTTP status code. */
+  int code() {
+    return code;
   }
 
   /** Whether it is retried, as with Envoy's {@code retry_on: 5xx}. */

@@ -1,0 +1,53 @@
+package dev.skew.world.application;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a scenario states about its services beyond their call graph.
+ *
+ * @param components by service name; a service without an entry calls each of its edges in turn
+ * @param pools by edge name, such as {@code web:orders}
+ * @param conditions the effects of active faults
+ */
+public record Application(
+    Map<String, Component> components,
+    Map<String, Pool> pools,
+    NameResolution names,
+    Conditions conditions) {
+
+  public static final Application NONE =
+      new Application(Map.of(), Map.of(), NameResolution.DEFAULT, Conditions.NONE);
+
+  public Application {
+    components = Collections.unmodifiableMap(new LinkedHashMap<>(components));
+    pools = Collections.unmodifiableMap(new LinkedHashMap<>(pools));
+  }
+
+  /** The kind of a service. */
+  public Kind kindOf(String service) {
+    Component component = components.get(service);
+    return component == null ? Kind.PLAIN : component.kind();
+  }
+
+  /** The endpoints that a service declares. */
+  public List<Endpoint> endpointsOf(String service) {
+    Component component = components.get(service);
+    return component == null ? List.of() : component.endpoints();
+  }
+
+  /** A copy with the pool of an edge added or replaced. */
+  public Application withPool(String edge, Pool pool) {
+    Map<String, Pool> changed = new LinkedHashMap<>(pools);
+    changed.put(edge, pool);
+    return new Application(components, changed, names, conditions);
+  }
+
+  /** A copy with changed conditions. */
+  public Application withConditions(UnaryOperator<Conditions> change) {
+    return new Application(components, pools, names, change.apply(conditions));
+  }
+}

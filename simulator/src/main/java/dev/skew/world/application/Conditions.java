@@ -1,0 +1,66 @@
+package dev.skew.world.application;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The circumstances of a run, which its faults change.
+ *
+ * @param startMillis the true time at the start of the run, since the epoch
+ * @param sampled whether some simulated requests stand for several real ones
+ * @param defects in the order of their rollout
+ * @param lookupFailures by the name of the service or data store that cannot be resolved
+ * @param certificateExpiries by ingress: the virtual time at which a replaced certificate expires
+ * @param rateLimits by external service: a changed limit, in requests per second
+ */
+public record Conditions(
+    long startMillis,
+    boolean sampled,
+    List<Defect> defects,
+    Map<String, NameResolution.Failure> lookupFailures,
+    Map<String, Long> certificateExpiries,
+    Map<String, Double> rateLimits) {
+
+  public static final Conditions NONE = of(0, false);
+
+  public Conditions {
+    defects = List.copyOf(defects);
+    lookupFailures = Map.copyOf(lookupFailures); // the maps are never iterated
+    certificateExpiries = Map.copyOf(certificateExpiries);
+    rateLimits = Map.copyOf(rateLimits);
+  }
+
+  /** The conditions without faults. */
+  public static Conditions of(long startMillis, boolean sampled) {
+    return new Conditions(startMillis, sampled, List.of(), Map.of(), Map.of(), Map.of());
+  }
+
+  public Conditions withDefect(Defect defect) {
+    List<Defect> more = Stream.concat(defects.stream(), Stream.of(defect)).toList();
+    return new Conditions(
+        startMillis, sampled, more, lookupFailures, certificateExpiries, rateLimits);
+  }
+
+  public Conditions withLookupFailure(String name, NameResolution.Failure failure) {
+    Map<String, NameResolution.Failure> more = with(lookupFailures, name, failure);
+    return new Conditions(startMillis, sampled, defects, more, certificateExpiries, rateLimits);
+  }
+
+  public Conditions withCertificateExpiry(String ingress, long atNanos) {
+    Map<String, Long> more = with(certificateExpiries, ingress, atNanos);
+    return new Conditions(startMillis, sampled, defects, lookupFailures, more, rateLimits);
+  }
+
+  public Conditions withRateLimit(String service, double perSecond) {
+    Map<String, Double> more = with(rateLimits, service, perSecond);
+    return new Conditions(startMillis, sampled, defects, lookupFailures, certificateExpiries, more);
+  }
+
+  private static <V> Map<String, V> with(Map<String, V> map, String key, V value) {
+    Map<String, V> changed = new HashMap<>(map);
+    changed.put(key, value);
+    return changed;
+  }
+}

@@ -1,0 +1,51 @@
+package dev.skew.world.application;
+
+import dev.skew.world.topology.NodeId;
+import java.util.Set;
+
+/**
+ * One way in which a release or a setting is bad.
+ *
+ * @param instances the instances that run it; never iterated
+ * @param endpoint the only endpoint or scheduled job that it affects; empty for all. At an ingress,
+ *     the path of a route
+ */
+public record Defect(Set<NodeId> instances, String endpoint, Effect effect) {
+  public Defect {
+    instances = Set.copyOf(instances);
+  }
+
+  /** What a defect does. An empty dependency means all dependencies. */
+  public sealed interface Effect {}
+
+  /** A fraction of the requests fails with status 500 after its work. */
+  public record Errors(double share) implements Effect {}
+
+  /** The work takes longer. */
+  public record Slowdown(double factor) implements Effect {}
+
+  /** Each request retains memory until the process restarts or the defect ends. */
+  public record MemoryLeak(long bytesPerRequest) implements Effect {}
+
+  /**
+   * A fraction of the calls does not return its connection to the pool, until the process restarts
+   * or the defect ends.
+   */
+  public record ConnectionLeak(String dependency, double share) implements Effect {}
+
+  /** Each call is made several times, one after the other. */
+  public record RepeatedCalls(String dependency, int factor) implements Effect {}
+
+  /** The calls to a dependency are misconfigured. */
+  public record Misconfiguration(String dependency, Mistake mistake) implements Effect {}
+
+  /** The setting that is wrong. */
+  public enum Mistake {
+    /** Nothing listens there, so the connection is refused. */
+    ADDRESS,
+    /** The callee has no such path, and answers 404. A data store has no such table. */
+    ROUTE,
+    /** The callee answers 401. A data store denies access. */
+    CREDENTIAL
+  }
+}

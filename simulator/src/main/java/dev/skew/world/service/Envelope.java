@@ -1,0 +1,45 @@
+package dev.skew.world.service;
+
+import static dev.skew.kernel.Checks.check;
+
+/**
+ * What a call carries besides the headers of the user's request.
+ *
+ * @param endpoint the callee's endpoint, such as {@code GET /products}; empty to let it choose
+ * @param count the number of real requests that the call stands for
+ */
+public record Envelope(Purpose purpose, String endpoint, int count) {
+  /** One request to any endpoint. */
+  public static final Envelope PLAIN = new Envelope(Purpose.REQUEST, "", 1);
+
+  public Envelope {
+    check(count > 0, "a call stands for %d requests", count);
+  }
+
+  /** The reason for a call. */
+  public enum Purpose {
+    REQUEST,
+    /** A request from a prober, or a call on its behalf. */
+    PROBE,
+    HEALTH_CHECK,
+    /** A request for a path that the callee does not have. */
+    MISROUTED,
+    /** A request with a credential that the callee does not accept. */
+    UNAUTHORIZED,
+    CACHE_LOOKUP,
+    CACHE_FILL,
+    /** The delivery of queued messages to a consumer. */
+    MESSAGE,
+    /** The delivery of a message that no consumer can process. */
+    POISON_MESSAGE
+  }
+
+  /** A number of requests to any endpoint. */
+  public static Envelope of(int count) {
+    return count == 1 ? PLAIN : new Envelope(Purpose.REQUEST, "", count);
+  }
+
+  Envelope withCount(int other) {
+    return other == count ? this : new Envelope(purpose, endpoint, other);
+  }
+}
