@@ -71,7 +71,9 @@ public final class ClientHost implements Endpoint {
   @Override
   public void onUnreachable(NodeId peer, Channel channel, WireMessage message) {
     for (ClientProtocol protocol : protocols) {
-      deliver(protocol.refusal(message));
+      if (deliver(protocol.refusal(message))) {
+        break;
+      }
     }
     if (message instanceof ClientRequest request
         && failingOver.get((int) (request.id() & INDEX_MASK))) {

@@ -35,7 +35,11 @@ public final class FailureSeries {
     }
     List<Labels> series = new ArrayList<>();
     for (Workload workload : scenario.workloads()) {
-      String destination = WorkloadTarget.named(workload.targetName()).destination(scenario);
+      if (workload.isSampled()) {
+        continue;
+      }
+      String destination =
+          WorkloadTarget.named(workload.targetName()).destination(scenario, workload);
       addHistogram(
           series,
           "http_client_request_duration_seconds",

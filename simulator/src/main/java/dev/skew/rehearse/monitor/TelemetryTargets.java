@@ -10,6 +10,7 @@ import dev.skew.rehearse.cluster.ClientProcess;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.fault.FaultTargets;
@@ -144,12 +145,15 @@ public final class TelemetryTargets {
         .ifPresent(kept -> candidates.add(new Candidate(kept, isListed)));
   }
 
+  /** A sampled client exports nothing, because its counters do not show the real rate. */
   private void addClient(ClientProcess client) {
     String destination = client.destination();
     Exporter exporter =
-        join(
-            new ClientExporter(client.counters(), destination),
-            InHouseExporter.ofClient(client.counters(), client.workload(), destination));
+        cluster.scenario().workload(client.workload()).filter(Workload::isSampled).isPresent()
+            ? sink -> {}
+            : join(
+                new ClientExporter(client.counters(), destination),
+                InHouseExporter.ofClient(client.counters(), client.workload(), destination));
     add(
         discovered(ScrapeJob.CLIENT, client.address(), client.place()),
         exporter,

@@ -15,6 +15,7 @@ import dev.skew.world.workload.Arrival;
 import dev.skew.world.workload.ClientActor;
 import dev.skew.world.workload.ClientCounters;
 import dev.skew.world.workload.ClientSetup;
+import dev.skew.world.workload.DailyCurve;
 import dev.skew.world.workload.Endpoints;
 import dev.skew.world.workload.KeySkew;
 import dev.skew.world.workload.KeySpace;
@@ -61,22 +62,23 @@ final class ClientBuilder {
     ClientCounters counters = new ClientCounters();
     cluster.addClientProcess(
         new ClientProcess(
-            node.id(), slot, workload.name(), target.destination(scenario), counters));
+            node.id(), slot, workload.name(), target.destination(scenario, workload), counters));
+    Seed own = seed.fork("workload", workload.name());
     ClientSetup setup =
         new ClientSetup(
             self,
             profile(workload, clientCount(workload)),
-            seed.fork("workload", workload.name()),
+            own,
             cluster.queue(),
             cluster.history(target.name()),
             cluster
                 .writeGate()
                 .before(
-                    host.port(system.protocol()),
+                    host.port(system.protocol(workload, own.fork("protocol", name).random())),
                     target.name(),
                     cluster.queue(),
                     () -> host.client(slot)),
-            system.endpoints(node, configured(system.entryPoints(), node)),
+            system.endpoints(node, configured(system.entryPoints(workload), node)),
             counters);
     ActorRef<ClientActor.Command> client =
         cluster.actors().spawn(ClientActor.create(setup, cluster.actors()), "client-" + name);
@@ -125,10 +127,14 @@ final class ClientBuilder {
             requests.critical()));
   }
 
-  private static Arrival arrival(Workload.Arrival arrival, int clientCount) {
+  private Arrival arrival(Workload.Arrival arrival, int clientCount) {
     int sessions = Math.max(1, arrival.sessions() / clientCount);
     if (arrival instanceof Workload.Arrival.Open open) {
-      return new Arrival.OpenLoop(open.perSecond() / clientCount, sessions);
+      return new Arrival.OpenLoop(
+          open.perSecond() / open.weight() / clientCount,
+          sessions,
+          open.weight() > 1,
+          open.daily().map(daily -> daily.curveFrom(scenario.start())).orElse(DailyCurve.FLAT));
     }
     if (arrival instanceof Workload.Arrival.Closed closed) {
       return new Arrival.ClosedLoop(sessions, closed.think().toNanos(), closed.pace().toNanos());

@@ -31,7 +31,7 @@ public final class DrillTraffic {
         scenario.duration(),
         scenario.topology(),
         scenario.machinery(),
-        all.stream().map(each -> stopsLast(each, all) ? endless(each) : each).toList(),
+        all.stream().map(each -> stopsLast(each, all) ? each.withStop(null) : each).toList(),
         scenario.timeline(),
         scenario.remedies(),
         toleratingDataLoss(scenario.expect()),
@@ -71,21 +71,5 @@ public final class DrillTraffic {
             .filter(other -> other.targetName().equals(workload.targetName()))
             .map(Workload::stop)
             .allMatch(other -> other != null && other.compareTo(stop) <= 0);
-  }
-
-  private static Workload endless(Workload workload) {
-    return new Workload(
-        workload.name(),
-        workload.targetName(),
-        workload.region(),
-        workload.arrival(),
-        workload.keys(),
-        workload.mix(),
-        workload.carryContext(),
-        workload.waitForPosition(),
-        workload.route(),
-        workload.requests(),
-        workload.start(),
-        null);
   }
 }

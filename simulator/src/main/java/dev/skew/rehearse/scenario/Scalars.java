@@ -1,10 +1,13 @@
 package dev.skew.rehearse.scenario;
 
+import static org.assertj.core.api.Assertions.within;
+
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.version.Version;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.LocalTime;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -41,7 +44,26 @@ public final class Scalars {
           Quantities::share,
           value -> value < 1 ? null : "must be below 100%, got 100%");
 
+  private static final String TIME_OF_DAY_PATTERN = "^([01]?[0-9]|2[0-3]):[0-5][0-9]$";
+
+  static final Shape<LocalTime> TIME_OF_DAY =
+      new TextShape<>(
+          "time of day",
+          "a time of day such as \"18:00\"",
+          TIME_OF_DAY_PATTERN,
+          Scalars::timeOfDay,
+          LocalTime::toString,
+          value -> null);
+
   private Scalars() {}
+
+  private static LocalTime timeOfDay(String text) {
+    if (!text.matches(TIME_OF_DAY_PATTERN)) {
+      throw new IllegalArgumentException(
+          "must be a time of day from 00:00 to 23:59, got " + YamlNodes.shorten(text));
+    }
+    return LocalTime.parse(text.length() == 4 ? "0" + text : text);
+  }
 
   /** A duration in [min, max]. */
   public static Shape<Duration> duration(Duration min, Duration max) {

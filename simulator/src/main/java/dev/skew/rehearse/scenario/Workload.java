@@ -2,7 +2,10 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.topology.Region;
+import dev.skew.world.workload.DailyCurve;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitForPosition whether reads wait until the replica reaches the session's position
  * @param start measured from the start of the run
  * @param stop null for never; stopping early lets writes settle before the final checks
+ * @param entry the service that it calls; null for the first, or if the target has no services
  */
 public record Workload(
     String name,
@@ -34,7 +38,37 @@ public record Workload(
     Route route,
     Requests requests,
     Duration start,
-    @Nullable Duration stop) {
+    @Nullable Duration stop,
+    @Nullable String entry) {
+
+  public Workload(
+      String name,
+      String targetName,
+      @Nullable Region region,
+      Arrival arrival,
+      Keys keys,
+      Mix mix,
+      boolean carryContext,
+      boolean waitForPosition,
+      Route route,
+      Requests requests,
+      Duration start,
+      @Nullable Duration stop) {
+    this(
+        name,
+        targetName,
+        region,
+        arrival,
+        keys,
+        mix,
+        carryContext,
+        waitForPosition,
+        route,
+        requests,
+        start,
+        stop,
+        null);
+  }
 
   public Workload(
       String name,
@@ -67,6 +101,34 @@ public record Workload(
   /** The target, if it is a built-in one; see {@link #targetName}. */
   public Target target() {
     return Target.valueOf(targetName.toUpperCase(Locale.ROOT));
+  }
+
+  /** A copy with another stop time; null for never. */
+  public Workload withStop(@Nullable Duration other) {
+    return new Workload(
+        name,
+        targetName,
+        region,
+        arrival,
+        keys,
+        mix,
+        carryContext,
+        waitForPosition,
+        route,
+        requests,
+        start,
+        other,
+        entry);
+  }
+
+  /** The number of real requests that each simulated one stands for, on average. */
+  public double weight() {
+    return arrival instanceof Arrival.Open open ? open.weight() : 1;
+  }
+
+  /** Whether only a sample of its requests is simulated. */
+  public boolean isSampled() {
+    return weight() > 1;
   }
 
   /** The built-in targets. */
@@ -108,10 +170,34 @@ public record Workload(
     /**
      * Open loop: Poisson arrivals, independent of earlier responses.
      *
-     * @param perSecond the total rate across all clients
+     * @param perSecond the total rate across all clients, at the daily peak
      * @param sessions the sessions to which operations are assigned round-robin
+     * @param sample the part of that rate to simulate, per second
      */
-    record Open(double perSecond, int sessions) implements Arrival {}
+    record Open(double perSecond, int sessions, Optional<Double> sample, Optional<Daily> daily)
+        implements Arrival {
+
+      /** Below this, too many simulated requests would stand for no real one. */
+      private static final double MIN_WEIGHT = 5;
+
+      /** A constant rate that is simulated in full. */
+      public Open(double perSecond, int sessions) {
+        this(perSecond, sessions, Optional.empty(), Optional.empty());
+      }
+
+      /** The mean number of real requests per simulated one; 1 if all are simulated. */
+      public double weight() {
+        double ratio = perSecond / sample.orElse(perSecond);
+        return ratio >= MIN_WEIGHT ? ratio : 1;
+      }
+
+      /** The rate at a time, as a fraction of {@link #perSecond}. */
+      public double dailyFactor(long epochMillis) {
+        return daily.isEmpty()
+            ? 1
+            : daily.get().curveFrom(Instant.EPOCH).factorAt(epochMillis / 1e3);
+      }
+    }
 
     /**
      * Closed loop: each session runs one operation at a time.
@@ -120,6 +206,20 @@ public record Workload(
      * @param pace the minimum interval between operation starts in a session
      */
     record Closed(int sessions, Duration think, Duration pace) implements Arrival {}
+  }
+
+  /**
+   * A rate that follows a cosine over the day.
+   *
+   * @param peak the time of the highest rate, in UTC
+   * @param trough the rate twelve hours later, as a fraction of the highest
+   */
+  public record Daily(LocalTime peak, double trough) {
+
+    /** The curve, with times measured from an instant. */
+    public DailyCurve curveFrom(Instant origin) {
+      return new DailyCurve(peak.toSecondOfDay() - origin.toEpochMilli() / 1e3, trough);
+    }
   }
 
   /**

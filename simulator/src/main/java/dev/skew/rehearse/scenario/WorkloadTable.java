@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -138,6 +139,7 @@ final class WorkloadTable {
   private record Parts(
       String name,
       WorkloadTarget target,
+      Optional<String> entry,
       Optional<Region> region,
       Optional<Arrival.Open> open,
       Optional<Arrival.Closed> closed,
@@ -157,6 +159,7 @@ final class WorkloadTable {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           KEYS.template(),
           EMPTY_MIX,
           true,
@@ -173,6 +176,12 @@ final class WorkloadTable {
           Parts::target,
           "System that receives the load.");
 
+  private static final Field<Parts, Optional<String>> ENTRY =
+      Field.of(
+          "entry",
+          Shapes.optional(Scalars.name("a service name")),
+          Parts::entry,
+          "For services: the service to call (default: the first).");
   private static final Field<Parts, Optional<Arrival.Open>> OPEN_OF =
       Field.of(
           "open",
@@ -188,7 +197,8 @@ final class WorkloadTable {
   private static final Field<Parts, KeyParts> KEYS_OF =
       Field.of("keys", KEYS, Parts::keys, "Key set and distribution.");
   private static final Field<Parts, Mix> MIX_OF =
-      Field.required("mix", MIX, Parts::mix, "Operation mix.");
+      Field.of(
+          "mix", MIX, Parts::mix, "Operation mix. Required, except for services (default: reads).");
 
   private static final Field<Parts, Boolean> WAIT_FOR_POSITION =
       Field.of(
@@ -218,7 +228,7 @@ final class WorkloadTable {
       ObjectShape.of(
               "workload", TEMPLATE, "A stream of client operations. Set either open or closed.")
           .required("name", Scalars.name("a name"), Parts::name, "Unique workload name.")
-          .with(TARGET)
+          .with(TARGET, ENTRY)
           .field(
               "region",
               Shapes.optional(NodeNames.REGION),
@@ -241,6 +251,8 @@ final class WorkloadTable {
           .check(WorkloadTable::checkWait, TARGET, WAIT_FOR_POSITION)
           .check(WorkloadTable::checkRoles, TARGET)
           .check(WorkloadTable::checkKeyspace, TARGET, KEYS_OF)
+          .check(WorkloadTable::checkEntry, TARGET, ENTRY)
+          .check(WorkloadTable::checkSample, TARGET, OPEN_OF)
           .makeRecord();
 
   static final Shape<Workload> WORKLOAD = new MappedShape<>(PARTS, WorkloadTable::workload);
@@ -309,13 +321,16 @@ final class WorkloadTable {
         parts.region().orElse(null),
         arrival,
         new Keys(keys.keyspace().map(name -> name + ":").orElse("") + prefix, keys.count(), skew),
-        parts.mix(),
+        parts.mix().total() > 0
+            ? parts.mix()
+            : new Mix(Map.of(parts.target().reads().get(0), 1.0), 0, 0, 0, 0),
         parts.carryContext(),
         parts.waitForPosition(),
         parts.route(),
         parts.requests(),
         parts.start(),
-        parts.stop().orElse(null));
+        parts.stop().orElse(null),
+        parts.entry().orElse(null));
   }
 
   private static void checkSpan(Values values) {
@@ -342,6 +357,9 @@ final class WorkloadTable {
   private static void checkMixSupported(Values values) {
     Mix mix = values.get(MIX_OF);
     WorkloadTarget target = values.get(TARGET);
+    if (!values.isGiven(MIX_OF) && !target.has(Feature.APPLICATION)) {
+      values.reject("missing required key mix; expected " + MIX.description());
+    }
     List<Consistency> supported = target.reads();
     for (Consistency consistency : mix.reads().keySet()) {
       if (!supported.contains(consistency)) {
@@ -392,15 +410,43 @@ final class WorkloadTable {
     if (keyspace.isPresent() && !values.get(TARGET).has(Feature.KEYSPACES)) {
       values.reject(KEYS_OF, "keyspace " + onlyWith(Feature.KEYSPACES));
     } else if (keyspace.isPresent()) {
-      Place place = values.place().child(KEYS_OF.key());
-      place.later(
-          names -> {
-            List<String> known = SystemSchema.of(values.get(TARGET).role()).keyspaces(names);
-            if (!known.isEmpty() && !known.contains(keyspace.get())) {
-              place.unknown(values.nodeOrRecord(KEYS_OF), "keyspace", keyspace.get(), known);
-            }
-          });
+      checkKnown(values, KEYS_OF, "keyspace", keyspace.get(), SystemSchema::keyspaces);
     }
+  }
+
+  private static void checkEntry(Values values) {
+    Optional<String> entry = values.get(ENTRY);
+    if (entry.isPresent() && !values.get(TARGET).has(Feature.APPLICATION)) {
+      values.reject(ENTRY, onlyWith(Feature.APPLICATION));
+    } else if (entry.isPresent()) {
+      checkKnown(values, ENTRY, "service", entry.get(), SystemSchema::services);
+    }
+  }
+
+  private static void checkSample(Values values) {
+    if (values.get(OPEN_OF).flatMap(Arrival.Open::sample).isPresent()
+        && !values.get(TARGET).has(Feature.APPLICATION)) {
+      values.reject(
+          OPEN_OF,
+          "sample " + onlyWith(Feature.APPLICATION) + "; remove it to simulate every operation");
+    }
+  }
+
+  /** Checks a name against those that the target's system declares. */
+  private static void checkKnown(
+      Values values,
+      Field<Parts, ?> field,
+      String kind,
+      String name,
+      BiFunction<SystemSchema, Names, List<String>> declared) {
+    Place place = values.place().child(field.key());
+    place.later(
+        names -> {
+          List<String> known = declared.apply(SystemSchema.of(values.get(TARGET).role()), names);
+          if (!known.isEmpty() && !known.contains(name)) {
+            place.unknown(values.nodeOrRecord(field), kind, name, known);
+          }
+        });
   }
 
   private static String onlyWith(Feature feature) {

@@ -2,6 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.world.kv.Consistency;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,7 +26,9 @@ public record WorkloadTarget(
     /** Writes go to a primary, and reads can wait for a replica to catch up. */
     READ_REPLICAS,
     /** Its writes do not enter {@code write_log} through the clients. */
-    OWN_WRITE_LOG
+    OWN_WRITE_LOG,
+    /** Requests enter at a named service, and one simulated request can stand for many. */
+    APPLICATION
   }
 
   public WorkloadTarget(
@@ -45,7 +48,7 @@ public record WorkloadTarget(
     return features.contains(feature);
   }
 
-  /** The service that receives the requests, if the system runs services. */
+  /** The service that receives requests by default, if the system runs services. */
   public Optional<String> entryService(Scenario scenario) {
     return SystemSchema.of(role).services(Names.of(scenario)).stream().findFirst();
   }
@@ -53,5 +56,10 @@ public record WorkloadTarget(
   /** Its name in client metrics. */
   public String destination(Scenario scenario) {
     return entryService(scenario).orElse(role);
+  }
+
+  /** Its name in the client metrics of a workload. */
+  public String destination(Scenario scenario, Workload workload) {
+    return Objects.requireNonNullElseGet(workload.entry(), () -> destination(scenario));
   }
 }

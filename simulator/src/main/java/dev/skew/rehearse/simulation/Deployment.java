@@ -10,6 +10,7 @@ import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.check.CheckOptions;
 import dev.skew.world.check.CheckSuite;
 import dev.skew.world.check.StoreView;
@@ -72,9 +73,23 @@ public abstract class Deployment {
     return ClientProtocol.KEY_VALUE;
   }
 
+  /**
+   * The protocol of one client process of a workload.
+   *
+   * @param random a stream that belongs to the protocol alone
+   */
+  public ClientProtocol protocol(Workload workload, RandomSource random) {
+    return protocol();
+  }
+
   /** The nodes that clients are configured with. */
   public List<NodeId> entryPoints() {
     return members;
+  }
+
+  /** The {@linkplain #entryPoints() entry points} of one workload. */
+  public List<NodeId> entryPoints(Workload workload) {
+    return entryPoints();
   }
 
   /** How a client's driver or proxy chooses among the configured endpoints. */

@@ -110,7 +110,7 @@ public final class MemoryEstimate {
           Math.max(closed.pace().toNanos() / 1e9, closed.think().toNanos() / 1e9 + REQUEST_SECONDS);
       return closed.sessions() * (1 + seconds / cycleSeconds);
     }
-    return ((Workload.Arrival.Open) workload.arrival()).perSecond() * seconds;
+    return ((Workload.Arrival.Open) workload.arrival()).perSecond() / workload.weight() * seconds;
   }
 
   private static double workloadBytes(

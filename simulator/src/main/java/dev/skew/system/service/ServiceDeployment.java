@@ -1,5 +1,6 @@
 package dev.skew.system.service;
 
+import dev.skew.kernel.RandomSource;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.telemetry.Exporter;
@@ -9,6 +10,7 @@ import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
@@ -34,7 +36,6 @@ final class ServiceDeployment extends Deployment {
 
   private final ServiceGraph graph;
   private final ServiceObservation services;
-  private final ClientProtocol protocol = new ServiceProtocol();
   private final List<GraphChange> changes = new ArrayList<>();
   private final Map<String, List<Version>> versions = new HashMap<>(); // never iterated
 
@@ -140,13 +141,18 @@ final class ServiceDeployment extends Deployment {
   }
 
   @Override
-  public ClientProtocol protocol() {
-    return protocol;
+  public ClientProtocol protocol(Workload workload, RandomSource random) {
+    return new ServiceProtocol(workload.weight(), random);
   }
 
   @Override
   public List<NodeId> entryPoints() {
-    return graph.instancesOf(graph.entry());
+    return members().stream().filter(services::isEntry).toList();
+  }
+
+  @Override
+  public List<NodeId> entryPoints(Workload workload) {
+    return services.entryPoints(workload);
   }
 
   @Override

@@ -1,11 +1,13 @@
 package dev.skew.system.service;
 
+import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceNode;
 import dev.skew.world.topology.NodeId;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An external, global view of the state of all services. */
@@ -22,6 +24,14 @@ final class ServiceObservation {
     this.graph = graph;
     this.cluster = cluster;
     graph.instancesOf(graph.entry()).forEach(node -> entries.set(node.index()));
+    for (Workload workload : cluster.scenario().workloads()) {
+      entryPoints(workload).forEach(node -> entries.set(node.index()));
+    }
+  }
+
+  /** The instances that a workload calls. */
+  List<NodeId> entryPoints(Workload workload) {
+    return graph.instancesOf(Objects.requireNonNullElse(workload.entry(), graph.entry()));
   }
 
   ServiceGraph graph() {

@@ -1,11 +1,14 @@
 package dev.skew.system.service;
 
+import dev.skew.kernel.Counts;
+import dev.skew.kernel.RandomSource;
 import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
+import dev.skew.world.service.Envelope;
 import dev.skew.world.service.ServiceMessage;
 import dev.skew.world.service.ServiceRequest;
 import dev.skew.world.service.Status;
@@ -18,6 +21,17 @@ import org.jspecify.annotations.Nullable;
  * retries.
  */
 final class ServiceProtocol implements ClientProtocol {
+
+  private final double weight;
+  private final RandomSource random;
+
+  /**
+   * @param weight the mean number of real requests that an attempt stands for
+   */
+  ServiceProtocol(double weight, RandomSource random) {
+    this.weight = weight;
+    this.random = random;
+  }
 
   @Override
   public Channel channel() {
@@ -39,7 +53,9 @@ final class ServiceProtocol implements ClientProtocol {
             invocation.operation().isWrite(),
             invocation.critical());
     int attempt = request.id() == invocation.requestId() ? 1 : 2;
-    return new ServiceMessage.Call(id, serviceRequest, attempt, 0);
+    // Sampled attempts are evenly spaced, so their counts carry the noise of the real rate.
+    int count = weight > 1 ? Math.max(1, Counts.poisson(random, weight)) : 1;
+    return new ServiceMessage.Call(id, serviceRequest, attempt, 0, Envelope.of(count));
   }
 
   @Override

@@ -73,7 +73,8 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
             ROLE,
             "the services",
             Workload.Target.SERVICES.reads(),
-            Feature.OWN_WRITE_LOG));
+            Feature.OWN_WRITE_LOG,
+            Feature.APPLICATION));
   }
 
   @Override

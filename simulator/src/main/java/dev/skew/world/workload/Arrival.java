@@ -12,10 +12,15 @@ public sealed interface Arrival {
    *
    * @param ratePerSecond operations per second across all sessions
    * @param sessions the sessions to which operations are assigned round-robin
+   * @param evenlySpaced whether the intervals are equal instead, because each operation stands for
+   *     many
+   * @param daily scales the rate, in virtual time
    */
-  record OpenLoop(double ratePerSecond, int sessions) implements Arrival {
+  record OpenLoop(double ratePerSecond, int sessions, boolean evenlySpaced, DailyCurve daily)
+      implements Arrival {
 
     private static final double MAX_RATE_PER_SECOND = 1_000_000;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     public OpenLoop {
       if (!(ratePerSecond > 0 && ratePerSecond <= MAX_RATE_PER_SECOND)) {
@@ -23,6 +28,21 @@ public sealed interface Arrival {
             "rate must be in (0, 1000000] operations per second, got " + ratePerSecond);
       }
       requireSessions(sessions);
+    }
+
+    /** A Poisson process with a constant rate. */
+    public OpenLoop(double ratePerSecond, int sessions) {
+      this(ratePerSecond, sessions, false, DailyCurve.FLAT);
+    }
+
+    /** The time from now in which this many arrivals are expected. */
+    long nanosFor(double arrivals, double loadFactor, long nowNanos) {
+      double nanos = arrivals * NANOS_PER_SECOND / (ratePerSecond * loadFactor);
+      if (daily.trough() < 1) {
+        nanos =
+            NANOS_PER_SECOND * daily.stretch(nowNanos / NANOS_PER_SECOND, nanos / NANOS_PER_SECOND);
+      }
+      return Math.min((long) nanos, Long.MAX_VALUE / 2);
     }
   }
 

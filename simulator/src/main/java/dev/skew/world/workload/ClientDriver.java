@@ -29,8 +29,6 @@ final class ClientDriver {
   /** How often a request without a connection checks for one. */
   private static final long WAIT_FOR_READY_NANOS = 100_000_000;
 
-  private static final double NANOS_PER_SECOND = 1e9;
-
   private final ClientSetup setup;
   private final RequestPolicy policy;
   private final ClientTimers timers;
@@ -97,7 +95,7 @@ final class ClientDriver {
     }
     running = true;
     if (setup.profile().arrival() instanceof Arrival.OpenLoop open) {
-      scheduleArrival(open);
+      scheduleFirstArrival(open);
     } else if (setup.profile().arrival() instanceof Arrival.ClosedLoop closed) {
       for (int i = 0; i < sessions.length; i++) {
         // Staggers the sessions, which would otherwise stay synchronized.
@@ -121,9 +119,9 @@ final class ClientDriver {
   void scaleLoad(double factor) {
     loadFactor = factor;
     if (running && setup.profile().arrival() instanceof Arrival.OpenLoop open) {
-      // The process is memoryless, so a new draw can replace the cancelled one.
+      // A new draw can replace the cancelled one without a bias.
       sessions[0].cancelBegin(timers);
-      scheduleArrival(open);
+      scheduleFirstArrival(open);
     }
   }
 
@@ -141,7 +139,7 @@ final class ClientDriver {
     if (setup.profile().arrival() instanceof Arrival.OpenLoop open) {
       begin(nextSession, generator.next());
       nextSession = (nextSession + 1) % sessions.length;
-      scheduleArrival(open);
+      scheduleArrival(open, open.evenlySpaced() ? 1 : arrivals.nextExponential());
     } else {
       begin(sessionNumber, generator.next());
     }
@@ -397,10 +395,16 @@ final class ClientDriver {
     timedOut.put(operation.requestId, operation.invocation);
   }
 
-  private void scheduleArrival(Arrival.OpenLoop open) {
-    double rate = open.ratePerSecond() * loadFactor;
-    double gapNanos = arrivals.nextExponential() * NANOS_PER_SECOND / rate;
-    sessions[0].beginHandle = timers.beginAt(timers.nowNanos() + (long) gapNanos, 0);
+  /** An evenly spaced sequence starts at a random phase, so that clients do not coincide. */
+  private void scheduleFirstArrival(Arrival.OpenLoop open) {
+    scheduleArrival(open, open.evenlySpaced() ? arrivals.nextDouble() : arrivals.nextExponential());
+  }
+
+  /** Schedules the next operation after a multiple of the mean interval. */
+  private void scheduleArrival(Arrival.OpenLoop open, double intervals) {
+    long nowNanos = timers.nowNanos();
+    sessions[0].beginHandle =
+        timers.beginAt(nowNanos + open.nanosFor(intervals, loadFactor, nowNanos), 0);
   }
 
   private void scheduleNext(Arrival.ClosedLoop closed, int sessionNumber) {

@@ -131,18 +131,7 @@ public record RoutineRuns(
 
   /** Steady workloads continue for the whole run; others keep their place in the scenario. */
   private Workload steady(Workload each) {
-    return new Workload(
-        each.name(),
-        each.targetName(),
-        each.region(),
-        each.arrival(),
-        each.keys(),
-        each.mix(),
-        each.carryContext(),
-        each.waitForPosition(),
-        each.route(),
-        each.requests(),
-        each.start(),
+    return each.withStop(
         isSteady(each)
             ? null
             : Objects.requireNonNullElse(each.stop(), experiment.scenario().duration()));
