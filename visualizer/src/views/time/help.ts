@@ -18,7 +18,7 @@ export const PILLARS: HelpById = {
     noData: "No data: no node elects a leader or uses a hybrid logical clock.",
   },
   timeouts: {
-    why: "A request that times out has often completed, so its retry duplicates work. When fewer than 70 % finish in time, timeouts cause more problems than they prevent.",
+    why: "A request that times out has often completed, so its retry duplicates work. A fast error is within the timeout too, so the panel rates the fraction that succeeded in the last minute.",
     noData: NO_CALLS,
   },
 };
@@ -42,7 +42,7 @@ export const HELP = {
     noData: NO_CALLS,
   },
   outcomes: {
-    why: "After a timeout, the caller cannot tell whether the request was slow or lost. It may still have taken effect.",
+    why: "After a timeout, the caller cannot tell whether the request was slow or lost. It may still have taken effect. A failure is an error response, a lost connection, or a call that a circuit breaker or bulkhead rejected.",
     noData: NO_CALLS,
   },
   ladder: {
@@ -58,8 +58,8 @@ export const HELP = {
     noData: "No data: no node uses a logical clock.",
   },
   retryRate: {
-    why: "The retry ratio relative to the last hour. 2× indicates a transient problem, 5× a self-sustaining retry storm. A long storm raises the baseline and lowers this value, so also check the amplification per layer.",
-    noData: "No data: no retries in the last hour.",
+    why: "All requests as a multiple of the first attempts, over one minute. At 1.25×, a fifth of the requests are retries; at 2×, half of them.",
+    noData: "No data: no requests in the last minute.",
   },
   layers: {
     why: "Requests that reach each layer per user request. Retries multiply: three attempts at each of three layers make 27 requests.",

@@ -12,13 +12,13 @@ export function MessagePanels(props: { dashboard: Dashboard }) {
   const distribution = findPanel(props.dashboard, "latency-distribution");
   return (
     <>
-      {distribution && <Latency panel={distribution} className={styles.seven} />}
+      {distribution && <Latency panel={distribution} className={styles.six} />}
       {calls && (
-        <MeasuredPanel panel={calls} help={HELP.percentiles} flush className={styles.five}>
+        <MeasuredPanel panel={calls} help={HELP.percentiles} flush className={styles.six}>
           <FigureTable
             panel={{
               ...calls,
-              columns: [...calls.columns.slice(0, -1), LOST],
+              columns: calls.columns.map((column) => (column === "lost" ? LOST : column)),
             }}
             of="call"
             formats={{ [LOST]: perMillion }}

@@ -3,7 +3,7 @@ import { FigureTable } from "../../widgets/figure-table";
 import { MeasuredPanel } from "../../widgets/measured-panel";
 import { HELP } from "./help";
 import styles from "./time.module.css";
-import { timeoutBar, withTimeouts } from "./timeouts";
+import { timeoutBar } from "./timeouts";
 
 /** Request outcomes, and configured versus recommended timeouts. */
 export function TimeoutPanels(props: { dashboard: Dashboard }) {
@@ -12,12 +12,12 @@ export function TimeoutPanels(props: { dashboard: Dashboard }) {
   return (
     <>
       {outcomes && (
-        <MeasuredPanel panel={outcomes} help={HELP.outcomes} flush className={styles.five}>
-          <FigureTable panel={withTimeouts(outcomes)} of="call" />
+        <MeasuredPanel panel={outcomes} help={HELP.outcomes} flush className={styles.six}>
+          <FigureTable panel={outcomes} of="call" />
         </MeasuredPanel>
       )}
       {ladder && (
-        <MeasuredPanel panel={ladder} help={HELP.ladder} flush className={styles.seven}>
+        <MeasuredPanel panel={ladder} help={HELP.ladder} flush className={styles.six}>
           <FigureTable
             panel={ladder}
             of="call"

@@ -1,22 +1,4 @@
-import type { DashboardPanel, Row } from "../../widgets/dashboard";
-
-/** Rounds the outcomes to whole calls and adds a column of timeouts. */
-export function withTimeouts(panel: DashboardPanel): DashboardPanel {
-  return {
-    ...panel,
-    columns: [...panel.columns, "timed out"],
-    rows: panel.rows.map((row) => {
-      const [sent, inTime] = row.figures;
-      if (!sent || !inTime) {
-        return row;
-      }
-      const timedOut =
-        sent.value === null || inTime.value === null ? null : sent.value * (1 - inTime.value);
-      const rounded = (value: number | null) => ({ ...sent, value: value && Math.round(value) });
-      return { ...row, figures: [rounded(sent.value), inTime, rounded(timedOut)] };
-    }),
-  };
-}
+import type { Row } from "../../widgets/dashboard";
 
 /** The configured and recommended timeout, as fractions of the longest one. */
 export function timeoutBar(

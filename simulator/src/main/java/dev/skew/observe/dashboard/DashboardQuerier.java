@@ -20,6 +20,8 @@ final class DashboardQuerier {
       Map.of(
           TruthHealthDashboard.STALENESS,
           TruthHealthDashboard.RELEASED_STALENESS,
+          StandupDashboard.STORMS,
+          StandupDashboard.RELEASED_STORMS,
           TruthAuditDashboard.MARKED_DOWN,
           "max(store_down_members) or vector(0)");
 

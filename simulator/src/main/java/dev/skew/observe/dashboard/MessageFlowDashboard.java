@@ -41,6 +41,11 @@ final class MessageFlowDashboard {
         - increase(http_request_duration_seconds_count[1h]), 0))
       / sum(increase(messages_sent_total[1h]))""";
 
+  /** Fast errors lower the percentiles, so they are shown together. */
+  private static final String UNSUCCESSFUL =
+      TimeoutsDashboard.share(TimeoutsDashboard.BY_PATH, "timeout|failure", "5m");
+
+  private static final Limits UNSUCCESSFUL_LIMITS = Limits.above(0.05, 0.3);
   static final Limits LOSS_LIMITS = Limits.above(0.001, 0.01);
 
   private MessageFlowDashboard() {}
@@ -50,13 +55,18 @@ final class MessageFlowDashboard {
         Panel.table(
             "latency-percentiles",
             "Latency Percentiles",
-            List.of("p50", "p99", "p99.9", "lost"),
+            List.of("p50", "p99", "p99.9", "lost", "unsuccessful"),
             DashboardQuerier.join(
                 List.of(
                     quantile(querier, "0.5"),
                     quantile(querier, "0.99"),
                     quantile(querier, "0.999"),
-                    querier.figures(MessageFlowDashboard::path, Unit.SHARE, LOSS_LIMITS, LOST)))),
+                    querier.figures(MessageFlowDashboard::path, Unit.SHARE, LOSS_LIMITS, LOST),
+                    querier.figures(
+                        MessageFlowDashboard::path,
+                        Unit.SHARE,
+                        UNSUCCESSFUL_LIMITS,
+                        UNSUCCESSFUL)))),
         Panel.bars(
             "latency-distribution", "Message Latency Distribution", "", distribution(querier)));
   }

@@ -8,16 +8,16 @@ import static dev.skew.observe.dashboard.MessageFlowDashboard.OVERALL_LOST;
 import static dev.skew.observe.dashboard.MessageFlowDashboard.OVERALL_P99;
 import static dev.skew.observe.dashboard.RetryStormDashboard.MULTIPLIER;
 import static dev.skew.observe.dashboard.RetryStormDashboard.MULTIPLIER_LIMITS;
-import static dev.skew.observe.dashboard.TimeoutsDashboard.IN_TIME_LIMITS;
 import static dev.skew.observe.dashboard.TimeoutsDashboard.OVERALL_IN_TIME;
 
 import java.util.List;
 
-/** Summarizes clocks, messages, ordering and timeouts with two figures each. */
+/** Summarizes clocks, messages, ordering and timeouts. */
 final class PillarsDashboard {
 
   private static final String NOT_SYNCHRONIZED = "count(node_timex_sync_status == 0) or vector(0)";
   private static final String LEADERS = "sum(etcd_server_is_leader)";
+  private static final String SUCCEEDED = TimeoutsDashboard.share("sum", "success", "1m");
   private static final String AHEAD = "max(hlc_ahead_seconds)";
   private static final Limits MUST_BE_ZERO = Limits.above(0, 0);
 
@@ -46,8 +46,10 @@ final class PillarsDashboard {
         Panel.figures(
             "timeouts",
             "Timeout Effectiveness",
-            "at least 70 % within timeout",
-            querier.row("within timeout", Unit.SHARE, IN_TIME_LIMITS, OVERALL_IN_TIME),
-            querier.row("retry rate multiplier", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER)));
+            "at least 95 % succeed",
+            querier.row("within timeout", Unit.SHARE, Limits.NONE, OVERALL_IN_TIME),
+            querier.row("retry rate multiplier", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER),
+            querier.row(
+                "succeeded (1m)", Unit.SHARE, TimeoutsDashboard.SUCCESS_LIMITS, SUCCEEDED)));
   }
 }

@@ -8,26 +8,31 @@ import java.util.Map;
 /** Shows how much load retries add. */
 final class RetryStormDashboard {
 
-  /** The current fraction of retries, as a multiple of the last hour's. */
-  static final String MULTIPLIER =
-      """
-      (sum(rate(requests_total{retry="true"}[1m])) / sum(rate(requests_total[1m])))
-        / (sum(rate(requests_total{retry="true"}[1h])) / sum(rate(requests_total[1h])))""";
+  static final String MULTIPLIER = multiplier("");
+
+  /** Above this multiplier, more than half of all requests are retries. */
+  static final int STORM_MULTIPLIER = 2;
 
   private static final String RETRIES = "sum by (layer) (rate(requests_total{retry=\"true\"}[1m]))";
 
-  /** Requests per layer for each user request, which also reveals a sustained storm. */
+  /** Requests per layer for each user request. */
   static final String AMPLIFICATION =
       """
       sum by (layer) (rate(requests_total[1m]))
         / scalar(sum(rate(requests_total{layer="client", retry="false"}[1m])))""";
 
+  /** A disabled breaker computes no failure rate, so that of the last minute stands in. */
   private static final String FAILURES =
-      "max by (name) (resilience4j_circuitbreaker_failure_rate) / 100";
+      """
+      sum by (name) (rate(resilience4j_circuitbreaker_calls_seconds_count{kind="failed"}[1m]))
+        / sum by (name) (rate(resilience4j_circuitbreaker_calls_seconds_count[1m]))
+        and on (name) resilience4j_circuitbreaker_state{state="disabled"} == 1
+      or max by (name) (resilience4j_circuitbreaker_failure_rate) / 100""";
+
   private static final String STATES =
       "max by (name, state) (resilience4j_circuitbreaker_state) == 1";
 
-  static final Limits MULTIPLIER_LIMITS = Limits.above(2, 5, 10);
+  static final Limits MULTIPLIER_LIMITS = Limits.above(1.25, 1.5, STORM_MULTIPLIER);
   private static final Limits AMPLIFICATION_LIMITS = Limits.above(1.5, 3, 10);
 
   /** The failure rate at which a circuit breaker with default settings opens. */
@@ -40,7 +45,7 @@ final class RetryStormDashboard {
         Panel.figures(
             "retry-rate",
             "Retry Rate Multiplier",
-            "below 2x the 1h baseline",
+            "at most 1.25x the first attempts",
             querier.row("all layers", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER)),
         Panel.table(
             "storm-components",
@@ -62,12 +67,22 @@ final class RetryStormDashboard {
             breakers(querier)));
   }
 
+  /**
+   * All requests as a multiple of the first attempts. An earlier rate is no baseline, because a
+   * sustained storm becomes its own.
+   */
+  static String multiplier(String modifier) {
+    return """
+        sum(rate(requests_total[1m]%1$s)) / sum(rate(requests_total{retry="false"}[1m]%1$s))"""
+        .formatted(modifier);
+  }
+
   private static String layer(Labels labels) {
     return labels.get("layer");
   }
 
   private static String state(Map<String, Figure> states, String breaker) {
-    for (String state : List.of("open", "half_open", "disabled")) {
+    for (String state : List.of("open", "forced_open", "half_open", "disabled")) {
       if (states.containsKey(breaker + " " + state)) {
         return state.replace('_', '-');
       }
@@ -85,19 +100,18 @@ final class RetryStormDashboard {
     List<Row> rows = new ArrayList<>();
     querier
         .figures(labels -> labels.get("name"), Unit.SHARE, Limits.NONE, FAILURES)
-        .forEach(
-            (name, failures) -> {
-              String state = state(states, name);
-              boolean shouldOpen = !state.endsWith("open") && failures.value() >= OPEN_THRESHOLD;
-              Severity severity = shouldOpen ? Severity.ALERT : Severity.OK;
-              double failureRate =
-                  failures.value() < 0 ? Double.NaN : failures.value(); // too few calls
-              rows.add(
-                  new Row(
-                      name,
-                      List.of(new Figure(failureRate, Unit.SHARE, Limits.NONE, severity, FAILURES)),
-                      shouldOpen ? state + ", should be open" : state));
-            });
+        .forEach((name, failures) -> rows.add(breaker(name, state(states, name), failures)));
     return rows;
+  }
+
+  private static Row breaker(String name, String state, Figure failures) {
+    Figure rate = failures.value() < 0 ? failures.withValue(Double.NaN) : failures; // too few calls
+    if (state.endsWith("open")) {
+      return new Row(name, List.of(rate.with(Severity.WARN)), state);
+    }
+    if (rate.value() >= OPEN_THRESHOLD) {
+      return new Row(name, List.of(rate.with(Severity.ALERT)), state + ", should be open");
+    }
+    return new Row(name, List.of(rate.isKnown() ? rate.with(Severity.OK) : rate), state);
   }
 }

@@ -17,9 +17,21 @@ final class StandupDashboard {
       "sum(increase(envoy_cluster_upstream_rq_retry_success[24h]))"
           + " / sum(increase(envoy_cluster_upstream_rq_retry[24h]))";
 
-  /** How often the fraction of retries exceeded five times its hourly baseline. */
-  private static final String STORMS =
-      "resets((" + RetryStormDashboard.MULTIPLIER + " <= bool 5)[24h:1m])";
+  /**
+   * The minutes with a storm that follow one without, including a storm that the data starts in.
+   */
+  static final String STORMS =
+      "count_over_time((%1$s > %3$d\n  unless %2$s > %3$d)[24h:1m])\n  or 0 * %4$s"
+          .formatted(
+              RetryStormDashboard.MULTIPLIER,
+              RetryStormDashboard.multiplier(" offset 1m"),
+              RetryStormDashboard.STORM_MULTIPLIER,
+              RETRIES);
+
+  static final String RELEASED_STORMS =
+      """
+      resets(((sum(rate(requests_total{retry="true"}[1m])) / sum(rate(requests_total[1m])))
+        / (sum(rate(requests_total{retry="true"}[1h])) / sum(rate(requests_total[1h]))) <= bool 5)[24h:1m])""";
 
   private static final Limits SKEW_TREND_LIMITS = Limits.above(0.05, 0.5);
 

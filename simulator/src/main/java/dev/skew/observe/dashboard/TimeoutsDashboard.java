@@ -7,10 +7,15 @@ import java.util.Map;
 /** Shows whether call timeouts are too short or too long. */
 final class TimeoutsDashboard {
 
+  static final String BY_PATH = "sum by (service, destination) ";
+
   private static final String SENT =
       "sum by (service, destination) (increase(messages_sent_total[1h]))";
 
-  /** Responses, capped by the attempts that did not time out: a late response is received too. */
+  /**
+   * Responses, capped by the attempts that did not time out: a late response is received too. It
+   * has no thresholds, because a fast error is also within the timeout.
+   */
   private static final String WITHIN_TIMEOUT =
       """
       (%1$s(increase(messages_sent_total[1h]) - increase(request_timeouts_total[1h]))
@@ -18,7 +23,7 @@ final class TimeoutsDashboard {
         or %1$s(increase(messages_received_total[1h])))
       / %1$s(increase(messages_sent_total[1h]))""";
 
-  private static final String IN_TIME = inTime("sum by (service, destination) ");
+  private static final String IN_TIME = inTime(BY_PATH);
   static final String OVERALL_IN_TIME = inTime("sum");
 
   private static final String CONFIGURED =
@@ -35,7 +40,8 @@ final class TimeoutsDashboard {
           or 0 * max by (destination) (request_timeout_seconds))
         + 0.1""";
 
-  static final Limits IN_TIME_LIMITS = Limits.below(0.7, 0.5);
+  static final Limits SUCCESS_LIMITS = Limits.below(0.95, 0.7);
+  static final Limits TIMEOUT_LIMITS = Limits.above(0.3, 0.5);
 
   /**
    * A timeout above this multiple of the recommendation only ties up resources. It gets a note but
@@ -50,17 +56,34 @@ final class TimeoutsDashboard {
         Panel.table(
             "timeout-outcomes",
             "Timeout Outcome Matrix",
-            List.of("sent (1h)", "within timeout"),
+            List.of(
+                "sent (1h)", "within timeout", "succeeded (1m)", "timed out (1m)", "failed (1m)"),
             DashboardQuerier.join(
                 List.of(
                     querier.figures(MessageFlowDashboard::path, Unit.COUNT, Limits.NONE, SENT),
-                    querier.figures(
-                        MessageFlowDashboard::path, Unit.SHARE, IN_TIME_LIMITS, IN_TIME)))),
+                    querier.figures(MessageFlowDashboard::path, Unit.SHARE, Limits.NONE, IN_TIME),
+                    outcomes(querier, "success", SUCCESS_LIMITS),
+                    outcomes(querier, "timeout", TIMEOUT_LIMITS),
+                    outcomes(querier, "failure", Limits.NONE)))),
         Panel.table(
             "timeout-ladder",
             "Timeout Ladder",
             List.of("configured", "recommended"),
             ladder(querier)));
+  }
+
+  private static Map<String, Figure> outcomes(
+      DashboardQuerier querier, String outcome, Limits limits) {
+    return querier.figures(
+        MessageFlowDashboard::path, Unit.SHARE, limits, share(BY_PATH, outcome, "1m"));
+  }
+
+  /** The fraction of the attempts that ended in a window with an outcome, which is a regex. */
+  static String share(String sum, String outcome, String window) {
+    return """
+        %1$s(rate(request_outcomes_total{outcome=~"%2$s"}[%3$s]))
+          / %1$s(rate(request_outcomes_total[%3$s]))"""
+        .formatted(sum, outcome, window);
   }
 
   private static String inTime(String sum) {

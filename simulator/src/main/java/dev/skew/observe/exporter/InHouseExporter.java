@@ -7,7 +7,6 @@ import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.workload.ClientCounters;
-import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -33,6 +32,10 @@ public final class InHouseExporter implements Exporter {
   public static final Metric RECEIVED =
       Metric.counter(
           "messages_received_total", "Total number of responses received, including late ones.");
+  public static final Metric OUTCOMES =
+      Metric.counter(
+          "request_outcomes_total",
+          "Total number of attempts that ended, by outcome: success, timeout or failure.");
 
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -64,6 +67,7 @@ public final class InHouseExporter implements Exporter {
     Labels path = Labels.of("service", service, "destination", destination);
     Labels first = Labels.of("layer", "client", "retry", "false");
     Labels retry = first.with("retry", "true");
+    Outcomes outcomes = new Outcomes(path);
     return new InHouseExporter(
         writer -> {
           writer.count(REQUESTS, first, counters.firstAttempts());
@@ -74,8 +78,32 @@ public final class InHouseExporter implements Exporter {
           }
           writer.count(SENT, path, counters.firstAttempts() + counters.retries());
           writer.count(RECEIVED, path, counters.replies());
-          writer.count(TIMEOUTS, path, Arrays.stream(counters.timedOut().counts()).sum());
+          writer.count(TIMEOUTS, path, counters.timedOut().count());
+          outcomes.write(
+              writer,
+              counters.answered().count() - counters.errors(),
+              counters.timedOut().count(),
+              counters.errors());
         });
+  }
+
+  /** The series of {@link #OUTCOMES} for one caller and destination. */
+  public static final class Outcomes {
+    private final Labels success;
+    private final Labels timeout;
+    private final Labels failure;
+
+    public Outcomes(Labels path) {
+      success = path.with("outcome", "success");
+      timeout = path.with("outcome", "timeout");
+      failure = path.with("outcome", "failure");
+    }
+
+    public void write(MetricWriter writer, long successes, long timeouts, long failures) {
+      writer.count(OUTCOMES, success, successes);
+      writer.count(OUTCOMES, timeout, timeouts);
+      writer.count(OUTCOMES, failure, failures);
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import static dev.skew.observe.exporter.InHouseExporter.SENT;
 import static dev.skew.observe.exporter.InHouseExporter.TIMEOUT;
 import static dev.skew.observe.exporter.InHouseExporter.TIMEOUTS;
 
+import dev.skew.observe.exporter.InHouseExporter.Outcomes;
 import dev.skew.observe.exporter.LabelsCache;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
@@ -14,6 +15,8 @@ import dev.skew.world.service.CallCounters;
 import dev.skew.world.service.Dependency;
 import dev.skew.world.service.EdgeName;
 import dev.skew.world.service.ServiceNode;
+import java.util.HashMap;
+import java.util.Map;
 
 /** The in-house metrics of a service instance. */
 final class ServiceInHouseMetrics {
@@ -26,6 +29,7 @@ final class ServiceInHouseMetrics {
       new LabelsCache<>(service -> Labels.of("layer", service, "retry", "true"));
   private final LabelsCache<EdgeName> paths =
       new LabelsCache<>(path -> Labels.of("service", path.from(), "destination", path.to()));
+  private final Map<Labels, Outcomes> outcomes = new HashMap<>(); // never iterated
 
   void collect(MetricWriter page, ServiceNode node) {
     page.count(REQUESTS, firstAttemptLabels.of(node.service()), node.counters().firstAttempts());
@@ -38,6 +42,13 @@ final class ServiceInHouseMetrics {
       page.count(SENT, path, counters.get(CallCounters.Counter.ATTEMPTS));
       page.count(RECEIVED, path, counters.get(CallCounters.Counter.REPLIES));
       page.count(TIMEOUTS, path, counters.get(CallCounters.Counter.TIMED_OUT));
+      outcomes
+          .computeIfAbsent(path, Outcomes::new)
+          .write(
+              page,
+              counters.get(CallCounters.Counter.SUCCEEDED),
+              counters.get(CallCounters.Counter.TIMED_OUT),
+              counters.failures() - counters.get(CallCounters.Counter.TIMED_OUT));
     }
   }
 }

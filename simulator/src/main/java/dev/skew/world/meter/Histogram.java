@@ -57,12 +57,16 @@ public final class Histogram {
   }
 
   public boolean isEmpty() {
+    return count() == 0;
+  }
+
+  /** The number of observations. */
+  public long count() {
+    long total = 0;
     for (long count : counts) {
-      if (count > 0) {
-        return false;
-      }
+      total += count;
     }
-    return true;
+    return total;
   }
 
   /** The internal array, which must not be modified. */

@@ -31,6 +31,11 @@ public final class CallCounters {
   private final long[] values = new long[Counter.values().length];
   private final Histogram durations = Histogram.ofRequests();
 
+  /** Failed attempts, and those that the breaker or the bulkhead rejected. */
+  public long failures() {
+    return get(Counter.FAILED) + get(Counter.NOT_PERMITTED) + get(Counter.OVER_BULKHEAD);
+  }
+
   public long get(Counter counter) {
     return values[counter.ordinal()];
   }

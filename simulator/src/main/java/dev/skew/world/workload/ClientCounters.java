@@ -12,6 +12,7 @@ public final class ClientCounters {
   private long firstAttempts;
   private long retries;
   private long replies;
+  private long errors;
   private long timeoutNanos;
   private long retainedBytes;
 
@@ -45,6 +46,11 @@ public final class ClientCounters {
     return failed;
   }
 
+  /** The part of {@link #answered} that carried an error, whether or not it is {@link #failed}. */
+  public long errors() {
+    return errors;
+  }
+
   /** How long the client waited for the requests that timed out, in seconds. */
   public Histogram timedOut() {
     return timedOut;
@@ -72,6 +78,10 @@ public final class ClientCounters {
   void onResponse(long latencyNanos, boolean isFailure) {
     answered.observeNanos(latencyNanos);
     (isFailure ? failed : served).observeNanos(latencyNanos);
+  }
+
+  void onError() {
+    errors++;
   }
 
   void onReply() {

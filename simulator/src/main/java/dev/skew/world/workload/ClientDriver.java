@@ -170,6 +170,9 @@ final class ClientDriver {
     timers.cancel(operation.timeoutHandle);
     boolean isFailure = failover != null && failover.isFailure(response.error());
     setup.counters().onResponse(timers.nowNanos() - operation.sentNanos, isFailure);
+    if (response.outcome() != Outcome.OK && !response.error().isEmpty()) {
+      setup.counters().onError();
+    }
     if (!response.context().isEmpty()) {
       saveContext(operation.invocation, response.context());
     }

@@ -90,8 +90,20 @@ class DashboardsTest {
     assertThat(figure(view, "Storm Components", "database", 1).value()).isCloseTo(27, within(1e-6));
     assertThat(figure(view, "Storm Components", "database", 1).severity()).isEqualTo(Severity.PAGE);
     assertThat(view.panels().get(0).rows().get(0).figures().get(0).value())
-        .as("the multiplier over the hourly baseline misses it")
-        .isCloseTo(1, within(1e-6));
+        .as("a storm that has lasted for hours is not its own baseline")
+        .isCloseTo(3, within(1e-6));
+    assertThat(
+            dashboards
+                .view("standup", store, NOW)
+                .panels()
+                .get(1)
+                .rows()
+                .get(2)
+                .figures()
+                .get(0)
+                .value())
+        .as("storms")
+        .isEqualTo(1);
   }
 
   @Test

@@ -1,11 +1,14 @@
 package dev.skew.rehearse.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.dashboard.Dashboards;
+import dev.skew.observe.dashboard.Figure;
 import dev.skew.observe.dashboard.Row;
+import dev.skew.observe.dashboard.Severity;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
@@ -22,7 +25,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks lag and drift in the telemetry of complete runs. */
+/** Checks the dashboards on the telemetry of complete runs. */
 class RunDashboardsTest {
   private static final String CLOCKS =
       """
@@ -71,6 +74,37 @@ class RunDashboardsTest {
         .as("in units of 100 ppm")
         .extracting(row -> Math.round(1e4 * row.figures().get(2).value()))
         .containsExactly(0L, 0L, 2L, 50L);
+  }
+
+  @Test
+  void noPanelOnCallsIsOkInARetryStorm() throws IOException, ScenarioException {
+    Monitoring run = monitor(Files.readString(Path.of("../scenarios/retry-storm.yaml")));
+
+    assertThat(rows(run, "timeouts", 0, 100))
+        .hasSize(3)
+        .allSatisfy(
+            row -> {
+              List<Double> shares =
+                  row.figures().subList(2, 5).stream().map(Figure::value).toList();
+              assertThat(shares.get(0)).as("succeeded").isLessThan(0.05);
+              assertThat(shares.get(0) + shares.get(1) + shares.get(2)).isCloseTo(1, within(1e-9));
+              assertThat(row.severity()).isEqualTo(Severity.PAGE);
+            });
+    Figure multiplier = rows(run, "retry-storm", 0, 100).get(0).figures().get(0);
+    assertThat(multiplier.value()).as("three attempts").isCloseTo(3, within(0.1));
+    assertThat(multiplier.severity()).isEqualTo(Severity.PAGE);
+    assertThat(rows(run, "retry-storm", 2, 100))
+        .extracting(Row::note)
+        .containsOnly("disabled, should be open");
+    assertThat(rows(run, "pillars", 3, 100))
+        .extracting(Row::severity)
+        .containsExactly(Severity.NONE, Severity.PAGE, Severity.PAGE);
+    assertThat(rows(run, "message-flow", 0, 100))
+        .extracting(Row::severity)
+        .containsOnly(Severity.PAGE);
+    assertThat(rows(run, "standup", 1, 100).get(2).figures().get(0).value())
+        .as("storms")
+        .isEqualTo(1);
   }
 
   private static List<Double> lags(Monitoring run, int seconds) {
