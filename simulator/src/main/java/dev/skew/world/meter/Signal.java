@@ -10,98 +10,113 @@ import java.util.List;
  * not apply to a series is empty.
  */
 public enum Signal {
-  /** HTTP requests that the process answered. Without endpoints, method and route are empty. */
-  REQUEST_DURATION(Type.HISTOGRAM, "method", "route", "status"),
-  /** Requests in progress or waiting for a worker. */
-  REQUEST_IN_FLIGHT(Type.GAUGE),
-  /** Requests waiting for a worker. */
-  REQUEST_QUEUED(Type.GAUGE),
-  WORKER_BUSY(Type.GAUGE),
-  WORKER_MAX(Type.GAUGE),
-
-  /**
-   * Attempts to call another service. An attempt has either a status, or one of the errors {@code
-   * timeout}, {@code connection} and {@code dns}.
-   */
-  CALL_DURATION(Type.HISTOGRAM, "peer", "status", "error"),
-  /**
-   * Attempts to query a data store. The operation is {@code read} or {@code write}; the error is
-   * empty, {@code timeout}, {@code connection}, {@code dns} or {@code error}.
-   */
-  QUERY_DURATION(Type.HISTOGRAM, "peer", "operation", "error"),
-
-  /** Connections in use, including leaked ones. A pool is named after its peer. */
-  POOL_ACTIVE(Type.GAUGE, "pool"),
-  POOL_IDLE(Type.GAUGE, "pool"),
-  POOL_MAX(Type.GAUGE, "pool"),
-  /** Requests waiting for a connection. */
-  POOL_PENDING(Type.GAUGE, "pool"),
-  /** Requests that gave up waiting for a connection. */
-  POOL_TIMEOUTS(Type.COUNTER, "pool"),
-  /** The wait for a connection, including waits that timed out. */
-  POOL_WAIT_DURATION(Type.HISTOGRAM, "pool"),
-  /** The time from taking a connection to returning it. */
-  POOL_USE_DURATION(Type.HISTOGRAM, "pool"),
-
-  /** Requests that an ingress answered. Path and backend are empty if no route matched. */
-  INGRESS_DURATION(Type.HISTOGRAM, "host", "path", "backend", "method", "status"),
-  /** Requests that wait for a backend. */
-  INGRESS_IN_FLIGHT(Type.GAUGE, "backend"),
-  /** Responses of one instance of a backend. */
-  INGRESS_SERVER_RESPONSES(Type.COUNTER, "backend", "server", "status"),
-  /** Attempts that failed because the connection was refused or lost. */
-  INGRESS_SERVER_CONNECTION_ERRORS(Type.COUNTER, "backend", "server"),
-  /** 1 if the instance passes its health checks, otherwise 0. */
-  INGRESS_SERVER_UP(Type.GAUGE, "backend", "server"),
-  /** Health checks that failed while the instance was up. */
-  INGRESS_SERVER_CHECK_FAILURES(Type.COUNTER, "backend", "server"),
-  /** The instances of a backend that pass their health checks. */
-  INGRESS_SERVERS_UP(Type.GAUGE, "backend"),
-  /** Attempts that were repeated after a connection error. */
-  INGRESS_RETRIES(Type.COUNTER, "backend"),
-  /** When the certificate expires; absent without TLS. */
-  INGRESS_CERTIFICATE_EXPIRY(Type.GAUGE, "host"),
-
-  /** Lookups that a cache served; the result is {@code hit} or {@code miss}. */
-  CACHE_LOOKUPS(Type.COUNTER, "cache", "result"),
-  CACHE_ENTRIES(Type.GAUGE, "cache"),
-
-  /** Messages that have not been acknowledged, including those being delivered. */
-  QUEUE_DEPTH(Type.GAUGE, "queue", "partition"),
-  /** The age of the oldest such message; 0 if there is none. */
-  QUEUE_OLDEST_AGE(Type.GAUGE, "queue"),
-  QUEUE_PUBLISHED(Type.COUNTER, "queue"),
-  QUEUE_ACKNOWLEDGED(Type.COUNTER, "queue"),
-  QUEUE_REDELIVERED(Type.COUNTER, "queue"),
-  QUEUE_DEAD_LETTERED(Type.COUNTER, "queue"),
-  /** The consumer instances that answer the queue's heartbeats. */
-  QUEUE_CONSUMERS(Type.GAUGE, "queue"),
-  /** Messages that a consumer processed; the result is {@code success} or {@code failure}. */
-  MESSAGE_DURATION(Type.HISTOGRAM, "queue", "result"),
-
-  /** Finished runs of a scheduled job; the result is {@code success} or {@code failure}. */
-  JOB_RUNS(Type.COUNTER, "name", "result"),
-  /** 1 while a run is in progress, otherwise 0. */
-  JOB_RUNNING(Type.GAUGE, "name"),
-  /** When the last successful run ended. */
-  JOB_LAST_SUCCESS(Type.GAUGE, "name"),
-  /** The duration of the last finished run. */
-  JOB_LAST_DURATION(Type.GAUGE, "name"),
-
-  /** 1 if the last probe got a 2xx response, otherwise 0. The target is a URL. */
-  PROBE_SUCCESS(Type.GAUGE, "target"),
-  PROBE_DURATION(Type.GAUGE, "target"),
-  /** The HTTP status of the last probe; 0 if it got no response. */
-  PROBE_STATUS(Type.GAUGE, "target"),
-  /** The time that the last probe spent on name resolution. */
-  PROBE_DNS_DURATION(Type.GAUGE, "target"),
-  /** 1 if the last probe got a response over TLS, otherwise 0. */
-  PROBE_TLS(Type.GAUGE, "target"),
-  /** When the certificate expires; absent unless the last probe got a response over TLS. */
-  PROBE_CERTIFICATE_EXPIRY(Type.GAUGE, "target"),
-
-  /** Always 1, with the version that the process runs. */
-  BUILD_INFO(Type.GAUGE, "version");
+  REQUEST_DURATION(
+      Type.HISTOGRAM,
+      List.of("method", "route", "status"),
+      "Duration of answered requests. Without endpoints, method and route are empty."),
+  REQUEST_IN_FLIGHT(Type.GAUGE, List.of(), "Requests in progress or waiting for a worker."),
+  REQUEST_QUEUED(Type.GAUGE, List.of(), "Requests waiting for a worker."),
+  WORKER_BUSY(Type.GAUGE, List.of(), "Workers that are processing a request."),
+  WORKER_MAX(Type.GAUGE, List.of(), "The number of workers."),
+  CALL_DURATION(
+      Type.HISTOGRAM,
+      List.of("peer", "status", "error"),
+      "Attempts to call another service. An attempt has either a status, or one of the errors"
+          + " timeout, connection and dns."),
+  QUERY_DURATION(
+      Type.HISTOGRAM,
+      List.of("peer", "operation", "error"),
+      "Attempts to query a data store. The operation is read or write; the error is empty,"
+          + " timeout, connection, dns or error."),
+  POOL_ACTIVE(
+      Type.GAUGE,
+      List.of("pool"),
+      "Connections in use, including leaked ones. A pool is named after its peer."),
+  POOL_IDLE(Type.GAUGE, List.of("pool"), "Connections that are not in use."),
+  POOL_MAX(Type.GAUGE, List.of("pool"), "The size of a pool."),
+  POOL_PENDING(Type.GAUGE, List.of("pool"), "Requests waiting for a connection."),
+  POOL_TIMEOUTS(Type.COUNTER, List.of("pool"), "Requests that gave up waiting for a connection."),
+  POOL_WAIT_DURATION(
+      Type.HISTOGRAM,
+      List.of("pool"),
+      "The wait for a connection, including waits that timed out."),
+  POOL_USE_DURATION(
+      Type.HISTOGRAM, List.of("pool"), "The time from taking a connection to returning it."),
+  INGRESS_DURATION(
+      Type.HISTOGRAM,
+      List.of("host", "path", "backend", "method", "status"),
+      "Duration of requests that an ingress answered. Path and backend are empty if no route"
+          + " matched."),
+  INGRESS_IN_FLIGHT(Type.GAUGE, List.of("backend"), "Requests that wait for a backend."),
+  INGRESS_SERVER_RESPONSES(
+      Type.COUNTER,
+      List.of("backend", "server", "status"),
+      "Responses of one instance of a backend."),
+  INGRESS_SERVER_CONNECTION_ERRORS(
+      Type.COUNTER,
+      List.of("backend", "server"),
+      "Attempts that failed because the connection was refused or lost."),
+  INGRESS_SERVER_UP(
+      Type.GAUGE,
+      List.of("backend", "server"),
+      "1 if the instance passes its health checks, otherwise 0."),
+  INGRESS_SERVER_CHECK_FAILURES(
+      Type.COUNTER,
+      List.of("backend", "server"),
+      "Health checks that failed while the instance was up."),
+  INGRESS_SERVERS_UP(
+      Type.GAUGE, List.of("backend"), "The instances of a backend that pass their health checks."),
+  INGRESS_RETRIES(
+      Type.COUNTER, List.of("backend"), "Attempts that were repeated after a connection error."),
+  INGRESS_CERTIFICATE_EXPIRY(
+      Type.GAUGE, List.of("host"), "When the certificate expires; absent without TLS."),
+  CACHE_LOOKUPS(
+      Type.COUNTER,
+      List.of("cache", "result"),
+      "Lookups that a cache served; the result is hit or miss."),
+  CACHE_ENTRIES(Type.GAUGE, List.of("cache"), "Entries in a cache."),
+  QUEUE_DEPTH(
+      Type.GAUGE,
+      List.of("queue", "partition"),
+      "Messages that have not been acknowledged, including those being delivered."),
+  QUEUE_OLDEST_AGE(
+      Type.GAUGE,
+      List.of("queue"),
+      "The age of the oldest unacknowledged message; 0 if there is none."),
+  QUEUE_PUBLISHED(Type.COUNTER, List.of("queue"), "Messages that a queue accepted."),
+  QUEUE_ACKNOWLEDGED(Type.COUNTER, List.of("queue"), "Messages that a consumer acknowledged."),
+  QUEUE_REDELIVERED(Type.COUNTER, List.of("queue"), "Deliveries that repeated a failed one."),
+  QUEUE_DEAD_LETTERED(
+      Type.COUNTER, List.of("queue"), "Messages that were given up after too many deliveries."),
+  QUEUE_CONSUMERS(
+      Type.GAUGE, List.of("queue"), "The consumer instances that answer the queue's heartbeats."),
+  MESSAGE_DURATION(
+      Type.HISTOGRAM,
+      List.of("queue", "result"),
+      "Time that a consumer spent on a message; the result is success or failure."),
+  JOB_RUNS(
+      Type.COUNTER,
+      List.of("name", "result"),
+      "Finished runs of a scheduled job; the result is success or failure."),
+  JOB_RUNNING(Type.GAUGE, List.of("name"), "1 while a run is in progress, otherwise 0."),
+  JOB_LAST_SUCCESS(Type.GAUGE, List.of("name"), "When the last successful run ended."),
+  JOB_LAST_DURATION(Type.GAUGE, List.of("name"), "The duration of the last finished run."),
+  PROBE_SUCCESS(
+      Type.GAUGE,
+      List.of("target"),
+      "1 if the last probe got a 2xx response, otherwise 0. The target is a URL."),
+  PROBE_DURATION(Type.GAUGE, List.of("target"), "The duration of the last probe."),
+  PROBE_STATUS(
+      Type.GAUGE, List.of("target"), "The HTTP status of the last probe; 0 if it got no response."),
+  PROBE_DNS_DURATION(
+      Type.GAUGE, List.of("target"), "The time that the last probe spent on name resolution."),
+  PROBE_TLS(
+      Type.GAUGE, List.of("target"), "1 if the last probe got a response over TLS, otherwise 0."),
+  PROBE_CERTIFICATE_EXPIRY(
+      Type.GAUGE,
+      List.of("target"),
+      "When the certificate expires; absent unless the last probe got a response over TLS."),
+  BUILD_INFO(Type.GAUGE, List.of("version"), "Always 1, with the version that the process runs.");
 
   /** How the values of a signal behave. */
   public enum Type {
@@ -112,13 +127,15 @@ public enum Signal {
   }
 
   private final Type type;
+  private final String description;
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<String> attributes;
 
-  Signal(Type type, String... attributes) {
+  Signal(Type type, List<String> attributes, String description) {
     this.type = type;
-    this.attributes = List.of(attributes);
+    this.attributes = attributes;
+    this.description = description;
   }
 
   public Type type() {
@@ -128,5 +145,24 @@ public enum Signal {
   /** The names of the attributes that distinguish its series, in order. */
   public List<String> attributes() {
     return attributes;
+  }
+
+  public String description() {
+    return description;
+  }
+
+  /** Whether its values are durations or timestamps, as opposed to counts. */
+  public boolean isTime() {
+    return switch (this) {
+      case QUEUE_OLDEST_AGE,
+          JOB_LAST_SUCCESS,
+          JOB_LAST_DURATION,
+          INGRESS_CERTIFICATE_EXPIRY,
+          PROBE_DURATION,
+          PROBE_DNS_DURATION,
+          PROBE_CERTIFICATE_EXPIRY ->
+          true;
+      default -> type == Type.HISTOGRAM;
+    };
   }
 }
