@@ -5,9 +5,11 @@ import styles from "./figure-table.module.css";
 import { QueryLink } from "./query-link";
 import { Severity } from "./severity";
 
+type Table = Pick<DashboardPanel, "columns" | "rows">;
+
 /** A table of values whose column titles link to their queries. */
 export function FigureTable(props: {
-  panel: DashboardPanel;
+  panel: Table;
   /** The heading of the first column. */
   of: string;
   formats?: Readonly<Record<string, (value: number) => string>>;
@@ -23,7 +25,11 @@ export function FigureTable(props: {
           <th scope="col">{props.of}</th>
           {panel.columns.map((column, i) => (
             <th scope="col" key={column} className={styles.number}>
-              <QueryLink query={queryOf(panel, i)}>{column}</QueryLink>
+              {queryOf(panel, i) ? (
+                <QueryLink query={queryOf(panel, i)}>{column}</QueryLink>
+              ) : (
+                column
+              )}
             </th>
           ))}
           {hasNotes && (
@@ -78,6 +84,6 @@ function Note(props: { text: string }) {
 }
 
 /** The query of a column; missing values may have none. */
-function queryOf(panel: DashboardPanel, column: number): string {
+function queryOf(panel: Table, column: number): string {
   return panel.rows.map((row) => row.figures[column]?.query).find(Boolean) ?? "";
 }

@@ -524,8 +524,8 @@ paths:
       operationId: showMap
       summary: Get node status
       description: |
-        The state that each node reports about itself. Past states are kept for every second, or at longer
-        intervals in long runs.
+        The state that each node reports about itself, and the recent calls between services. Past states are
+        kept for every second, or at longer intervals in long runs.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
         - name: at
@@ -543,6 +543,7 @@ paths:
                 properties:
                   virtualSeconds: { $ref: "#/components/schemas/Seconds" }
                   nodes: { type: array, items: { $ref: "#/components/schemas/Machine" } }
+                  traffic: { $ref: "#/components/schemas/TrafficGraph" }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -4106,6 +4107,36 @@ components:
         until: { $ref: "#/components/schemas/Seconds" }
         createdBy: { type: string }
         comment: { type: string }
+    TrafficGraph:
+      type: object
+      description: The calls between services and data stores; omitted if the scenario has no services.
+      required: [windowSeconds, components, edges]
+      properties:
+        windowSeconds: { type: number, description: The period that the figures cover. }
+        components:
+          type: array
+          items:
+            type: object
+            required: [name, kind, nodes]
+            properties:
+              name: { type: string }
+              kind:
+                type: string
+                examples: [users, service, ingress, cache, message-queue, external, prober, data-store]
+              nodes: { type: array, items: { type: string }, description: Empty for users and external services. }
+        edges:
+          type: array
+          description: Those of each caller are in call order. Null means that no call ended in the window.
+          items:
+            type: object
+            required: [from, to, perSecond, errorRatio, meanSeconds, p99Seconds]
+            properties:
+              from: { type: string }
+              to: { type: string }
+              perSecond: { type: number, description: "Attempts that ended, including retries and those that the caller rejected." }
+              errorRatio: { type: [number, "null"] }
+              meanSeconds: { type: [number, "null"] }
+              p99Seconds: { type: [number, "null"], description: "Interpolated from histogram buckets, and at most 10." }
     Machine:
       type: object
       required: [name, role, roleLabel, shape, region, status, version, clockOffsetSeconds, queueSeconds, cordoned, quarantined, misses]

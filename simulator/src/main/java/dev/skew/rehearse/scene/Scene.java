@@ -12,14 +12,18 @@ import java.util.List;
  * @param atNanos virtual time
  * @param nodes in topology order, without clients
  */
-public record Scene(long atNanos, List<SceneNode> nodes) {
+public record Scene(long atNanos, List<SceneNode> nodes, TrafficGraph traffic) {
 
   public Scene {
     nodes = List.copyOf(nodes);
   }
 
-  /** Captures the current state. */
+  /** Captures the current state, without traffic. */
   public static Scene of(Premises premises) {
+    return of(premises, TrafficGraph.NONE);
+  }
+
+  static Scene of(Premises premises, TrafficGraph traffic) {
     List<SceneNode> nodes = new ArrayList<>();
     for (Machine machine : premises.machines()) {
       NodeHandle handle = machine.handle();
@@ -27,6 +31,6 @@ public record Scene(long atNanos, List<SceneNode> nodes) {
         nodes.add(SceneNode.of(premises, machine, handle));
       }
     }
-    return new Scene(premises.nowNanos(), nodes);
+    return new Scene(premises.nowNanos(), nodes, traffic);
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.rehearse.scene;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.world.plugin.Plugins;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -11,12 +12,13 @@ import java.util.TreeMap;
  */
 public final class SceneRecorder implements Onlooker {
 
-  /** Limit across all scenes; about 2 MB. */
-  private static final int MAX_NODES = 20_000;
+  /** Limit for nodes and edges across all scenes; about 2 MB. */
+  private static final int MAX_ELEMENTS = 20_000;
 
   private static final int MIN_SCENES = 60;
 
   private final Premises premises;
+  private final TrafficWindow traffic;
   private final int maxScenes;
   private final TreeMap<Long, Scene> scenes = new TreeMap<>();
   private long intervalNanos = SimTime.SECOND;
@@ -24,7 +26,15 @@ public final class SceneRecorder implements Onlooker {
 
   public SceneRecorder(Premises premises) {
     this.premises = premises;
-    this.maxScenes = Math.max(MIN_SCENES, MAX_NODES / Math.max(1, premises.machines().size()));
+    this.traffic =
+        new TrafficWindow(
+            Plugins.of(SceneSource.class).stream()
+                .flatMap(source -> source.traffic(premises).stream())
+                .toList());
+    this.maxScenes =
+        Math.max(
+            MIN_SCENES,
+            MAX_ELEMENTS / Math.max(1, premises.machines().size() + traffic.edgeCount()));
   }
 
   @Override
@@ -34,17 +44,21 @@ public final class SceneRecorder implements Onlooker {
 
   @Override
   public void look(long atNanos) {
-    scenes.put(atNanos, Scene.of(premises));
+    traffic.advance();
+    if (atNanos % intervalNanos == 0) {
+      scenes.put(atNanos, now());
+    }
     if (scenes.size() > maxScenes) {
       intervalNanos *= 2;
       scenes.keySet().removeIf(each -> each % intervalNanos != 0);
     }
-    nextNanos = (atNanos / intervalNanos + 1) * intervalNanos;
+    long stepNanos = traffic.edgeCount() == 0 ? intervalNanos : SimTime.SECOND;
+    nextNanos = (atNanos / stepNanos + 1) * stepNanos;
   }
 
   /** The current state. */
   public Scene now() {
-    return Scene.of(premises);
+    return Scene.of(premises, traffic.graph());
   }
 
   /** The latest scene at or before the given time, or else the first. */
@@ -58,6 +72,7 @@ public final class SceneRecorder implements Onlooker {
 
   @Override
   public long estimatedBytes() {
-    return scenes.size() * (200 + 130L * premises.machines().size());
+    return scenes.size() * (200 + 130L * premises.machines().size() + 56L * traffic.edgeCount())
+        + traffic.estimatedBytes();
   }
 }

@@ -1,9 +1,11 @@
 package dev.skew.rehearse.scene;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.plugin.Plugin;
 import java.util.List;
+import java.util.Optional;
 
 /** What a system adds to the cluster view of the web UI. */
 public interface SceneSource extends Plugin {
@@ -21,6 +23,11 @@ public interface SceneSource extends Plugin {
   /** The commands that the incident editor suggests for a node, besides the shared faults. */
   default List<String> exampleCommands(String node) {
     return List.of();
+  }
+
+  /** The components whose calls the view draws as a graph, if the system has any in this run. */
+  default Optional<TrafficCounters> traffic(Premises premises) {
+    return Optional.empty();
   }
 
   /** Reports elections and leadership from its trace events. */

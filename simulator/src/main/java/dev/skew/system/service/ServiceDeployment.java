@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scene.TrafficCounters;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The services of one run. */
@@ -64,6 +66,12 @@ final class ServiceDeployment extends Deployment {
   /** The call graph as the scenario configures it. */
   ServiceGraph configured() {
     return graph;
+  }
+
+  Optional<TrafficCounters> traffic() {
+    return members().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ServiceTraffic(services, cluster));
   }
 
   ServiceGraph current() {

@@ -10,12 +10,14 @@ import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.FailureSeries;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.scene.TrafficCounters;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.rehearse.simulation.Cluster;
@@ -113,6 +115,11 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
       }
     }
     return series;
+  }
+
+  @Override
+  public Optional<TrafficCounters> traffic(Premises premises) {
+    return premises.find(ServiceDeployment.class).flatMap(ServiceDeployment::traffic);
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.world.network.TouchedLink;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,22 @@ class SceneRecorderTest {
         - { at: 10s, for: 20s, fault: chaos network partition --nodes etcd-0 }
       """;
 
+  private static final String SERVICES =
+      """
+      name: services
+      duration: 30s
+      topology:
+        nodes: [{ role: service, service: web, count: 2 }, { role: service, service: db }, { role: client }]
+      services:
+        default: { work: 2ms }
+        graph: [{ name: web }, { name: db }]
+        edges: [{ from: web, to: db, timeout: 100ms, retry: { attempts: 1 } }]
+      workloads:
+        - { name: users, target: services, open: { rate: 50/s }, requests: { retries: 0 } }
+      timeline:
+        - { at: 15s, for: 15s, fault: chaos node pause --nodes db-0 }
+      """;
+
   /** A run with its recorders. */
   private static final class RecordedRun implements RunListener {
 
@@ -38,7 +55,11 @@ class SceneRecorderTest {
     final Run run;
 
     RecordedRun() throws ScenarioException {
-      RunRequest request = RunRequest.of(ScenarioReader.read("cut.yaml", SCENARIO), 1);
+      this(SCENARIO);
+    }
+
+    RecordedRun(String scenario) throws ScenarioException {
+      RunRequest request = RunRequest.of(ScenarioReader.read("test.yaml", scenario), 1);
       site = new SiteRecorder(request.scenario());
       run = Run.begin(request, this);
     }
@@ -83,6 +104,34 @@ class SceneRecorderTest {
     assertThat(recorded.links().at(25 * SimTime.SECOND)).hasSize(4).allMatch(TouchedLink::isCut);
     assertThat(recorded.links().at(31 * SimTime.SECOND)).isEmpty();
     assertThat(recorded.links().now()).isEmpty();
+    recorded.run.close();
+  }
+
+  @Test
+  void recordsTheCallsOfEachEdgeWithoutChangingTheRun() throws ScenarioException {
+    RecordedRun recorded = new RecordedRun(SERVICES);
+    recorded.run.advanceTo(30 * SimTime.SECOND);
+
+    List<TrafficGraph.Flow> healthy = recorded.scenes().at(14 * SimTime.SECOND).traffic().flows();
+    assertThat(healthy)
+        .extracting(flow -> flow.edge().from() + " " + flow.edge().to())
+        .containsExactly("(users) web", "web db");
+    assertThat(healthy)
+        .allSatisfy(
+            flow -> {
+              assertThat(flow.perSecond()).isBetween(40.0, 60.0);
+              assertThat(flow.errorRatio()).isZero();
+            });
+    List<TrafficGraph.Flow> failing = recorded.scenes().at(29 * SimTime.SECOND).traffic().flows();
+    assertThat(failing).extracting(TrafficGraph.Flow::errorRatio).containsOnly(1.0);
+    assertThat(failing.get(1).meanSeconds()).as("the timeout").isBetween(0.099, 0.101);
+    assertThat(recorded.run.report().traceHash())
+        .isEqualTo(
+            new Simulation()
+                .run(
+                    RunRequest.of(ScenarioReader.read("test.yaml", SERVICES), 1),
+                    new RunListener() {})
+                .traceHash());
     recorded.run.close();
   }
 

@@ -7,6 +7,7 @@ import dev.skew.rehearse.scene.MessageTap.Delivery;
 import dev.skew.rehearse.scene.MessageTap.Loss;
 import dev.skew.rehearse.scene.Scene;
 import dev.skew.rehearse.scene.SceneNode;
+import dev.skew.rehearse.scene.TrafficGraph;
 import dev.skew.rehearse.scene.WriteTrace;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -62,6 +63,30 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
     scene.nodes().forEach(node -> quarantined.addAll(node.quarantined()));
     json.putSeconds("virtualSeconds", scene.atNanos());
     json.putObjects("nodes", scene.nodes(), (out, node) -> write(out, node, quarantined));
+    if (!scene.traffic().flows().isEmpty()) {
+      write(json.putObject("traffic"), scene.traffic());
+    }
+  }
+
+  private static void write(JsonObject json, TrafficGraph graph) {
+    json.putSeconds("windowSeconds", graph.windowNanos());
+    json.putObjects(
+        "components",
+        graph.components(),
+        (out, component) ->
+            out.put("name", component.name())
+                .put("kind", component.kind())
+                .put("nodes", component.nodes().stream().map(NodeId::name).toList()));
+    json.putObjects(
+        "edges",
+        graph.flows(),
+        (out, flow) ->
+            out.put("from", flow.edge().from())
+                .put("to", flow.edge().to())
+                .put("perSecond", flow.perSecond())
+                .putFinite("errorRatio", flow.errorRatio())
+                .putFinite("meanSeconds", flow.meanSeconds())
+                .putFinite("p99Seconds", flow.p99Seconds()));
   }
 
   private static void write(JsonObject json, SceneNode node, Set<NodeId> quarantined) {
