@@ -68,6 +68,7 @@ class ArchitectureTest {
           "observe.log",
           "observe.telemetry",
           "observe.exporter",
+          "observe.binding",
           "observe.promql",
           "observe.relabel",
           "observe.exposition",

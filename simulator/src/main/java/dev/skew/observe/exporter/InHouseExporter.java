@@ -1,5 +1,7 @@
 package dev.skew.observe.exporter;
 
+import java.util.List;
+
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -36,6 +38,8 @@ public final class InHouseExporter implements Exporter {
       Metric.counter(
           "request_outcomes_total",
           "Total number of attempts that ended, by outcome: success, timeout or failure.");
+
+  public static final List<Metric> METRICS = List.of(REQUESTS, DURATION, TIMEOUT, TIMEOUTS, SENT, RECEIVED);
 
   private static final double NANOS_PER_SECOND = 1e9;
 

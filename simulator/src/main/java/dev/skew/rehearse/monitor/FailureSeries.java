@@ -52,9 +52,14 @@ public final class FailureSeries {
   /** Adds the series of a request duration histogram. */
   public static void addHistogram(
       List<Labels> series, String name, Labels labels, Scenario scenario) {
+    boolean isV3 = scenario.monitoring().mode() == Mode.V3;
+    addHistogram(series, name, labels, Histogram.ofRequests().upperBounds(), isV3);
+  }
+
+  static void addHistogram(
+      List<Labels> series, String name, Labels labels, double[] bounds, boolean isV3) {
     Labels bucket = labels.with(Labels.NAME, name + "_bucket");
-    for (double bound : Histogram.ofRequests().upperBounds()) {
-      boolean isV3 = scenario.monitoring().mode() == Mode.V3;
+    for (double bound : bounds) {
       series.add(bucket.with("le", isV3 ? FloatText.bound(bound) : FloatText.general(bound)));
     }
     series.add(bucket.with("le", "+Inf"));

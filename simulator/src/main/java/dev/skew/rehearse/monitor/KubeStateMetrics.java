@@ -1,5 +1,7 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
@@ -33,7 +35,7 @@ final class KubeStateMetrics implements Exporter {
   static List<Labels> failureSeries(Scenario scenario) {
     List<Labels> series = new ArrayList<>();
     for (Topology.Node machine : scenario.topology().nodes()) {
-      if (!machine.roleName().equals(Topology.CLIENT)) {
+      if (!machine.roleName().equals(Topology.CLIENT) && DiscoveredTarget.isMonitored(scenario, machine)) {
         series.addAll(new KubeNodeMetrics(machine.id(), machine.roleName()).failureSeries());
         series.addAll(new KubePodMetrics(new KubePod(machine)).failureSeries());
       }

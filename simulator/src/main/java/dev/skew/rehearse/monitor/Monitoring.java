@@ -1,5 +1,8 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.observe.binding.PossibleSignals;
+
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
@@ -123,6 +126,15 @@ public final class Monitoring implements RunListener {
     return manager.targets().stream()
         .flatMap(target -> scraper.storedAs(target, exposed.apply(target.identity())).stream())
         .toList();
+  }
+
+  /** The signals that the process of a target may report, if it reports any. */
+  Optional<PossibleSignals> signalsOf(DiscoveredTarget target) {
+    return cluster != null
+            && !target.service().isEmpty()
+            && cluster.deployment(target.role()) instanceof SignalSource source
+        ? Optional.of(source.possibleSignals(target.service()))
+        : Optional.empty();
   }
 
   /** The profile of the scenario. */

@@ -1,5 +1,8 @@
 package dev.skew.rehearse.monitor;
 
+import java.util.stream.Collectors;
+import dev.skew.rehearse.scenario.SystemSchema;
+
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.LintContext;
@@ -27,11 +30,12 @@ import java.util.stream.Stream;
 
 /**
  * The series of a cluster with every simulated system, including those that appear only during a
- * failure. They are read from a resource that a test generates, so no simulation is needed.
+ * failure. They are read from a resource that a test generates, so no simulation is needed. Those of signals come from the bindings of the profile.
  */
 public final class ReferenceSeries {
 
   private static final Scenario SCENARIO = readScenario();
+  private static final List<String> SERVICES = SCENARIO.machinery().services().serviceNames();
 
   /**
    * Each line has a job, a metric and its labels. A label lists its values, separated by commas.
@@ -85,14 +89,14 @@ public final class ReferenceSeries {
   static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> filter) {
     Scraper scraper = new Scraper(new TimeSeriesStore(1), profile.scrapeSettings(), 0);
     Map<String, List<Labels>> stored = new TreeMap<>();
-    for (DiscoveredTarget target : targets()) {
+    for (DiscoveredTarget target : targets(profile)) {
       List<Labels> series = stored.computeIfAbsent(target.job().label(), job -> new ArrayList<>());
       target
           .resolveIfValid(profile)
           .ifPresent(
               resolved -> {
                 List<Labels> scraped = new ArrayList<>();
-                for (Labels each : exposed(target.job())) {
+                for (Labels each : exposed(target, profile)) {
                   if (each.metric().equals("up") || each.metric().startsWith("scrape_")) {
                     series.add(
                         resolved.labels().with(Labels.NAME, each.metric())); // never relabeled
@@ -116,11 +120,23 @@ public final class ReferenceSeries {
     return stored;
   }
 
-  /** The targets of the reference cluster, and one for each added system. */
-  private static List<DiscoveredTarget> targets() {
-    List<DiscoveredTarget> targets = new ArrayList<>(DiscoveredTarget.of(SCENARIO.topology()));
+  /**
+   * The targets of the reference cluster, one for each added system and each service that the
+   * profile names, and a probe.
+   */
+  private static List<DiscoveredTarget> targets(MonitoringProfile profile) {
+    List<DiscoveredTarget> targets = new ArrayList<>(DiscoveredTarget.of(SCENARIO));
+    DiscoveredTarget entry = targets.stream().filter(ReferenceSeries::isEntry).findFirst().orElseThrow();
+    for (String name : profile.namedServices()) {
+      if (!SERVICES.contains(name)) {
+        targets.add(
+            new DiscoveredTarget(entry.job(), name + "-0", entry.role(), entry.region(), entry.port(), name, DiscoveredTarget.Probe.NONE));
+      }
+    }
+    targets.add(
+        new DiscoveredTarget(ScrapeJob.BLACKBOX, entry.node(), entry.role(), entry.region(), ScrapeJob.BLACKBOX.port(), entry.service(), new DiscoveredTarget.Probe(ExampleSignals.URL, "")));
     for (ScrapeJob job : ScrapeJob.all()) {
-      if (!EXPOSED.containsKey(job.label())) {
+      if (targets.stream().noneMatch(each -> each.job().equals(job))) {
         targets.add(
             new DiscoveredTarget(job, job.label() + "-0", job.label(), "local", job.port()));
       }
@@ -128,13 +144,52 @@ public final class ReferenceSeries {
     return targets;
   }
 
-  /** The series of a job, without target labels. */
+  private static boolean isEntry(DiscoveredTarget target) {
+    return target.service().equals(SERVICES.get(0)) && !target.job().equals(ScrapeJob.NODE);
+  }
+
+  /** The series of a job under the default profile, without target labels. */
   static List<Labels> exposed(ScrapeJob job) {
-    List<Labels> series =
-        new ArrayList<>(EXPOSED.getOrDefault(job.label(), List.of(Labels.of(Labels.NAME, "up"))));
-    Plugins.named(SystemFactory.class, job.label())
+    return DefaultSeries.BY_JOB.getOrDefault(job, List.of());
+  }
+
+  /** Computes the series on first use. */
+  private static final class DefaultSeries {
+    static final Map<ScrapeJob, List<Labels>> BY_JOB =
+        targets(MonitoringProfile.DEFAULT).stream()
+            .collect(
+                Collectors.toMap(
+                    DiscoveredTarget::job,
+                    target -> exposed(target, MonitoringProfile.DEFAULT),
+                    (first, other) -> first));
+  }
+
+  private static List<Labels> exposed(DiscoveredTarget target, MonitoringProfile profile) {
+    String job = target.job().label();
+    Map<String, String> names = profile.metrics().displacedNames();
+    List<Labels> series = new ArrayList<>();
+    for (Labels each : EXPOSED.getOrDefault(job, List.of(Labels.of(Labels.NAME, "up")))) {
+      series.add(each.with(Labels.NAME, names.getOrDefault(each.metric(), each.metric())));
+    }
+    Plugins.named(SystemFactory.class, job)
         .ifPresent(system -> series.addAll(system.exportedSeries()));
+    if (!target.service().isEmpty() && !target.job().equals(ScrapeJob.NODE)) {
+      boolean isExample = isEntry(target) || profile.namedServices().contains(target.service());
+      List<String> peers = SERVICES.subList(1, SERVICES.size());
+      series.addAll(
+          BoundSeries.of(
+              SCENARIO.withMonitoring(profile),
+              target,
+              isExample ? ExampleSignals.ofAll(peers, stores()) : ExampleSignals.ofCaller(peers)));
+    }
     return series;
+  }
+
+  private static List<String> stores() {
+    return SystemSchema.all().stream()
+        .filter(each -> !each.runsServices() && each.target().isPresent())
+        .map(SystemSchema::name)
+        .toList();
   }
 
   /** The cluster that exports the series. */

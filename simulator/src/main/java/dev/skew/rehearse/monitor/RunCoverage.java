@@ -1,5 +1,7 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.rehearse.scenario.ScrapeJob;
+
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
@@ -29,7 +31,7 @@ public final class RunCoverage {
   /** The shortest scrape interval for each value of the {@code job} label. */
   public static Map<String, Long> scrapeMillisByJob(Scenario scenario) {
     Map<String, Long> intervals = new TreeMap<>();
-    for (DiscoveredTarget target : DiscoveredTarget.of(scenario.topology())) {
+    for (DiscoveredTarget target : DiscoveredTarget.of(scenario)) {
       target
           .resolveIfValid(scenario.monitoring())
           .ifPresent(
@@ -56,6 +58,19 @@ public final class RunCoverage {
                     target.get("job"),
                     monitoring.scenario(),
                     target.get("instance").split(":", 2)[0])));
+    all.addAll(monitoring.relabeled(target -> boundSeries(monitoring, target)));
     return all;
+  }
+
+  private static List<Labels> boundSeries(Monitoring monitoring, Labels identity) {
+    Scenario scenario = monitoring.scenario();
+    return DiscoveredTarget.of(scenario).stream()
+        .filter(target -> !target.job().equals(ScrapeJob.NODE))
+        .filter(target -> target.defaultLabels().equals(identity))
+        .flatMap(
+            target ->
+                monitoring.signalsOf(target).stream()
+                    .flatMap(signals -> BoundSeries.of(scenario, target, signals).stream()))
+        .toList();
   }
 }

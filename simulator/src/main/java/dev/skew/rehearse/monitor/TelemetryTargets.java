@@ -1,5 +1,10 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
+import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.rehearse.scenario.Topology;
+
 import dev.skew.observe.exporter.ClientExporter;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
@@ -58,7 +63,7 @@ public final class TelemetryTargets {
    *     exporter has
    */
   public static List<ScrapeTarget> of(Cluster cluster, boolean includeCustom) {
-    return candidates(cluster, includeCustom, MonitoringProfile.DEFAULT).stream()
+    return candidates(cluster, includeCustom, cluster.scenario().monitoring().onlyMetrics()).stream()
         .filter(each -> each.isListed().getAsBoolean())
         .map(Candidate::target)
         .toList();
@@ -68,10 +73,11 @@ public final class TelemetryTargets {
   static List<Candidate> candidates(
       Cluster cluster, boolean includeCustom, MonitoringProfile profile) {
     TelemetryTargets targets = new TelemetryTargets(cluster, includeCustom, profile);
-    for (FaultTargets.Member member : cluster.members()) {
-      Cluster.Host host = cluster.hostIfMachine(member.id());
+    for (Topology.Node node : cluster.scenario().topology().nodes()) {
+      Cluster.Host host = cluster.hostIfMachine(node.id());
       if (host != null) {
-        targets.addMachine(host, member);
+        MachineClock clock = new MachineClock(cluster.queue(), cluster.clocks().of(host.id()));
+        DiscoveredTarget.of(cluster.scenario(), node).forEach(each -> targets.add(each, host, clock));
       }
     }
     cluster.clientProcesses().forEach(targets::addClient);
@@ -90,43 +96,39 @@ public final class TelemetryTargets {
     return targets.candidates;
   }
 
-  private void addMachine(Cluster.Host host, FaultTargets.Member member) {
-    MachineClock clock = new MachineClock(cluster.queue(), cluster.clocks().of(host.id()));
-    List<Exporter> agents =
-        Plugins.of(MachineExporter.class).stream()
-            .map(each -> each.exporter(cluster, host, clock))
-            .toList();
+  private void add(DiscoveredTarget target, Cluster.Host host, MachineClock clock) {
+    Deployment system = cluster.deployment(target.role());
+    List<Exporter> exporters = new ArrayList<>();
+    Function<NodeHandle, ScrapeAnswer> response;
+    if (target.job().equals(ScrapeJob.NODE)) {
+      Plugins.of(MachineExporter.class)
+          .forEach(each -> exporters.add(each.exporter(cluster, host, clock)));
+      response = ScrapeResponses::ofMachine;
+    } else {
+      if (!target.job().equals(ScrapeJob.BLACKBOX)) {
+        exporters.add(join(system.exporter(host, clock), system.inHouseExporter(host, clock)));
+      }
+      if (system instanceof SignalSource source) {
+        exporters.add(
+            BoundSeries.exporter(
+                cluster.scenario().withMonitoring(profile), target, sink -> source.collect(host, clock, sink)));
+      }
+      response =
+          system.hasSidecarExporter() ? ScrapeResponses::ofSidecar : ScrapeResponses::ofProcess;
+    }
     add(
-        host,
-        ScrapeJob.NODE,
-        sink -> agents.forEach(each -> each.collect(sink)),
-        ScrapeResponses::ofMachine);
-
-    Deployment system = cluster.deployment(member.role());
-    add(
-        host,
-        ScrapeJob.named(member.role()),
-        join(system.exporter(host, clock), system.inHouseExporter(host, clock)),
-        system.hasSidecarExporter() ? ScrapeResponses::ofSidecar : ScrapeResponses::ofProcess);
-  }
-
-  private void add(
-      Cluster.Host host,
-      ScrapeJob job,
-      Exporter exporter,
-      Function<NodeHandle, ScrapeAnswer> response) {
-    add(
-        discovered(job, host.id(), 0),
-        exporter,
+        target,
+        sink -> exporters.forEach(each -> each.collect(sink)),
         () -> response.apply(host.handle()),
-        listing(job, host.id()));
+        listing(target, host.id()));
   }
 
-  private BooleanSupplier listing(ScrapeJob job, NodeId node) {
+  private BooleanSupplier listing(DiscoveredTarget target, NodeId node) {
+    ScrapeJob job = target.job();
     if (job.equals(ScrapeJob.NODE)) {
       return () -> true;
     }
-    return profile.job(job).staticTargets().orElse(cluster.scenario().model().hasStaticTargets(job))
+    return target.settings(profile).staticTargets().orElse(cluster.scenario().model().hasStaticTargets(job))
         ? staticLists.computeIfAbsent(job, each -> new StaticTargets(cluster)).add(node)
         : () -> !cluster.isOutside(node);
   }
@@ -155,7 +157,7 @@ public final class TelemetryTargets {
                 new ClientExporter(client.counters(), destination),
                 InHouseExporter.ofClient(client.counters(), client.workload(), destination));
     add(
-        discovered(ScrapeJob.CLIENT, client.address(), client.place()),
+        discovered(client),
         exporter,
         () -> ScrapeResponses.IMMEDIATE,
         () -> true);
@@ -163,18 +165,37 @@ public final class TelemetryTargets {
 
   /** Combines a standard exporter with a custom one, if custom metrics are enabled. */
   private Exporter join(Exporter standard, Exporter custom) {
+    Map<String, String> names = profile.metrics().displacedNames();
     return includeCustom
         ? sink -> {
           standard.collect(sink);
-          custom.collect(sink);
+          custom.collect(names.isEmpty() ? sink : new RenamingSink(names, sink));
         }
         : standard;
   }
 
-  private DiscoveredTarget discovered(ScrapeJob job, NodeId node, int portOffset) {
-    FaultTargets.Member member = cluster.members().get(node.index());
+  private DiscoveredTarget discovered(ClientProcess client) {
+    FaultTargets.Member member = cluster.members().get(client.address().index());
     return new DiscoveredTarget(
-        job, node.name(), member.role(), member.region().name(), job.port() + portOffset);
+        ScrapeJob.CLIENT, client.address().name(), member.role(), member.region().name(), ScrapeJob.CLIENT.port() + client.place());
+  }
+
+  /** Moves custom metrics out of the way of bindings that have the same name. */
+  private record RenamingSink(Map<String, String> names, MetricSink sink) implements MetricSink {
+
+    @Override
+    public void sample(Metric metric, Labels labels, double value) {
+      sink.sample(renamed(metric), labels, value);
+    }
+
+    @Override
+    public void histogram(Metric metric, Labels labels, double[] bounds, long[] counts, double sum) {
+      sink.histogram(renamed(metric), labels, bounds, counts, sum);
+    }
+
+    private Metric renamed(Metric metric) {
+      return new Metric(names.getOrDefault(metric.name(), metric.name()), metric.type(), metric.help());
+    }
   }
 
   /**

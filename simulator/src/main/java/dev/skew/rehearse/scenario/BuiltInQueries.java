@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 /** Adapts PromQL that was written for the default profile to the profile of a scenario. */
 public final class BuiltInQueries {
   private static final Pattern DURATION = Pattern.compile("\\d{1,4}[smh]");
+  private static final Pattern NAME = Pattern.compile("[\\w:]+");
   private static final Pattern JOB = Pattern.compile("\\bjob=\"(\\w+)\"");
   private static final Pattern RATE_WINDOW =
       Pattern.compile(
@@ -37,11 +38,13 @@ public final class BuiltInQueries {
 
   private final Set<String> honoringJobs = new TreeSet<>();
 
+  private final Map<String, String> displacedNames;
   private long machineIntervalNanos;
   private long processIntervalNanos;
 
   public BuiltInQueries(Scenario scenario) {
-    for (DiscoveredTarget target : DiscoveredTarget.of(scenario.topology())) {
+    displacedNames = scenario.monitoring().metrics().displacedNames();
+    for (DiscoveredTarget target : DiscoveredTarget.of(scenario)) {
       target.resolveIfValid(scenario.monitoring()).ifPresent(each -> add(target.job(), each));
     }
   }
@@ -69,11 +72,13 @@ public final class BuiltInQueries {
   }
 
   /**
-   * Renames jobs and labels and widens rate windows to two scrapes, in an expression or a rule
+   * Renames jobs, labels and custom metrics and widens rate windows to two scrapes, in an expression or a rule
    * file.
    */
   public String adapt(String text) {
-    String renamed = renameJobs(text);
+    String renamed =
+        renameJobs(
+            NAME.matcher(text).replaceAll(match -> displacedNames.getOrDefault(match.group(), "$0")));
     for (Map.Entry<String, List<String>> each : EXPORTER_LABELS.entrySet()) {
       renamed = renameLabel(renamed, each.getKey(), each.getValue());
     }

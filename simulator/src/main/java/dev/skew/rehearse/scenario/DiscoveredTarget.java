@@ -1,5 +1,7 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.world.application.Kind;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
@@ -17,14 +19,21 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A target as service discovery reports it, before a profile labels it. */
-public record DiscoveredTarget(ScrapeJob job, String node, String role, String region, int port) {
+/**
+ * A target as service discovery reports it, before a profile labels it.
+ *
+ * @param service the service that runs on the node; empty for none
+ */
+public record DiscoveredTarget(
+    ScrapeJob job, String node, String role, String region, int port, String service, Probe probe) {
+
   private static final String ADDRESS = "__address__";
   private static final String INTERVAL = "__scrape_interval__";
   private static final String TIMEOUT = "__scrape_timeout__";
   private static final String KUBERNETES = "__meta_kubernetes_";
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^}]*)}");
-  private static final List<String> PLACEHOLDERS = List.of("node", "role", "region", "job", "port");
+  private static final List<String> PLACEHOLDERS = List.of("node", "role", "region", "job", "port", "service");
+  private static final String SERVICE = "${service}";
   private static final long MAX_MILLIS = 3_600_000;
 
   /** The one target that belongs to no node and no region. */
@@ -39,9 +48,31 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
   /** The final labels and settings of a target. */
   public record Resolved(Labels labels, TargetConfig config) {}
 
+  /**
+   * The URL that a target of {@link ScrapeJob#BLACKBOX} probes.
+   *
+   * @param prober the node, if other nodes probe the same URL; otherwise empty
+   */
+  public record Probe(String url, String prober) {
+    public static final Probe NONE = new Probe("", "");
+  }
+
+  /** A target that belongs to no service. */
+  public DiscoveredTarget(ScrapeJob job, String node, String role, String region, int port) {
+    this(job, node, role, region, port, "", Probe.NONE);
+  }
+
   /** The labels that it has without a profile. */
   public Labels defaultLabels() {
-    return Labels.of("job", job.label(), "instance", address(), "region", region);
+    String instance = probe.url().isEmpty() ? address() : probe.url();
+    return Labels.of("job", job.label(), "instance", instance, "region", region, "prober", probe.prober());
+  }
+
+  /** Its settings in a profile, before relabeling. */
+  public JobSettings settings(MonitoringProfile profile) {
+    return job.label().equals(role)
+        ? profile.services().getOrDefault(service, JobSettings.NONE).over(profile.job(job))
+        : profile.job(job);
   }
 
   /** Host and port. */
@@ -56,7 +87,7 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
    * @throws IllegalArgumentException if relabeling makes it invalid
    */
   public Optional<Resolved> resolve(MonitoringProfile profile) {
-    JobSettings settings = profile.job(job);
+    JobSettings settings = settings(profile);
     Labels labels =
         RelabelConfig.process(discoveredLabels(settings), settings.relabeling(), profile.mode());
     if (labels.isEmpty()) {
@@ -107,12 +138,13 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
 
   /** The input of target relabeling. */
   public Labels discoveredLabels(JobSettings settings) {
-    List<String> values = List.of(node, role, region, settings.name(), Integer.toString(port));
+    String name = settings.name().replace(SERVICE, service.isEmpty() ? job.label() : service);
+    List<String> values = List.of(node, role, region, name, Integer.toString(port), service);
     Map<String, String> labels = new TreeMap<>();
-    settings.labels().forEach((name, template) -> labels.put(name, expand(template, values)));
+    settings.labels().forEach((label, template) -> labels.put(label, expand(template, values)));
     Labels.of(
             "job",
-            settings.name(),
+            name,
             "region",
             region,
             ADDRESS,
@@ -120,21 +152,23 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
             "__scheme__",
             "http",
             "__metrics_path__",
-            "/metrics")
+            probe.url().isEmpty() ? "/metrics" : "/probe")
+        .forEach(labels::putIfAbsent);
+    Labels.of("instance", probe.url(), "__param_target", probe.url(), "prober", probe.prober())
         .forEach(labels::putIfAbsent);
     labels.putIfAbsent(INTERVAL, Durations.format(settings.intervalNanos() / SimTime.MILLISECOND));
     labels.putIfAbsent(TIMEOUT, Durations.format(settings.timeoutNanos() / SimTime.MILLISECOND));
-    Labels.of("job", job.label(), "node", node, "role", role, "region", region)
-        .forEach((name, value) -> labels.putIfAbsent("__meta_skew_" + name, value));
+    Labels.of("job", job.label(), "node", node, "role", role, "region", region, "service", service)
+        .forEach((label, value) -> labels.putIfAbsent("__meta_skew_" + label, value));
     labels.putIfAbsent(KUBERNETES + "namespace", labels.getOrDefault("namespace", "default"));
     labels.putIfAbsent(
-        KUBERNETES + "service_name", labels.getOrDefault("service", settings.name()));
+        KUBERNETES + "service_name", labels.getOrDefault("service", name));
     labels.putIfAbsent(KUBERNETES + "pod_name", labels.getOrDefault("pod", node));
     labels.putIfAbsent(
         KUBERNETES + "pod_container_name", labels.getOrDefault("container", job.label()));
     labels.putIfAbsent(
         KUBERNETES + "endpoint_port_name", labels.getOrDefault("endpoint", "metrics"));
-    labels.putIfAbsent(KUBERNETES + "pod_label_app", settings.name());
+    labels.putIfAbsent(KUBERNETES + "pod_label_app", name);
     labels.putIfAbsent(KUBERNETES + "pod_annotation_prometheus_io_scrape", "true");
     labels.putIfAbsent(KUBERNETES + "pod_node_name", node);
     labels.putIfAbsent(KUBERNETES + "node_name", node);
@@ -160,6 +194,12 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
   static String checkPlaceholders(String template) {
     expand(template, PLACEHOLDERS);
     return template;
+  }
+
+  static void checkJobName(String name) {
+    if (name.replace(SERVICE, "").contains("${")) {
+      throw new IllegalArgumentException("the only placeholder of a job name is " + SERVICE);
+    }
   }
 
   static Duration interval(String text) {
@@ -190,21 +230,57 @@ public record DiscoveredTarget(ScrapeJob job, String node, String role, String r
     return Duration.ofMillis(millis);
   }
 
-  /** The targets that a topology can have, with one client per client node. */
-  public static List<DiscoveredTarget> of(Topology topology) {
+  /** The targets that a scenario can have, with one client per client node. */
+  public static List<DiscoveredTarget> of(Scenario scenario) {
     List<DiscoveredTarget> targets = new ArrayList<>();
-    for (Topology.Node node : topology.nodes()) {
-      String role = node.roleName();
-      for (ScrapeJob job : ScrapeJob.all()) {
-        if (job.equals(ScrapeJob.NODE)
-            ? !role.equals(ScrapeJob.CLIENT.label())
-            : role.equals(job.label())) {
-          targets.add(
-              new DiscoveredTarget(job, node.id().name(), role, node.region().name(), job.port()));
-        }
-      }
-    }
+    scenario.topology().nodes().forEach(node -> targets.addAll(of(scenario, node)));
     targets.add(KUBE_STATE);
     return targets;
+  }
+
+  /** The targets of one node: its machine, its process and its probes. */
+  public static List<DiscoveredTarget> of(Scenario scenario, Topology.Node node) {
+    if (!isMonitored(scenario, node)) {
+      return List.of();
+    }
+    List<DiscoveredTarget> targets = new ArrayList<>();
+    if (!node.roleName().equals(Topology.CLIENT)) {
+      targets.add(on(node, ScrapeJob.NODE, Probe.NONE));
+    }
+    targets.add(on(node, ScrapeJob.named(node.roleName()), Probe.NONE));
+    for (String url : probedUrls(scenario, node)) {
+      boolean isShared =
+          scenario.topology().nodes().stream()
+              .anyMatch(other -> !other.equals(node) && probedUrls(scenario, other).contains(url));
+      targets.add(on(node, ScrapeJob.BLACKBOX, new Probe(url, isShared ? node.id().name() : "")));
+    }
+    return targets;
+  }
+
+  /** Whether a node is one of the scenario's own, and not part of an external dependency. */
+  public static boolean isMonitored(Scenario scenario, Topology.Node node) {
+    return !(kindOf(scenario, node) instanceof Kind.External);
+  }
+
+  private static DiscoveredTarget on(Topology.Node node, ScrapeJob job, Probe probe) {
+    return new DiscoveredTarget(
+        job, node.id().name(), node.roleName(), node.region().name(), job.port(), serviceOf(node), probe);
+  }
+
+  private static List<String> probedUrls(Scenario scenario, Topology.Node node) {
+    return kindOf(scenario, node) instanceof Kind.Prober prober
+        ? prober.probes().stream().map(Kind.Probe::url).distinct().toList()
+        : List.of();
+  }
+
+  private static Kind kindOf(Scenario scenario, Topology.Node node) {
+    return scenario.machinery().services().application().kindOf(serviceOf(node));
+  }
+
+  private static String serviceOf(Topology.Node node) {
+    boolean isService =
+        !node.roleName().equals(Topology.CLIENT) && SystemSchema.of(node.roleName()).runsServices();
+    String name = node.id().name();
+    return isService ? name.substring(0, name.lastIndexOf('-')) : "";
   }
 }

@@ -134,6 +134,14 @@ public enum Model {
     };
   }
 
+  /** Whether services export all default presets, or only the HTTP server metrics. */
+  public boolean hasApplicationMetrics() {
+    return switch (this) {
+      case V1, V2 -> false;
+      case V3 -> true;
+    };
+  }
+
   /** Whether drills are scored by the state of the cluster, and run until they are resolved. */
   public boolean scoresOutcomes() {
     return switch (this) {

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.scenario;
 
+import java.util.stream.Stream;
+
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.Problems;
@@ -25,13 +27,16 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * @param global the settings of all jobs
  * @param jobs the per-job overrides
  * @param source the file that it was read from; empty if the scenario file determines the profile
+ * @param services the overrides for the instances of a service, on top of those of their job
  */
 public record MonitoringProfile(
     Mode mode,
     Duration evaluationInterval,
     JobSettings global,
     Map<ScrapeJob, JobSettings> jobs,
-    Optional<SourceText> source) {
+    Optional<SourceText> source,
+    Map<String, JobSettings> services,
+    MetricSettings metrics) {
 
   public static final MonitoringProfile DEFAULT =
       new MonitoringProfile(
@@ -49,6 +54,17 @@ public record MonitoringProfile(
 
   public MonitoringProfile {
     jobs = Collections.unmodifiableMap(new TreeMap<>(jobs));
+    services = Collections.unmodifiableMap(new TreeMap<>(services));
+  }
+
+  /** With the default metric names, and the same settings for all services. */
+  public MonitoringProfile(
+      Mode mode,
+      Duration evaluationInterval,
+      JobSettings global,
+      Map<ScrapeJob, JobSettings> jobs,
+      Optional<SourceText> source) {
+    this(mode, evaluationInterval, global, jobs, source, Map.of(), MetricSettings.DEFAULT);
   }
 
   /**
@@ -81,12 +97,23 @@ public record MonitoringProfile(
   }
 
   MonitoringProfile withSource(Optional<SourceText> other) {
-    return new MonitoringProfile(mode, evaluationInterval, global, jobs, other);
+    return new MonitoringProfile(mode, evaluationInterval, global, jobs, other, services, metrics);
   }
 
   /** The same profile in another PromQL mode. */
   public MonitoringProfile withMode(Mode other) {
-    return new MonitoringProfile(other, evaluationInterval, global, jobs, source);
+    return new MonitoringProfile(other, evaluationInterval, global, jobs, source, services, metrics);
+  }
+
+  /** The default profile with the metric names of this one, which belong to the processes. */
+  public MonitoringProfile onlyMetrics() {
+    return new MonitoringProfile(
+        DEFAULT.mode, DEFAULT.evaluationInterval, JobSettings.NONE, Map.of(), Optional.empty(), Map.of(), metrics);
+  }
+
+  /** The services that it has settings or bindings for. */
+  public List<String> namedServices() {
+    return Stream.concat(services.keySet().stream(), metrics.namedServices()).distinct().toList();
   }
 
   /** The effective settings of a job, before relabeling. */
@@ -112,6 +139,9 @@ public record MonitoringProfile(
   /** The longest scrape interval of any job. */
   public Duration longestScrapeInterval() {
     return Duration.ofNanos(
-        ScrapeJob.all().stream().mapToLong(each -> job(each).intervalNanos()).max().orElseThrow());
+        Stream.concat(
+                ScrapeJob.all().stream().map(this::job),
+                services.values().stream().filter(each -> each.interval().isPresent()))
+            .mapToLong(JobSettings::intervalNanos).max().orElseThrow());
   }
 }

@@ -1,5 +1,9 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.observe.telemetry.AnchoredRegex;
+
+import com.google.re2j.Pattern;
+
 import dev.skew.kernel.text.YamlNodes;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +21,10 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 record ParsedShape<V>(String description, Function<String, V> parse, Function<V, String> render)
     implements Shape<V> {
   static final Shape<String> TEXT = new ParsedShape<>("text", text -> text, text -> text);
+
+  /** An RE2 expression that must match a whole value. */
+  static final Shape<Pattern> REGEX =
+      new ParsedShape<>("text", text -> AnchoredRegex.compile(text, true), regex -> "");
 
   private static final int MAX_LENGTH = 4_096;
 

@@ -18,12 +18,14 @@ import java.util.stream.Stream;
 
 /** The fields of a monitoring profile. Keys are spelled as in a Prometheus configuration. */
 final class ProfileTable {
+  private static final int MAX_SERVICES = 50;
+
   private static final Shape<Duration> PERIOD = duration(DiscoveredTarget::interval);
   private static final Shape<MonitoringProfile> BUILT_IN =
       new ParsedShape<>("a built-in profile name", ProfileTable::builtIn, profile -> "");
 
   private static final Field<JobSettings, String> NAME =
-      Field.of("job_name", Scalars.text(200), JobSettings::name, "Value of the job label.");
+      Field.of("job_name", Scalars.text(200), JobSettings::name, "Value of the job label; may contain `${service}`.");
   private static final Field<JobSettings, Optional<Duration>> INTERVAL =
       Field.of(
           "scrape_interval",
@@ -82,10 +84,23 @@ final class ProfileTable {
           PERIOD,
           MonitoringProfile::evaluationInterval,
           "Default interval of rule groups and subqueries, 1s to 1h.");
+  private static final Shape<JobSettings> JOB = jobShape();
+  private static final Field<MonitoringProfile, Map<String, JobSettings>> SERVICES =
+      Field.of(
+          "services",
+          new MapShape<>(Scalars.name("a service name"), JOB),
+          MonitoringProfile::services,
+          "The job name or the settings of the instances of each service.");
+  private static final Field<MonitoringProfile, MetricSettings> METRICS =
+      Field.of(
+          "metrics",
+          new MetricsShape(),
+          MonitoringProfile::metrics,
+          "Presets and bindings that [name the metrics of services](../docs/signals.md).");
   private static final Field<MonitoringProfile, Map<ScrapeJob, JobSettings>> JOBS =
       Field.of(
           "jobs",
-          new MapShape<>(Shapes.choice(ScrapeJob.all(), ScrapeJob::label), jobShape()),
+          new MapShape<>(Shapes.choice(ScrapeJob.all(), ScrapeJob::label), JOB),
           MonitoringProfile::jobs,
           "The name or the settings of each job.");
 
@@ -132,11 +147,11 @@ final class ProfileTable {
         ObjectShape.of(
                 "monitoring-profile",
                 MonitoringProfile.DEFAULT,
-                "Job names, target labels and scrape settings.")
+                "Job names, target labels, scrape settings and metric names.")
             .with(EXTENDS, MODE, EVALUATION);
     SHARED.forEach(field -> shape.with(field.in(MonitoringProfile::global)));
     return shape
-        .with(JOBS)
+        .with(JOBS, SERVICES, METRICS)
         .reserve("global", "move its keys to the top level of the profile")
         .reserve(
             "scrape_configs", "put each job under jobs, as in jobs: {etcd: {job_name: kube-etcd}}")
@@ -169,7 +184,9 @@ final class ProfileTable {
         values.isGiven(EVALUATION) ? values.get(EVALUATION) : base.evaluationInterval(),
         settings("", values).over(base.global()),
         jobs,
-        Optional.empty());
+        Optional.empty(),
+        values.get(SERVICES),
+        values.get(METRICS));
   }
 
   private static void checkJobs(Values values) {
@@ -178,20 +195,34 @@ final class ProfileTable {
       values.reject(TIMEOUT, "must not exceed scrape_interval");
       return;
     }
-    checkNames(profile.global(), profile.mode(), values::reject);
-    for (ScrapeJob job : profile.jobs().keySet()) {
-      if (profile.job(job).timeoutNanos() > profile.job(job).intervalNanos()) {
-        values.reject(JOBS, job.label() + ": scrape_timeout must not exceed scrape_interval");
-      }
+    if (profile.namedServices().size() > MAX_SERVICES) {
+      values.reject("a profile can name at most " + MAX_SERVICES + " services; use ${service} instead");
     }
-    profile
-        .jobs()
-        .forEach(
-            (job, own) ->
-                checkNames(
-                    own,
-                    profile.mode(),
-                    message -> values.reject(JOBS, job.label() + ": " + message)));
+    checkNames(profile.global(), profile.mode(), values::reject);
+    profile.jobs().forEach((job, own) ->
+      checkJob(own, profile.job(job), profile.mode(), message -> values.reject(JOBS, job.label() + ": " + message)));
+    for (ScrapeJob job : ScrapeJob.ofServices()) {
+      profile.services().forEach(
+          (name, own) ->
+              checkJob(
+                  own,
+                  own.over(profile.job(job)),
+                  profile.mode(),
+                  message -> values.reject(SERVICES, name + ": " + message)));
+    }
+  }
+
+  private static void checkJob(
+      JobSettings own, JobSettings effective, Mode mode, Consumer<String> reject) {
+    if (effective.timeoutNanos() > effective.intervalNanos()) {
+      reject.accept("scrape_timeout must not exceed scrape_interval");
+    }
+    try {
+      DiscoveredTarget.checkJobName(own.name());
+    } catch (IllegalArgumentException e) {
+      reject.accept(String.valueOf(e.getMessage()));
+    }
+    checkNames(own, mode, reject);
   }
 
   private static void checkNames(JobSettings settings, Mode mode, Consumer<String> reject) {

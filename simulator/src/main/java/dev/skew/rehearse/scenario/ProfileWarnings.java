@@ -1,5 +1,7 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.kernel.text.Suggestions;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.DiscoveredTarget.Resolved;
@@ -16,7 +18,7 @@ public final class ProfileWarnings {
 
   /** At most one message per job and cause. */
   public static List<String> of(Scenario scenario) {
-    List<DiscoveredTarget> all = DiscoveredTarget.of(scenario.topology());
+    List<DiscoveredTarget> all = DiscoveredTarget.of(scenario);
     List<String> warnings = new ArrayList<>();
     Set<Labels> seen = new HashSet<>();
     for (ScrapeJob job : ScrapeJob.all()) {
@@ -24,6 +26,12 @@ public final class ProfileWarnings {
       ofJob(targets, scenario.monitoring(), seen)
           .forEach(
               message -> warnings.add("monitoring profile, job " + job.label() + ": " + message));
+    }
+    List<String> services = scenario.machinery().services().serviceNames();
+    for (String name : scenario.monitoring().namedServices()) {
+      if (!services.isEmpty() && !services.contains(name)) {
+        warnings.add("monitoring profile: the scenario has no service " + name + Suggestions.hint(name, services));
+      }
     }
     return warnings;
   }
@@ -64,7 +72,7 @@ public final class ProfileWarnings {
 
   private static List<String> missingMetaLabels(
       DiscoveredTarget target, MonitoringProfile profile) {
-    JobSettings settings = profile.job(target.job());
+    JobSettings settings = target.settings(profile);
     Set<String> missing = new TreeSet<>();
     settings.relabeling().forEach(step -> missing.addAll(step.sourceLabels()));
     settings.relabeling().forEach(step -> missing.remove(step.targetLabel()));

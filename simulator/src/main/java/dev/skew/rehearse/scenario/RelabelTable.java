@@ -34,7 +34,7 @@ final class RelabelTable {
   private static final Field<RelabelConfig, Pattern> REGEX =
       Field.of(
           "regex",
-          new ParsedShape<>("text", text -> AnchoredRegex.compile(text, true), regex -> ""),
+          ParsedShape.REGEX,
           RelabelConfig::regex,
           "RE2 expression that must match the whole input (default: `(.*)`).");
   private static final Field<RelabelConfig, Integer> MODULUS =

@@ -17,6 +17,9 @@ public record ScrapeJob(String label, int port, String pattern) implements Compa
   public static final ScrapeJob KUBE_STATE =
       new ScrapeJob("kube-state-metrics", 8080, "kube.?state|^ksm$");
 
+  /** The probes of all probers, each of which is a target. */
+  public static final ScrapeJob BLACKBOX = new ScrapeJob("blackbox", 9115, "black.?box|^probe");
+
   private static final List<ScrapeJob> ALL = list();
 
   private static List<ScrapeJob> list() {
@@ -26,11 +29,17 @@ public record ScrapeJob(String label, int port, String pattern) implements Compa
             each -> all.add(new ScrapeJob(each.name(), each.metricsPort(), each.jobPattern())));
     all.add(CLIENT);
     all.add(KUBE_STATE);
+    all.add(BLACKBOX);
     return List.copyOf(all);
   }
 
   public static List<ScrapeJob> all() {
     return ALL;
+  }
+
+  /** The jobs whose targets are instances of named services. */
+  public static List<ScrapeJob> ofServices() {
+    return SystemSchema.all().stream().filter(SystemSchema::runsServices).map(each -> named(each.name())).toList();
   }
 
   public static ScrapeJob named(String label) {

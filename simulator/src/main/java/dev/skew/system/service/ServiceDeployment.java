@@ -1,5 +1,10 @@
 package dev.skew.system.service;
 
+import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import dev.skew.rehearse.monitor.SignalSource;
+
 import dev.skew.kernel.RandomSource;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
@@ -34,7 +39,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The services of one run. */
-final class ServiceDeployment extends Deployment {
+final class ServiceDeployment extends Deployment implements SignalSource {
 
   private final ServiceGraph graph;
   private final ServiceObservation services;
@@ -138,7 +143,21 @@ final class ServiceDeployment extends Deployment {
 
   @Override
   public Exporter exporter(Cluster.Host host, MachineClock clock) {
-    return new ServiceExporter(host.handle(), clock);
+    return new ServiceExporter(host.handle(), clock, graph);
+  }
+
+  @Override
+  public void collect(Cluster.Host host, MachineClock clock, SignalSink sink) {
+    if (host.handle().process() instanceof ServiceServer server) {
+      server.node().collect(clock.virtualNanos(), sink);
+      Version initial = cluster.scenario().topology().nodes().get(host.id().index()).version();
+      sink.value(Signal.BUILD_INFO, List.of(server.deployedVersion().orElse(initial).toString()), 1);
+    }
+  }
+
+  @Override
+  public PossibleSignals possibleSignals(String service) {
+    return ServiceSignals.possible(graph, service);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.skew.system.service;
 
+import dev.skew.world.application.Kind;
+import dev.skew.world.service.ServiceGraph;
+
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.exporter.ProcessMetrics;
@@ -18,17 +21,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Exports the metrics of a service instance: OpenTelemetry for its server, Envoy for its traffic
- * and resilience4j (through Micrometer) for its breakers.
+ * Exports the metrics of a service instance whose names are fixed: those of its process and, for an
+ * application server, of Envoy for its traffic and resilience4j (through Micrometer) for its breakers.
  */
 final class ServiceExporter implements Exporter {
-
-  static final Metric SERVER_DURATION =
-      Metric.histogram(
-          "http_server_request_duration_seconds",
-          "Duration of server requests, from arrival to response.");
-  static final Metric SERVER_ACTIVE =
-      Metric.gauge("http_server_active_requests", "Number of requests in progress or queued.");
 
   static final Metric BREAKER_STATE =
       Metric.gauge(
@@ -50,14 +46,12 @@ final class ServiceExporter implements Exporter {
           "resilience4j_circuitbreaker_not_permitted_calls_total",
           "Total number of calls rejected by the circuit breaker.");
 
-  private static final ResponseCodes CODES =
-      new ResponseCodes(Labels.EMPTY, "http_response_status_code");
-
   private static final String[] STATES = {
     "closed", "open", "half_open", "disabled", "forced_open", "metrics_only"
   };
 
   private final NodeHandle handle;
+  private final ServiceGraph graph;
   private final ProcessMetrics process;
   private final MachineClock clock;
   private final Map<String, Callee> callees = new HashMap<>(); // never iterated
@@ -84,7 +78,8 @@ final class ServiceExporter implements Exporter {
     }
   }
 
-  public ServiceExporter(NodeHandle handle, MachineClock clock) {
+  ServiceExporter(NodeHandle handle, MachineClock clock, ServiceGraph graph) {
+    this.graph = graph;
     this.handle = handle;
     this.clock = clock;
     this.process = new ProcessMetrics(handle, clock);
@@ -95,20 +90,22 @@ final class ServiceExporter implements Exporter {
     if (handle.process() instanceof ServiceServer server) {
       MetricWriter page = new MetricWriter(sink);
       process.collect(page);
-      collectServer(page, server.node());
-      EnvoyListenerMetrics.collect(page, server);
-      for (Dependency dependency : server.node().dependencies()) {
-        Callee callee = callees.computeIfAbsent(dependency.settings().name().to(), Callee::new);
-        callee.envoy.collect(page, dependency, server.connections(), clock.virtualNanos());
-        collectBreaker(page, callee, dependency);
+      if (graph.application().kindOf(server.node().service()) instanceof Kind.Plain) {
+        collectTraffic(page, server);
       }
     }
   }
 
-  private static void collectServer(MetricWriter page, ServiceNode node) {
-    page.count(SERVER_ACTIVE, node.inHand() + node.queueLength());
-    for (Status status : ResponseCodes.STATUSES) {
-      page.histogramIfAny(SERVER_DURATION, CODES.of(status), node.counters().durations(status));
+  private void collectTraffic(MetricWriter page, ServiceServer server) {
+    EnvoyListenerMetrics.collect(page, server);
+    for (Dependency dependency : server.node().dependencies()) {
+      String name = dependency.settings().name().to();
+      Callee callee = callees.computeIfAbsent(name, Callee::new);
+      // A data store has no instances in the graph, and its driver bypasses the proxy.
+      if (!graph.instancesOf(name).isEmpty()) {
+        callee.envoy.collect(page, dependency, server.connections(), clock.virtualNanos());
+      }
+      collectBreaker(page, callee, dependency);
     }
   }
 

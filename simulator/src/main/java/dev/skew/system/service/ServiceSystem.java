@@ -1,5 +1,7 @@
 package dev.skew.system.service;
 
+import dev.skew.world.application.Kind;
+
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.Trace;
@@ -102,15 +104,11 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   @Override
   public List<Labels> failureSeries(Scenario scenario, String node) {
     List<Labels> series = new ArrayList<>();
-    for (String code : List.of("500", "503", "504")) {
-      FailureSeries.addHistogram(
-          series,
-          "http_server_request_duration_seconds",
-          Labels.of("http_response_status_code", code),
-          scenario);
-    }
-    for (CallGraph.Call edge : scenario.machinery().services().edges()) {
-      if (edge.from().equals(ServicePlan.serviceOf(node))) {
+    CallGraph graph = scenario.machinery().services();
+    for (CallGraph.Call edge : graph.edges()) {
+      if (edge.from().equals(ServicePlan.serviceOf(node))
+          && graph.application().kindOf(edge.from()) instanceof Kind.Plain
+          && graph.serviceNames().contains(edge.to())) {
         series.addAll(new EnvoyClusterMetrics(edge.to()).failureSeries());
       }
     }

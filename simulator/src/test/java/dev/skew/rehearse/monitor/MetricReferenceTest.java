@@ -1,5 +1,9 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.observe.binding.Binding;
+import dev.skew.rehearse.scenario.MetricSettings;
+import dev.skew.rehearse.scenario.Model;
+
 import static dev.skew.rehearse.simulation.TestScenarios.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,8 +52,10 @@ class MetricReferenceTest {
           new Section("kube-state-metrics", "kube_.*"),
           new Section("mysqld_exporter", "mysql_(?!slave_lag_seconds).*"),
           new Section("Quorum store", "(cassandra|jvm)_.*"),
-          new Section("Services", "(envoy|http_server|resilience4j)_.*"),
+          new Section("Services", "(app|db_client|envoy|http_server|messaging|resilience4j)_.*"),
           new Section("Clients", "http_client_.*"),
+          new Section("Ingresses and probes", "(nginx|ingress|probe)_.*"),
+          new Section("Caches, queues and jobs", "(cache|queue|job)_.*"),
           new Section("Custom metrics", ".*"));
 
   /** The metrics that the operations pages query, except {@code up}. */
@@ -81,6 +87,15 @@ class MetricReferenceTest {
       scrape.samples().values().stream().flatMap(List::stream).forEach(MetricReferenceTest::add);
     }
     addDeclared();
+    addBound();
+  }
+
+  /** Adds the default presets, since the reference cluster lacks most kinds of components. */
+  private static void addBound() {
+    for (Binding each : MetricSettings.DEFAULT.bindingsOf("", Model.DEFAULT)) {
+      seen.putIfAbsent(each.name(), new Metric(each.name(), Metric.Type.valueOf(each.form().name()), each.help()));
+      labels.computeIfAbsent(each.name(), key -> new TreeSet<>()).addAll(each.labels().keySet());
+    }
   }
 
   /** Adds metrics that these scrapes lack: those of Kubernetes and of other failures. */

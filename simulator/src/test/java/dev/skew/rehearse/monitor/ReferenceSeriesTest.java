@@ -1,5 +1,8 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.rehearse.scenario.MetricSettings;
+import dev.skew.rehearse.scenario.Model;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.observe.telemetry.Labels;
@@ -30,7 +33,12 @@ class ReferenceSeriesTest {
   @Test
   void resourceListsWhatTheReferenceClusterExports() throws IOException {
     Map<String, Set<String>> lines = new TreeMap<>();
+    List<String> bound =
+        MetricSettings.DEFAULT.bindingsOf("", Model.DEFAULT).stream().flatMap(each -> each.sampleNames().stream()).toList();
     for (Labels series : RunCoverage.series(run(ReferenceSeries.scenario()))) {
+      if (series.get("job").equals("service") && bound.contains(series.metric())) {
+        continue;
+      }
       Labels own = series.without(List.of(Labels.NAME, "job", "instance", "region"));
       String listed =
           Stream.concat(Stream.of("le", "state"), own.names().stream())

@@ -29,6 +29,27 @@ class MonitoringProfileTest {
       jobs: {etcd: {scrape_timeout: 20s}} | etcd: scrape_timeout
       labels: {pod: "${nod}"} | did you mean node
       {promql_mode: 2, labels: {a.b: c}} | invalid label name
+      jobs: {etcd: "${node}"} | the only placeholder of a job name
+      services: {web: {scrape_timeout: 20s}} | web: scrape_timeout
+      metrics: [micrometre] | did you mean micrometer
+      metrics: [grpc, {preset: grpc, services: [web]}] | metrics[1]: the preset grpc is listed twice
+      metrics: [{name: a, signal: pool_activ}] | did you mean pool_active
+      metrics: [{name: a.b, signal: pool_max}] | invalid metric name
+      metrics: [{name: up, signal: pool_max}] | up is reserved
+      metrics: [{name: a, signal: pool_max, type: counter}] | must be gauge for pool_max
+      metrics: [{name: a, signal: pool_max, unit: milliseconds}] | has no unit
+      metrics: [{name: a, signal: pool_timeouts, flag: zero}] | only a gauge
+      metrics: [{name: a, signal: pool_max, labels: [pol]}] | did you mean pool
+      metrics: [{name: a, signal: pool_max, labels: {le: x}}] | le is reserved
+      metrics: [{name: a, signal: pool_max, labels: {p: $pool}}] | write an attribute as in
+      metrics: [{name: a, signal: pool_max, where: {status: x}}] | has no attribute "status"
+      metrics: [{name: a_count, signal: request_duration}] | adds the suffix itself; use a
+      metrics: [{name: a_total, signal: request_duration, buckets: [1]}] | a counter has no buckets
+      metrics: [{name: a, signal: request_duration, buckets: [2, 1]}] | ascending order
+      metrics: [{name: a, signal: call_duration, labels: {b: {from: c, always: [d]}}}] | not in a histogram
+      metrics: [{name: a, signal: pool_max}, {name: a, signal: pool_max}] | same signal twice
+      metrics: [{name: a, signal: pool_max}, {name: a, signal: pool_idle, labels: [pool]}] | already bound
+      metrics: [{name: http_server_request_duration_seconds_sum, signal: pool_max}] | already has the series
       scrape_configs: [] | put each job under jobs
       relabel_configs: [{action: kep}] | did you mean keep
       relabel_configs: [{replacement: x}] | target_label is required

@@ -1,0 +1,77 @@
+package dev.skew.observe.binding;
+
+import java.util.ArrayList;
+import java.util.function.Function;
+
+import java.util.Collection;
+import dev.skew.world.meter.Durations;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import java.util.stream.Stream;
+import static dev.skew.kernel.Checks.check;
+
+/** Series of signals that a process could report, for checking rules before they have occurred. */
+public final class PossibleSignals {
+
+  /** The errors of an attempt that got no response. */
+  private static final List<String> CONNECTION_ERRORS = List.of("timeout", "connection", "dns");
+
+  private final Map<Signal, Set<List<String>>> series = new EnumMap<>(Signal.class);
+
+  /** Adds every combination of the values of the signal's attributes, which are given in order. */
+  @SafeVarargs
+  public final void add(Signal signal, Collection<String>... values) {
+    check(values.length == signal.attributes().size(), "%s has %s", signal, signal.attributes());
+    List<Collection<String>> columns = new ArrayList<>();
+    for (Collection<String> column : values) {
+      columns.add(column);
+    }
+    add(signal, attribute -> columns.get(signal.attributes().indexOf(attribute)));
+  }
+
+  /** The same, with the values of each attribute by its name. */
+  public void add(Signal signal, Function<String, Collection<String>> valuesOf) {
+    List<List<String>> rows = List.of(List.of());
+    for (String attribute : signal.attributes()) {
+      Collection<String> column = valuesOf.apply(attribute);
+      rows =
+          rows.stream()
+              .flatMap(
+                  row -> column.stream().map(v -> Stream.concat(row.stream(), Stream.of(v)).toList()))
+              .toList();
+    }
+    series.computeIfAbsent(signal, key -> new LinkedHashSet<>()).addAll(rows);
+  }
+
+  /** Adds the calls to services that end with one of these statuses, or without a response. */
+  public void addCalls(Collection<String> peers, Collection<String> statuses) {
+    add(Signal.CALL_DURATION, peers, statuses, List.of(""));
+    add(Signal.CALL_DURATION, peers, List.of(""), CONNECTION_ERRORS);
+  }
+
+  /** Adds the queries of data stores, with every outcome. */
+  public void addQueries(Collection<String> peers) {
+    add(Signal.QUERY_DURATION, peers, List.of("read", "write"), List.of("", "error"));
+    add(Signal.QUERY_DURATION, peers, List.of("read", "write"), CONNECTION_ERRORS);
+  }
+
+  /** Reports each series with the value 0. */
+  public void collect(SignalSink sink) {
+    Durations none = new Durations();
+    series.forEach(
+        (signal, rows) -> {
+          for (List<String> row : rows) {
+            if (signal.type() == Signal.Type.HISTOGRAM) {
+              sink.durations(signal, row, none);
+            } else {
+              sink.value(signal, row, 0);
+            }
+          }
+        });
+  }
+}

@@ -1,0 +1,75 @@
+package dev.skew.rehearse.monitor;
+
+import java.util.ArrayList;
+import dev.skew.observe.binding.BoundExporter;
+import java.util.function.Consumer;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.world.meter.Durations;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.observe.telemetry.Labels;
+import java.util.List;
+import dev.skew.observe.telemetry.Metric;
+import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+
+/** The metrics that a profile's bindings give a target. */
+final class BoundSeries {
+
+  private BoundSeries() {}
+
+  /** The signals of a probe belong to the target of its URL, and all others to the process. */
+  static Exporter exporter(Scenario scenario, DiscoveredTarget target, Consumer<SignalSink> source) {
+    return new BoundExporter(
+        scenario.monitoring().metrics().bindingsOf(target.service(), scenario.model()),
+        target.service(),
+        target.node(),
+        sink -> source.accept(new ProbeFilter(target.probe().url(), sink)));
+  }
+
+  /** The series that these signals would have, without target labels. */
+  static List<Labels> of(Scenario scenario, DiscoveredTarget target, PossibleSignals signals) {
+    boolean isV3 = scenario.monitoring().mode() == Mode.V3;
+    List<Labels> series = new ArrayList<>();
+    exporter(scenario, target, signals::collect)
+        .collect(
+            new MetricSink() {
+              @Override
+              public void sample(Metric metric, Labels labels, double value) {
+                series.add(labels.with(Labels.NAME, metric.name()));
+              }
+
+              @Override
+              public void histogram(
+                  Metric metric, Labels labels, double[] bounds, long[] counts, double sum) {
+                FailureSeries.addHistogram(series, metric.name(), labels, bounds, isV3);
+              }
+            });
+    return series;
+  }
+
+  private record ProbeFilter(String url, SignalSink sink) implements SignalSink {
+
+    @Override
+    public void value(Signal signal, List<String> attributes, double value) {
+      if (keeps(signal, attributes)) {
+        sink.value(signal, attributes, value);
+      }
+    }
+
+    @Override
+    public void durations(Signal signal, List<String> attributes, Durations durations) {
+      if (keeps(signal, attributes)) {
+        sink.durations(signal, attributes, durations);
+      }
+    }
+
+    private boolean keeps(Signal signal, List<String> attributes) {
+      int index = signal.attributes().indexOf("target");
+      return url.equals(index < 0 ? "" : attributes.get(index));
+    }
+  }
+}

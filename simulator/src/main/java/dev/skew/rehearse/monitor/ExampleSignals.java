@@ -1,0 +1,63 @@
+package dev.skew.rehearse.monitor;
+
+import java.util.List;
+import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.world.meter.Signal;
+
+/** Every signal with typical attributes, for checking rules without a scenario. */
+final class ExampleSignals {
+
+  private static final List<String> FAILURES = List.of("200", "500", "503", "504");
+  private static final List<String> STATUSES =
+      List.of("200", "302", "400", "401", "403", "404", "429", "500", "502", "503", "504");
+  private static final String VERSION = "v2.1.0";
+  static final String URL = "https://example.com";
+
+  private ExampleSignals() {}
+
+  /** The signals of a service that only calls other services. */
+  static PossibleSignals ofCaller(List<String> peers) {
+    PossibleSignals signals = new PossibleSignals();
+    signals.add(Signal.REQUEST_DURATION, List.of(""), List.of(""), FAILURES);
+    signals.addCalls(peers, FAILURES);
+    signals.add(Signal.BUILD_INFO, List.of(VERSION));
+    for (Signal signal : Signal.values()) {
+      if (signal.attributes().isEmpty()) {
+        signals.add(signal);
+      }
+    }
+    return signals;
+  }
+
+  /** The signals of all kinds of components together. */
+  static PossibleSignals ofAll(List<String> peers, List<String> stores) {
+    PossibleSignals signals = ofCaller(peers);
+    signals.addCalls(peers.subList(0, 1), STATUSES);
+    signals.addQueries(stores);
+    for (Signal signal : Signal.values()) {
+      if (!signal.attributes().contains("peer")) {
+        signals.add(signal, attribute -> valuesOf(signal, attribute, peers.get(0), stores));
+      }
+    }
+    return signals;
+  }
+
+  private static List<String> valuesOf(
+      Signal signal, String attribute, String peer, List<String> stores) {
+    return switch (attribute) {
+      case "method" -> List.of("GET", "POST");
+      case "route", "path" -> List.of("/");
+      case "status" -> STATUSES;
+      case "pool" -> stores;
+      case "host" -> List.of("example.com");
+      case "backend" -> List.of(peer);
+      case "server" -> List.of(peer + "-0");
+      case "result" ->
+          signal == Signal.CACHE_LOOKUPS ? List.of("hit", "miss") : List.of("success", "failure");
+      case "partition" -> List.of("0");
+      case "target" -> List.of(URL);
+      case "version" -> List.of(VERSION);
+      default -> List.of("example");
+    };
+  }
+}

@@ -1,0 +1,16 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.world.meter.SignalSink;
+
+/** A deployment whose processes report signals, which the monitoring profile exports as metrics. */
+public interface SignalSource {
+
+  /** Reports the current series of a machine's process; none while it is down. */
+  void collect(Cluster.Host host, MachineClock clock, SignalSink sink);
+
+  /** The series that an instance of a service may report later, such as those of an error. */
+  PossibleSignals possibleSignals(String service);
+}

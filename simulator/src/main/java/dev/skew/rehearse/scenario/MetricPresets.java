@@ -1,0 +1,55 @@
+package dev.skew.rehearse.scenario;
+
+import java.util.ArrayList;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.binding.Binding;
+import dev.skew.kernel.text.BundledText;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import dev.skew.kernel.text.Problems;
+import java.util.stream.Stream;
+import dev.skew.kernel.text.YamlTree;
+
+import java.util.concurrent.ConcurrentHashMap;
+import org.snakeyaml.engine.v2.nodes.Node;
+
+/** The built-in lists of bindings, each read from {@code /presets} on first use. */
+public final class MetricPresets {
+
+  /** The presets that apply unless a profile restricts them. */
+  public static final List<String> DEFAULTS =
+      List.of("opentelemetry", "ingress-nginx", "blackbox", "generic");
+
+  public static final List<String> NAMES =
+      Stream.concat(DEFAULTS.stream(), Stream.of("micrometer", "prometheus", "grpc", "haproxy"))
+          .toList();
+
+  private static final Map<String, List<Binding>> CACHE = new ConcurrentHashMap<>();
+
+  private MetricPresets() {}
+
+  /** The bindings of one of the {@link #NAMES}. */
+  public static List<Binding> bindingsOf(String name) {
+    return CACHE.computeIfAbsent(name, MetricPresets::read);
+  }
+
+  private static List<Binding> read(String name) {
+    Problems problems = new Problems(name);
+    String text = BundledText.read(MetricPresets.class, "/presets/" + name + ".yml");
+    Node root = YamlTree.read(text, new YamlTree.Kind("a preset", "bindings"), problems);
+    List<MetricSettings.Entry> entries =
+        root == null
+            ? null
+            : Shapes.list(BindingTable.BINDING, 1, 100)
+                .read(root, new Place(problems, new ArrayList<>()), null);
+    try {
+      problems.throwIfAny();
+    } catch (BadFileException e) {
+      throw new IllegalStateException("invalid built-in preset: " + e.getMessage(), e);
+    }
+    return Objects.requireNonNull(entries).stream()
+        .flatMap(entry -> entry.bindings().stream())
+        .toList();
+  }
+}

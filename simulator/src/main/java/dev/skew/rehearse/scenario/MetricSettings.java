@@ -1,0 +1,112 @@
+package dev.skew.rehearse.scenario;
+
+import java.util.ArrayList;
+import dev.skew.observe.binding.Binding;
+import java.util.Collections;
+import java.util.HashSet;
+import dev.skew.observe.exporter.InHouseExporter;
+import java.util.List;
+import java.util.Map;
+import dev.skew.observe.telemetry.Metric;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+
+/**
+ * The metric names of services: the default presets, and what a profile adds to them. Its type is
+ * not part of the Java API.
+ */
+public record MetricSettings(List<Entry> entries) {
+
+  public static final MetricSettings DEFAULT = new MetricSettings(List.of());
+
+  /** The metrics that services have in the models without application metrics. */
+  private static final Set<String> RELEASED =
+      Set.of("http_server_active_requests", "http_server_request_duration_seconds");
+
+  /** The prefix of a custom metric whose name a binding has taken. */
+  static final String DISPLACED = "custom_";
+
+  /**
+   * A preset, or one binding of the profile itself.
+   *
+   * @param preset its name; empty for an own binding
+   * @param services those that it applies to; empty for all
+   */
+  public record Entry(String preset, List<Binding> bindings, Optional<List<String>> services) {
+
+    static Entry of(String preset) {
+      return new Entry(preset, MetricPresets.bindingsOf(preset), Optional.empty());
+    }
+
+    boolean isOwn() {
+      return preset.isEmpty();
+    }
+
+    boolean appliesTo(String service) {
+      return services.map(names -> names.contains(service)).orElse(true);
+    }
+
+    boolean sharesServiceWith(Entry other) {
+      return services
+          .map(names -> names.stream().anyMatch(other::appliesTo))
+          .orElse(other.services.map(names -> !names.isEmpty()).orElse(true));
+    }
+  }
+
+  public MetricSettings {
+    entries = List.copyOf(entries);
+  }
+
+  /** The bindings of a service. An own binding replaces the metric of the same name in a preset. */
+  public List<Binding> bindingsOf(String service, Model model) {
+    List<Binding> own = bindings(entries, entry -> entry.isOwn() && entry.appliesTo(service));
+    List<Binding> all = new ArrayList<>(bindings(implicitEntries(), entry -> true));
+    all.removeIf(each -> !model.hasApplicationMetrics() && !RELEASED.contains(each.name()));
+    all.addAll(bindings(entries, entry -> !entry.isOwn() && entry.appliesTo(service)));
+    all.removeIf(each -> own.stream().anyMatch(other -> other.name().equals(each.name())));
+    all.addAll(own);
+    return all;
+  }
+
+  /** The default presets that the profile does not list itself. */
+  List<Entry> implicitEntries() {
+    return MetricPresets.DEFAULTS.stream()
+        .filter(name -> entries.stream().noneMatch(entry -> entry.preset().equals(name)))
+        .map(Entry::of)
+        .toList();
+  }
+
+  /** The services that entries are restricted to. */
+  Stream<String> namedServices() {
+    return entries.stream().flatMap(entry -> entry.services().orElse(List.of()).stream());
+  }
+
+  /**
+   * The new names of the series of {@linkplain InHouseExporter custom metrics} that would otherwise
+   * be mixed with those of a binding, and of their families.
+   */
+  public Map<String, String> displacedNames() {
+    Set<String> bound = new HashSet<>();
+    bindings(entries, entry -> true).forEach(each -> bound.addAll(each.sampleNames()));
+    Map<String, String> renamed = new TreeMap<>();
+    for (Metric metric : InHouseExporter.METRICS) {
+      List<String> names =
+          (metric.type() == Metric.Type.HISTOGRAM
+                  ? Stream.of("", "_bucket", "_sum", "_count")
+                  : Stream.of(""))
+              .map(suffix -> metric.name() + suffix)
+              .toList();
+      if (!Collections.disjoint(bound, names)) {
+        names.forEach(name -> renamed.put(name, DISPLACED + name));
+      }
+    }
+    return renamed;
+  }
+
+  private static List<Binding> bindings(List<Entry> from, Predicate<Entry> filter) {
+    return from.stream().filter(filter).flatMap(entry -> entry.bindings().stream()).toList();
+  }
+}

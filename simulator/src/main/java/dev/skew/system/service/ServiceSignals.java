@@ -1,0 +1,113 @@
+package dev.skew.system.service;
+
+import dev.skew.world.application.Application;
+import dev.skew.world.service.EdgeSettings;
+import dev.skew.world.application.Endpoint;
+import dev.skew.world.application.Kind;
+import java.util.List;
+import dev.skew.world.topology.NodeId;
+import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.world.application.ScheduledJob;
+import dev.skew.world.service.ServiceGraph;
+import java.util.Set;
+import dev.skew.world.meter.Signal;
+import java.util.TreeSet;
+
+/** The series of signals that appear with their first event, such as those of an error status. */
+final class ServiceSignals {
+
+  /** The statuses that any service can answer with. */
+  private static final List<String> STATUSES = List.of("200", "500", "503", "504");
+
+  private static final List<String> RESULTS = List.of("success", "failure");
+
+  private final ServiceGraph graph;
+  private final Application application;
+  private final PossibleSignals signals = new PossibleSignals();
+
+  private ServiceSignals(ServiceGraph graph) {
+    this.graph = graph;
+    this.application = graph.application();
+  }
+
+  /** The series that an instance of a service can have. */
+  static PossibleSignals possible(ServiceGraph graph, String service) {
+    ServiceSignals all = new ServiceSignals(graph);
+    Kind kind = graph.application().kindOf(service);
+    if (kind instanceof Kind.Ingress ingress) {
+      ingress.routes().forEach(route -> all.addRoute(ingress, route));
+    } else if (kind instanceof Kind.Plain) {
+      all.addRequests(service);
+      all.addCalls(service);
+      all.addBackgroundWork(service);
+    }
+    return all.signals;
+  }
+
+  private void addRequests(String service) {
+    if (application.endpointsOf(service).isEmpty()) {
+      signals.add(Signal.REQUEST_DURATION, List.of(""), List.of(""), statusesOf(service));
+    }
+    for (Endpoint each : application.endpointsOf(service)) {
+      signals.add(
+          Signal.REQUEST_DURATION, List.of(each.method()), List.of(each.path()), statusesOf(service));
+    }
+  }
+
+  private void addCalls(String service) {
+    for (EdgeSettings edge : graph.edgesFrom(service)) {
+      String peer = edge.name().to();
+      if (graph.instancesOf(peer).isEmpty()) {
+        signals.addQueries(List.of(peer));
+      } else {
+        signals.addCalls(List.of(peer), statusesOf(peer));
+      }
+    }
+  }
+
+  private void addBackgroundWork(String service) {
+    application
+        .components()
+        .forEach(
+            (name, component) -> {
+              if (component.kind() instanceof Kind.MessageQueue queue
+                  && queue.consumer().equals(service)) {
+                signals.add(Signal.MESSAGE_DURATION, List.of(name), RESULTS);
+              }
+              if (name.equals(service)) {
+                List<String> jobs = component.jobs().stream().map(ScheduledJob::name).toList();
+                signals.add(Signal.JOB_RUNS, jobs, RESULTS);
+                signals.add(Signal.JOB_LAST_SUCCESS, jobs);
+                signals.add(Signal.JOB_LAST_DURATION, jobs);
+              }
+            });
+  }
+
+  private void addRoute(Kind.Ingress ingress, Kind.Route route) {
+    List<String> backend = List.of(route.to());
+    List<String> servers = graph.instancesOf(route.to()).stream().map(NodeId::name).toList();
+    List<String> methods =
+        application.endpointsOf(route.to()).stream().map(Endpoint::method).toList();
+    Set<String> statuses = statusesOf(route.to());
+    signals.add(Signal.INGRESS_SERVER_RESPONSES, backend, servers, statuses);
+    statuses.add("502");
+    signals.add(
+        Signal.INGRESS_DURATION,
+        List.of(ingress.host()),
+        List.of(route.path()),
+        backend,
+        methods.isEmpty() ? List.of("GET", "POST") : methods,
+        statuses);
+  }
+
+  private Set<String> statusesOf(String service) {
+    Set<String> statuses = new TreeSet<>(STATUSES);
+    for (Endpoint endpoint : application.endpointsOf(service)) {
+      endpoint.statuses().keySet().forEach(code -> statuses.add(code.toString()));
+    }
+    if (application.kindOf(service) instanceof Kind.External) {
+      statuses.add("429");
+    }
+    return statuses;
+  }
+}
