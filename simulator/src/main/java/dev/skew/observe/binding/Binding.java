@@ -1,16 +1,15 @@
 package dev.skew.observe.binding;
 
+import com.google.re2j.Pattern;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.world.meter.Signal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.stream.IntStream;
-import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 import java.util.Map;
-import dev.skew.world.meter.Signal;
 import java.util.TreeMap;
-
-import com.google.re2j.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Exports a signal as a metric. Bindings with the same name form one metric, and series with the

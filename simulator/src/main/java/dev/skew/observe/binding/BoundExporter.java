@@ -1,19 +1,19 @@
 package dev.skew.observe.binding;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import dev.skew.world.meter.Durations;
-import java.util.EnumMap;
 import dev.skew.observe.telemetry.Exporter;
-import java.util.HashMap;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.world.meter.Durations;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.skew.observe.telemetry.MetricSink;
 import java.util.Objects;
-import dev.skew.world.meter.Signal;
-import dev.skew.world.meter.SignalSink;
+import java.util.function.Consumer;
 
 /** Exports the signals of one process through bindings. Labels are computed once per series. */
 public final class BoundExporter implements Exporter {

@@ -1,11 +1,11 @@
 package dev.skew.observe.binding;
 
-import java.util.Arrays;
-import dev.skew.world.meter.Durations;
 import dev.skew.observe.telemetry.Labels;
-import java.util.Map;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.world.meter.Durations;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** One exported metric, which gathers the series of its bindings during a scrape. */

@@ -1,19 +1,19 @@
 package dev.skew.observe.binding;
 
-import java.util.ArrayList;
-import java.util.function.Function;
+import static dev.skew.kernel.Checks.check;
 
-import java.util.Collection;
 import dev.skew.world.meter.Durations;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import dev.skew.world.meter.Signal;
-import dev.skew.world.meter.SignalSink;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import static dev.skew.kernel.Checks.check;
 
 /** Series of signals that a process could report, for checking rules before they have occurred. */
 public final class PossibleSignals {
@@ -42,7 +42,8 @@ public final class PossibleSignals {
       rows =
           rows.stream()
               .flatMap(
-                  row -> column.stream().map(v -> Stream.concat(row.stream(), Stream.of(v)).toList()))
+                  row ->
+                      column.stream().map(v -> Stream.concat(row.stream(), Stream.of(v)).toList()))
               .toList();
     }
     series.computeIfAbsent(signal, key -> new LinkedHashSet<>()).addAll(rows);

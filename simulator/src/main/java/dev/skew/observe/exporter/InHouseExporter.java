@@ -1,7 +1,5 @@
 package dev.skew.observe.exporter;
 
-import java.util.List;
-
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -9,6 +7,7 @@ import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.workload.ClientCounters;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -39,7 +38,8 @@ public final class InHouseExporter implements Exporter {
           "request_outcomes_total",
           "Total number of attempts that ended, by outcome: success, timeout or failure.");
 
-  public static final List<Metric> METRICS = List.of(REQUESTS, DURATION, TIMEOUT, TIMEOUTS, SENT, RECEIVED);
+  public static final List<Metric> METRICS =
+      List.of(REQUESTS, DURATION, TIMEOUT, TIMEOUTS, SENT, RECEIVED);
 
   private static final double NANOS_PER_SECOND = 1e9;
 

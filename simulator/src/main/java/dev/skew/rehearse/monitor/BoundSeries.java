@@ -1,20 +1,20 @@
 package dev.skew.rehearse.monitor;
 
-import java.util.ArrayList;
 import dev.skew.observe.binding.BoundExporter;
-import java.util.function.Consumer;
-import dev.skew.rehearse.scenario.DiscoveredTarget;
-import dev.skew.world.meter.Durations;
+import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
-import java.util.List;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
-import dev.skew.observe.promql.Mode;
-import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.world.meter.Durations;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** The metrics that a profile's bindings give a target. */
 final class BoundSeries {
@@ -22,7 +22,8 @@ final class BoundSeries {
   private BoundSeries() {}
 
   /** The signals of a probe belong to the target of its URL, and all others to the process. */
-  static Exporter exporter(Scenario scenario, DiscoveredTarget target, Consumer<SignalSink> source) {
+  static Exporter exporter(
+      Scenario scenario, DiscoveredTarget target, Consumer<SignalSink> source) {
     return new BoundExporter(
         scenario.monitoring().metrics().bindingsOf(target.service(), scenario.model()),
         target.service(),

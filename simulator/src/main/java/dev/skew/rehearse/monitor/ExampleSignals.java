@@ -1,8 +1,8 @@
 package dev.skew.rehearse.monitor;
 
-import java.util.List;
 import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.meter.Signal;
+import java.util.List;
 
 /** Every signal with typical attributes, for checking rules without a scenario. */
 final class ExampleSignals {

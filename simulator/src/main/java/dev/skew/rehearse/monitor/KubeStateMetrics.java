@@ -1,11 +1,10 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.scenario.DiscoveredTarget;
-
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.topology.NodeId;
@@ -35,7 +34,8 @@ final class KubeStateMetrics implements Exporter {
   static List<Labels> failureSeries(Scenario scenario) {
     List<Labels> series = new ArrayList<>();
     for (Topology.Node machine : scenario.topology().nodes()) {
-      if (!machine.roleName().equals(Topology.CLIENT) && DiscoveredTarget.isMonitored(scenario, machine)) {
+      if (!machine.roleName().equals(Topology.CLIENT)
+          && DiscoveredTarget.isMonitored(scenario, machine)) {
         series.addAll(new KubeNodeMetrics(machine.id(), machine.roleName()).failureSeries());
         series.addAll(new KubePodMetrics(new KubePod(machine)).failureSeries());
       }

@@ -1,8 +1,7 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.scenario.DiscoveredTarget;
-
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
@@ -39,7 +38,8 @@ public final class KubernetesApi implements Onlooker {
     this.cluster = cluster;
     Map<String, List<KubePod>> owned = new LinkedHashMap<>();
     for (Topology.Node machine : cluster.scenario().topology().nodes()) {
-      if (cluster.handle(machine.id()) != null && DiscoveredTarget.isMonitored(cluster.scenario(), machine)) {
+      if (cluster.handle(machine.id()) != null
+          && DiscoveredTarget.isMonitored(cluster.scenario(), machine)) {
         KubeNode node = new KubeNode(machine, cluster);
         nodes.add(node);
         owned.computeIfAbsent(node.pod().owner(), name -> new ArrayList<>()).add(node.pod());

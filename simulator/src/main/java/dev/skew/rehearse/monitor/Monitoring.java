@@ -1,8 +1,5 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.scenario.DiscoveredTarget;
-import dev.skew.observe.binding.PossibleSignals;
-
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
@@ -14,6 +11,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleStatus;
+import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.exposition.MetricsPage;
 import dev.skew.observe.exposition.TextFormat;
@@ -33,6 +31,7 @@ import dev.skew.observe.telemetry.TargetStatus;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.template.TemplateFacts.Server;
 import dev.skew.rehearse.scenario.BuiltInQueries;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;

@@ -1,8 +1,5 @@
 package dev.skew.rehearse.monitor;
 
-import java.util.stream.Collectors;
-import dev.skew.rehearse.scenario.SystemSchema;
-
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.LintContext;
@@ -18,6 +15,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.simulation.SystemFactory;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
@@ -26,11 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The series of a cluster with every simulated system, including those that appear only during a
- * failure. They are read from a resource that a test generates, so no simulation is needed. Those of signals come from the bindings of the profile.
+ * failure. They are read from a resource that a test generates, so no simulation is needed. Those
+ * of signals come from the bindings of the profile.
  */
 public final class ReferenceSeries {
 
@@ -126,15 +126,30 @@ public final class ReferenceSeries {
    */
   private static List<DiscoveredTarget> targets(MonitoringProfile profile) {
     List<DiscoveredTarget> targets = new ArrayList<>(DiscoveredTarget.of(SCENARIO));
-    DiscoveredTarget entry = targets.stream().filter(ReferenceSeries::isEntry).findFirst().orElseThrow();
+    DiscoveredTarget entry =
+        targets.stream().filter(ReferenceSeries::isEntry).findFirst().orElseThrow();
     for (String name : profile.namedServices()) {
       if (!SERVICES.contains(name)) {
         targets.add(
-            new DiscoveredTarget(entry.job(), name + "-0", entry.role(), entry.region(), entry.port(), name, DiscoveredTarget.Probe.NONE));
+            new DiscoveredTarget(
+                entry.job(),
+                name + "-0",
+                entry.role(),
+                entry.region(),
+                entry.port(),
+                name,
+                DiscoveredTarget.Probe.NONE));
       }
     }
     targets.add(
-        new DiscoveredTarget(ScrapeJob.BLACKBOX, entry.node(), entry.role(), entry.region(), ScrapeJob.BLACKBOX.port(), entry.service(), new DiscoveredTarget.Probe(ExampleSignals.URL, "")));
+        new DiscoveredTarget(
+            ScrapeJob.BLACKBOX,
+            entry.node(),
+            entry.role(),
+            entry.region(),
+            ScrapeJob.BLACKBOX.port(),
+            entry.service(),
+            new DiscoveredTarget.Probe(ExampleSignals.URL, "")));
     for (ScrapeJob job : ScrapeJob.all()) {
       if (targets.stream().noneMatch(each -> each.job().equals(job))) {
         targets.add(

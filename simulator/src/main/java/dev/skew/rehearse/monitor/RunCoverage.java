@@ -1,12 +1,11 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.scenario.ScrapeJob;
-
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.meter.SignalSink;
 
 /** A deployment whose processes report signals, which the monitoring profile exports as metrics. */

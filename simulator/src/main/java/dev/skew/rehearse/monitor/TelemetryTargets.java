@@ -1,20 +1,19 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.telemetry.Metric;
-import dev.skew.observe.telemetry.MetricSink;
-import dev.skew.rehearse.scenario.Topology;
-
 import dev.skew.observe.exporter.ClientExporter;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.telemetry.Exporter;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
+import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.rehearse.cluster.ClientProcess;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -63,7 +62,8 @@ public final class TelemetryTargets {
    *     exporter has
    */
   public static List<ScrapeTarget> of(Cluster cluster, boolean includeCustom) {
-    return candidates(cluster, includeCustom, cluster.scenario().monitoring().onlyMetrics()).stream()
+    return candidates(cluster, includeCustom, cluster.scenario().monitoring().onlyMetrics())
+        .stream()
         .filter(each -> each.isListed().getAsBoolean())
         .map(Candidate::target)
         .toList();
@@ -77,7 +77,8 @@ public final class TelemetryTargets {
       Cluster.Host host = cluster.hostIfMachine(node.id());
       if (host != null) {
         MachineClock clock = new MachineClock(cluster.queue(), cluster.clocks().of(host.id()));
-        DiscoveredTarget.of(cluster.scenario(), node).forEach(each -> targets.add(each, host, clock));
+        DiscoveredTarget.of(cluster.scenario(), node)
+            .forEach(each -> targets.add(each, host, clock));
       }
     }
     cluster.clientProcesses().forEach(targets::addClient);
@@ -111,7 +112,9 @@ public final class TelemetryTargets {
       if (system instanceof SignalSource source) {
         exporters.add(
             BoundSeries.exporter(
-                cluster.scenario().withMonitoring(profile), target, sink -> source.collect(host, clock, sink)));
+                cluster.scenario().withMonitoring(profile),
+                target,
+                sink -> source.collect(host, clock, sink)));
       }
       response =
           system.hasSidecarExporter() ? ScrapeResponses::ofSidecar : ScrapeResponses::ofProcess;
@@ -128,7 +131,10 @@ public final class TelemetryTargets {
     if (job.equals(ScrapeJob.NODE)) {
       return () -> true;
     }
-    return target.settings(profile).staticTargets().orElse(cluster.scenario().model().hasStaticTargets(job))
+    return target
+            .settings(profile)
+            .staticTargets()
+            .orElse(cluster.scenario().model().hasStaticTargets(job))
         ? staticLists.computeIfAbsent(job, each -> new StaticTargets(cluster)).add(node)
         : () -> !cluster.isOutside(node);
   }
@@ -156,11 +162,7 @@ public final class TelemetryTargets {
             : join(
                 new ClientExporter(client.counters(), destination),
                 InHouseExporter.ofClient(client.counters(), client.workload(), destination));
-    add(
-        discovered(client),
-        exporter,
-        () -> ScrapeResponses.IMMEDIATE,
-        () -> true);
+    add(discovered(client), exporter, () -> ScrapeResponses.IMMEDIATE, () -> true);
   }
 
   /** Combines a standard exporter with a custom one, if custom metrics are enabled. */
@@ -177,7 +179,11 @@ public final class TelemetryTargets {
   private DiscoveredTarget discovered(ClientProcess client) {
     FaultTargets.Member member = cluster.members().get(client.address().index());
     return new DiscoveredTarget(
-        ScrapeJob.CLIENT, client.address().name(), member.role(), member.region().name(), ScrapeJob.CLIENT.port() + client.place());
+        ScrapeJob.CLIENT,
+        client.address().name(),
+        member.role(),
+        member.region().name(),
+        ScrapeJob.CLIENT.port() + client.place());
   }
 
   /** Moves custom metrics out of the way of bindings that have the same name. */
@@ -189,12 +195,14 @@ public final class TelemetryTargets {
     }
 
     @Override
-    public void histogram(Metric metric, Labels labels, double[] bounds, long[] counts, double sum) {
+    public void histogram(
+        Metric metric, Labels labels, double[] bounds, long[] counts, double sum) {
       sink.histogram(renamed(metric), labels, bounds, counts, sum);
     }
 
     private Metric renamed(Metric metric) {
-      return new Metric(names.getOrDefault(metric.name(), metric.name()), metric.type(), metric.help());
+      return new Metric(
+          names.getOrDefault(metric.name(), metric.name()), metric.type(), metric.help());
     }
   }
 

@@ -1,19 +1,20 @@
 package dev.skew.rehearse.scenario;
 
+import com.google.re2j.Pattern;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.binding.LabelRule;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.TreeMap;
-import dev.skew.kernel.text.YamlNodes;
-
-import com.google.re2j.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** The labels of a binding: a list of attributes that keep their names, or a rule for each label. */
+/**
+ * The labels of a binding: a list of attributes that keep their names, or a rule for each label.
+ */
 final class BindingLabelsShape implements Shape<Map<String, LabelRule>> {
 
   private static final Shape<String> LABEL =
@@ -23,7 +24,8 @@ final class BindingLabelsShape implements Shape<Map<String, LabelRule>> {
   private static final Shape<String> TEMPLATE =
       new ParsedShape<>("text", BindingLabelsShape::template, text -> text);
   private static final Field<LabelRule, String> FROM =
-      Field.required("from", TEMPLATE, LabelRule::template, "Text with attributes, such as `\"${status}\"`.");
+      Field.required(
+          "from", TEMPLATE, LabelRule::template, "Text with attributes, such as `\"${status}\"`.");
   private static final Field<LabelRule, Map<Pattern, String>> MAP =
       Field.of(
           "map",

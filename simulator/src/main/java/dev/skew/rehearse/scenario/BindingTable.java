@@ -1,26 +1,23 @@
 package dev.skew.rehearse.scenario;
 
-import org.snakeyaml.engine.v2.nodes.Node;
-
-import dev.skew.observe.telemetry.AnchoredRegex;
-import dev.skew.observe.binding.Binding;
-import dev.skew.observe.exporter.InHouseExporter;
-import dev.skew.observe.binding.LabelRule;
-import dev.skew.observe.telemetry.Labels;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.skew.world.meter.Signal;
+import com.google.re2j.Pattern;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
-
-import com.google.re2j.Pattern;
+import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.Binding.Flag;
 import dev.skew.observe.binding.Binding.Form;
 import dev.skew.observe.binding.Binding.Unit;
+import dev.skew.observe.binding.LabelRule;
+import dev.skew.observe.exporter.InHouseExporter;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.MetricSettings.Entry;
+import dev.skew.world.meter.Signal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The fields of a binding, which gives a signal a metric name. */
 final class BindingTable {
@@ -69,7 +66,10 @@ final class BindingTable {
           "RE2 expressions that attributes must match.");
   private static final Field<Entry, Unit> UNIT =
       Field.of(
-          "unit", choice(Unit.values()), entry -> Unit.SECONDS, "Unit of durations and timestamps.");
+          "unit",
+          choice(Unit.values()),
+          entry -> Unit.SECONDS,
+          "Unit of durations and timestamps.");
   private static final Field<Entry, List<Double>> BUCKETS =
       Field.of(
           "buckets",
@@ -159,7 +159,8 @@ final class BindingTable {
     if (values.get(FLAG) != Flag.NONE && form != Form.GAUGE) {
       values.reject(FLAG, "only a gauge can be a flag; remove it");
     }
-    long prefilled = values.get(LABELS).values().stream().filter(rule -> !rule.always().isEmpty()).count();
+    long prefilled =
+        values.get(LABELS).values().stream().filter(rule -> !rule.always().isEmpty()).count();
     if (prefilled > (form == Form.HISTOGRAM ? 0 : 1)) {
       values.reject(LABELS, "always is allowed for one label, and not in a histogram");
     }
@@ -199,8 +200,7 @@ final class BindingTable {
     }
 
     @Override
-    public @Nullable List<Double> read(
-        Node node, Place place, @Nullable List<Double> base) {
+    public @Nullable List<Double> read(Node node, Place place, @Nullable List<Double> base) {
       List<Double> bounds = syntax().read(node, place, null);
       if (bounds != null && !bounds.stream().sorted().distinct().toList().equals(bounds)) {
         place.problem(node, "must be in ascending order, without duplicates");

@@ -72,13 +72,14 @@ public final class BuiltInQueries {
   }
 
   /**
-   * Renames jobs, labels and custom metrics and widens rate windows to two scrapes, in an expression or a rule
-   * file.
+   * Renames jobs, labels and custom metrics and widens rate windows to two scrapes, in an
+   * expression or a rule file.
    */
   public String adapt(String text) {
     String renamed =
         renameJobs(
-            NAME.matcher(text).replaceAll(match -> displacedNames.getOrDefault(match.group(), "$0")));
+            NAME.matcher(text)
+                .replaceAll(match -> displacedNames.getOrDefault(match.group(), "$0")));
     for (Map.Entry<String, List<String>> each : EXPORTER_LABELS.entrySet()) {
       renamed = renameLabel(renamed, each.getKey(), each.getValue());
     }

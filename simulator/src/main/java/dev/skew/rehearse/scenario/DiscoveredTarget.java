@@ -1,7 +1,5 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.world.application.Kind;
-
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
@@ -10,6 +8,7 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.relabel.RelabelConfig;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.TargetConfig;
+import dev.skew.world.application.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +31,8 @@ public record DiscoveredTarget(
   private static final String TIMEOUT = "__scrape_timeout__";
   private static final String KUBERNETES = "__meta_kubernetes_";
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^}]*)}");
-  private static final List<String> PLACEHOLDERS = List.of("node", "role", "region", "job", "port", "service");
+  private static final List<String> PLACEHOLDERS =
+      List.of("node", "role", "region", "job", "port", "service");
   private static final String SERVICE = "${service}";
   private static final long MAX_MILLIS = 3_600_000;
 
@@ -65,7 +65,8 @@ public record DiscoveredTarget(
   /** The labels that it has without a profile. */
   public Labels defaultLabels() {
     String instance = probe.url().isEmpty() ? address() : probe.url();
-    return Labels.of("job", job.label(), "instance", instance, "region", region, "prober", probe.prober());
+    return Labels.of(
+        "job", job.label(), "instance", instance, "region", region, "prober", probe.prober());
   }
 
   /** Its settings in a profile, before relabeling. */
@@ -161,8 +162,7 @@ public record DiscoveredTarget(
     Labels.of("job", job.label(), "node", node, "role", role, "region", region, "service", service)
         .forEach((label, value) -> labels.putIfAbsent("__meta_skew_" + label, value));
     labels.putIfAbsent(KUBERNETES + "namespace", labels.getOrDefault("namespace", "default"));
-    labels.putIfAbsent(
-        KUBERNETES + "service_name", labels.getOrDefault("service", name));
+    labels.putIfAbsent(KUBERNETES + "service_name", labels.getOrDefault("service", name));
     labels.putIfAbsent(KUBERNETES + "pod_name", labels.getOrDefault("pod", node));
     labels.putIfAbsent(
         KUBERNETES + "pod_container_name", labels.getOrDefault("container", job.label()));
@@ -264,7 +264,13 @@ public record DiscoveredTarget(
 
   private static DiscoveredTarget on(Topology.Node node, ScrapeJob job, Probe probe) {
     return new DiscoveredTarget(
-        job, node.id().name(), node.roleName(), node.region().name(), job.port(), serviceOf(node), probe);
+        job,
+        node.id().name(),
+        node.roleName(),
+        node.region().name(),
+        job.port(),
+        serviceOf(node),
+        probe);
   }
 
   private static List<String> probedUrls(Scenario scenario, Topology.Node node) {

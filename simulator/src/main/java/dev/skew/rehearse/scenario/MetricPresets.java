@@ -1,17 +1,16 @@
 package dev.skew.rehearse.scenario;
 
-import java.util.ArrayList;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.binding.Binding;
 import dev.skew.kernel.text.BundledText;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.observe.binding.Binding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import dev.skew.kernel.text.Problems;
-import java.util.stream.Stream;
-import dev.skew.kernel.text.YamlTree;
-
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The built-in lists of bindings, each read from {@code /presets} on first use. */

@@ -1,18 +1,18 @@
 package dev.skew.rehearse.scenario;
 
-import java.util.ArrayList;
 import dev.skew.observe.binding.Binding;
+import dev.skew.observe.exporter.InHouseExporter;
+import dev.skew.observe.telemetry.Metric;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import dev.skew.observe.exporter.InHouseExporter;
 import java.util.List;
 import java.util.Map;
-import dev.skew.observe.telemetry.Metric;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The metric names of services: the default presets, and what a profile adds to them. Its type is

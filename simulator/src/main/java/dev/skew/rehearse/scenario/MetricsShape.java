@@ -1,15 +1,14 @@
 package dev.skew.rehearse.scenario;
 
-import java.util.ArrayList;
+import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.binding.Binding;
+import dev.skew.rehearse.scenario.MetricSettings.Entry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.stream.Stream;
-import dev.skew.kernel.text.YamlNodes;
-
-import dev.skew.rehearse.scenario.MetricSettings.Entry;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
@@ -62,9 +61,14 @@ final class MetricsShape implements DerivedShape<MetricSettings> {
       return null;
     }
 
-    int buckets = entries.stream().flatMap(entry -> entry.bindings().stream()).mapToInt(each -> each.buckets().size()).sum();
+    int buckets =
+        entries.stream()
+            .flatMap(entry -> entry.bindings().stream())
+            .mapToInt(each -> each.buckets().size())
+            .sum();
     if (buckets > MAX_BUCKETS) {
-      place.problem(node, "must have at most %d buckets in total, got %d".formatted(MAX_BUCKETS, buckets));
+      place.problem(
+          node, "must have at most %d buckets in total, got %d".formatted(MAX_BUCKETS, buckets));
       return null;
     }
 
@@ -131,7 +135,9 @@ final class MetricsShape implements DerivedShape<MetricSettings> {
     boolean isDuplicate =
         one.signal() == other.signal()
             && one.labels().equals(other.labels())
-            && (one.where().isEmpty() || other.where().isEmpty() || one.where().equals(other.where()));
+            && (one.where().isEmpty()
+                || other.where().isEmpty()
+                || one.where().equals(other.where()));
     return isDuplicate
         ? Optional.of(one.name() + " is bound to the same signal twice; remove one")
         : Optional.empty();
@@ -146,7 +152,8 @@ final class MetricsShape implements DerivedShape<MetricSettings> {
           node instanceof MappingNode map
               && map.getValue().stream()
                   .map(tuple -> tuple.getKeyNode())
-                  .noneMatch(key -> YamlNodes.isText(key) && YamlNodes.text(key).equals(PRESET.key()));
+                  .noneMatch(
+                      key -> YamlNodes.isText(key) && YamlNodes.text(key).equals(PRESET.key()));
       return (isBinding ? BindingTable.BINDING : PRESET_ENTRY).read(node, place, null);
     }
 

@@ -1,7 +1,5 @@
 package dev.skew.rehearse.scenario;
 
-import java.util.stream.Stream;
-
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.Problems;
@@ -18,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
@@ -102,13 +101,20 @@ public record MonitoringProfile(
 
   /** The same profile in another PromQL mode. */
   public MonitoringProfile withMode(Mode other) {
-    return new MonitoringProfile(other, evaluationInterval, global, jobs, source, services, metrics);
+    return new MonitoringProfile(
+        other, evaluationInterval, global, jobs, source, services, metrics);
   }
 
   /** The default profile with the metric names of this one, which belong to the processes. */
   public MonitoringProfile onlyMetrics() {
     return new MonitoringProfile(
-        DEFAULT.mode, DEFAULT.evaluationInterval, JobSettings.NONE, Map.of(), Optional.empty(), Map.of(), metrics);
+        DEFAULT.mode,
+        DEFAULT.evaluationInterval,
+        JobSettings.NONE,
+        Map.of(),
+        Optional.empty(),
+        Map.of(),
+        metrics);
   }
 
   /** The services that it has settings or bindings for. */
@@ -142,6 +148,8 @@ public record MonitoringProfile(
         Stream.concat(
                 ScrapeJob.all().stream().map(this::job),
                 services.values().stream().filter(each -> each.interval().isPresent()))
-            .mapToLong(JobSettings::intervalNanos).max().orElseThrow());
+            .mapToLong(JobSettings::intervalNanos)
+            .max()
+            .orElseThrow());
   }
 }

@@ -1,10 +1,8 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.observe.telemetry.AnchoredRegex;
-
 import com.google.re2j.Pattern;
-
 import dev.skew.kernel.text.YamlNodes;
+import dev.skew.observe.telemetry.AnchoredRegex;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

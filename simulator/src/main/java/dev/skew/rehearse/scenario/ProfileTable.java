@@ -25,7 +25,11 @@ final class ProfileTable {
       new ParsedShape<>("a built-in profile name", ProfileTable::builtIn, profile -> "");
 
   private static final Field<JobSettings, String> NAME =
-      Field.of("job_name", Scalars.text(200), JobSettings::name, "Value of the job label; may contain `${service}`.");
+      Field.of(
+          "job_name",
+          Scalars.text(200),
+          JobSettings::name,
+          "Value of the job label; may contain `${service}`.");
   private static final Field<JobSettings, Optional<Duration>> INTERVAL =
       Field.of(
           "scrape_interval",
@@ -196,19 +200,29 @@ final class ProfileTable {
       return;
     }
     if (profile.namedServices().size() > MAX_SERVICES) {
-      values.reject("a profile can name at most " + MAX_SERVICES + " services; use ${service} instead");
+      values.reject(
+          "a profile can name at most " + MAX_SERVICES + " services; use ${service} instead");
     }
     checkNames(profile.global(), profile.mode(), values::reject);
-    profile.jobs().forEach((job, own) ->
-      checkJob(own, profile.job(job), profile.mode(), message -> values.reject(JOBS, job.label() + ": " + message)));
+    profile
+        .jobs()
+        .forEach(
+            (job, own) ->
+                checkJob(
+                    own,
+                    profile.job(job),
+                    profile.mode(),
+                    message -> values.reject(JOBS, job.label() + ": " + message)));
     for (ScrapeJob job : ScrapeJob.ofServices()) {
-      profile.services().forEach(
-          (name, own) ->
-              checkJob(
-                  own,
-                  own.over(profile.job(job)),
-                  profile.mode(),
-                  message -> values.reject(SERVICES, name + ": " + message)));
+      profile
+          .services()
+          .forEach(
+              (name, own) ->
+                  checkJob(
+                      own,
+                      own.over(profile.job(job)),
+                      profile.mode(),
+                      message -> values.reject(SERVICES, name + ": " + message)));
     }
   }
 

@@ -1,8 +1,7 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.Suggestions;
-
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.DiscoveredTarget.Resolved;
 import java.util.ArrayList;
@@ -30,7 +29,10 @@ public final class ProfileWarnings {
     List<String> services = scenario.machinery().services().serviceNames();
     for (String name : scenario.monitoring().namedServices()) {
       if (!services.isEmpty() && !services.contains(name)) {
-        warnings.add("monitoring profile: the scenario has no service " + name + Suggestions.hint(name, services));
+        warnings.add(
+            "monitoring profile: the scenario has no service "
+                + name
+                + Suggestions.hint(name, services));
       }
     }
     return warnings;

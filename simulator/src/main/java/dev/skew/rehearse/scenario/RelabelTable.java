@@ -5,7 +5,6 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.relabel.RelabelConfig;
 import dev.skew.observe.relabel.RelabelConfig.Action;
-import dev.skew.observe.telemetry.AnchoredRegex;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

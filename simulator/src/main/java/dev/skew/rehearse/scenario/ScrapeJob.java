@@ -39,7 +39,10 @@ public record ScrapeJob(String label, int port, String pattern) implements Compa
 
   /** The jobs whose targets are instances of named services. */
   public static List<ScrapeJob> ofServices() {
-    return SystemSchema.all().stream().filter(SystemSchema::runsServices).map(each -> named(each.name())).toList();
+    return SystemSchema.all().stream()
+        .filter(SystemSchema::runsServices)
+        .map(each -> named(each.name()))
+        .toList();
   }
 
   public static ScrapeJob named(String label) {

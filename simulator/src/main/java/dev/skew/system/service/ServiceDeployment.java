@@ -1,17 +1,14 @@
 package dev.skew.system.service;
 
-import dev.skew.observe.binding.PossibleSignals;
-import dev.skew.world.meter.Signal;
-import dev.skew.world.meter.SignalSink;
-import dev.skew.rehearse.monitor.SignalSource;
-
 import dev.skew.kernel.RandomSource;
+import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.monitor.SignalSource;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Topology;
@@ -23,6 +20,8 @@ import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.fault.Mitigation;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
 import dev.skew.world.network.Latency;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.service.ServiceEvent;
@@ -151,7 +150,8 @@ final class ServiceDeployment extends Deployment implements SignalSource {
     if (host.handle().process() instanceof ServiceServer server) {
       server.node().collect(clock.virtualNanos(), sink);
       Version initial = cluster.scenario().topology().nodes().get(host.id().index()).version();
-      sink.value(Signal.BUILD_INFO, List.of(server.deployedVersion().orElse(initial).toString()), 1);
+      sink.value(
+          Signal.BUILD_INFO, List.of(server.deployedVersion().orElse(initial).toString()), 1);
     }
   }
 

@@ -1,8 +1,5 @@
 package dev.skew.system.service;
 
-import dev.skew.world.application.Kind;
-import dev.skew.world.service.ServiceGraph;
-
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.exporter.ProcessMetrics;
@@ -10,19 +7,20 @@ import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.world.application.Kind;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.service.CallCounters;
 import dev.skew.world.service.CallCounters.Counter;
 import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.Dependency;
-import dev.skew.world.service.ServiceNode;
-import dev.skew.world.service.Status;
+import dev.skew.world.service.ServiceGraph;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * Exports the metrics of a service instance whose names are fixed: those of its process and, for an
- * application server, of Envoy for its traffic and resilience4j (through Micrometer) for its breakers.
+ * application server, of Envoy for its traffic and resilience4j (through Micrometer) for its
+ * breakers.
  */
 final class ServiceExporter implements Exporter {
 

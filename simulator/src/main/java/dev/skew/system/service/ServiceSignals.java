@@ -1,16 +1,16 @@
 package dev.skew.system.service;
 
+import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.application.Application;
-import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.application.Endpoint;
 import dev.skew.world.application.Kind;
-import java.util.List;
-import dev.skew.world.topology.NodeId;
-import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.application.ScheduledJob;
-import dev.skew.world.service.ServiceGraph;
-import java.util.Set;
 import dev.skew.world.meter.Signal;
+import dev.skew.world.service.EdgeSettings;
+import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** The series of signals that appear with their first event, such as those of an error status. */
@@ -50,7 +50,10 @@ final class ServiceSignals {
     }
     for (Endpoint each : application.endpointsOf(service)) {
       signals.add(
-          Signal.REQUEST_DURATION, List.of(each.method()), List.of(each.path()), statusesOf(service));
+          Signal.REQUEST_DURATION,
+          List.of(each.method()),
+          List.of(each.path()),
+          statusesOf(service));
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.skew.system.service;
 
-import dev.skew.world.application.Kind;
-
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.Trace;
@@ -11,7 +9,6 @@ import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.rehearse.monitor.FailureSeries;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
@@ -26,6 +23,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.world.application.Kind;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.service.ServiceEvent;

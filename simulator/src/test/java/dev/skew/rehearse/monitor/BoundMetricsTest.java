@@ -1,14 +1,15 @@
 package dev.skew.rehearse.monitor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.skew.observe.telemetry.Labels;
-import java.util.List;
-import java.util.function.Predicate;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import org.junit.jupiter.api.Test;
 import dev.skew.rehearse.simulation.TestScenarios;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 
 class BoundMetricsTest {
 
@@ -43,9 +44,14 @@ class BoundMetricsTest {
   @Test
   void aBindingDisplacesTheCustomMetricOfItsName() {
     String builtIn =
-        NAMED.monitoring().builtInQueries().adapt("http_request_duration_seconds_count{destination=\"orders\"}");
+        NAMED
+            .monitoring()
+            .builtInQueries()
+            .adapt("http_request_duration_seconds_count{destination=\"orders\"}");
 
-    assertThat(NAMED.series("http_request_duration_seconds_count", 40)).hasSize(2).allMatch(each -> each.has("code"));
+    assertThat(NAMED.series("http_request_duration_seconds_count", 40))
+        .hasSize(2)
+        .allMatch(each -> each.has("code"));
     assertThat(NAMED.sum(builtIn, 40)).isPositive();
   }
 
@@ -64,7 +70,8 @@ class BoundMetricsTest {
 
   @Test
   void theMetricsPageOfAProcessHasTheNamesOfTheProfile() {
-    assertThat(NAMED.monitoring().exporterPage("web-0:8080").orElseThrow()).contains("http_requests_total{code=\"200\"}");
+    assertThat(NAMED.monitoring().exporterPage("web-0:8080").orElseThrow())
+        .contains("http_requests_total{code=\"200\"}");
   }
 
   @Test
@@ -78,8 +85,11 @@ class BoundMetricsTest {
 
   @Test
   void warnsAboutAServiceThatTheScenarioLacks() {
-    assertThat(ProfileWarnings.of(TestScenarios.read(SCENARIO + "monitoring: { services: { order: a } }")))
-        .containsExactly("monitoring profile: the scenario has no service order; did you mean orders?");
+    assertThat(
+            ProfileWarnings.of(
+                TestScenarios.read(SCENARIO + "monitoring: { services: { order: a } }")))
+        .containsExactly(
+            "monitoring profile: the scenario has no service order; did you mean orders?");
   }
 
   private static String hash(String scenario) {

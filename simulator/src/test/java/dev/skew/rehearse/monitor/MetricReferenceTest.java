@@ -1,17 +1,16 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.observe.binding.Binding;
-import dev.skew.rehearse.scenario.MetricSettings;
-import dev.skew.rehearse.scenario.Model;
-
 import static dev.skew.rehearse.simulation.TestScenarios.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.skew.observe.binding.Binding;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
+import dev.skew.rehearse.scenario.MetricSettings;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -93,7 +92,9 @@ class MetricReferenceTest {
   /** Adds the default presets, since the reference cluster lacks most kinds of components. */
   private static void addBound() {
     for (Binding each : MetricSettings.DEFAULT.bindingsOf("", Model.DEFAULT)) {
-      seen.putIfAbsent(each.name(), new Metric(each.name(), Metric.Type.valueOf(each.form().name()), each.help()));
+      seen.putIfAbsent(
+          each.name(),
+          new Metric(each.name(), Metric.Type.valueOf(each.form().name()), each.help()));
       labels.computeIfAbsent(each.name(), key -> new TreeSet<>()).addAll(each.labels().keySet());
     }
   }

@@ -1,12 +1,11 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.scenario.MetricSettings;
-import dev.skew.rehearse.scenario.Model;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Series;
+import dev.skew.rehearse.scenario.MetricSettings;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -34,7 +33,9 @@ class ReferenceSeriesTest {
   void resourceListsWhatTheReferenceClusterExports() throws IOException {
     Map<String, Set<String>> lines = new TreeMap<>();
     List<String> bound =
-        MetricSettings.DEFAULT.bindingsOf("", Model.DEFAULT).stream().flatMap(each -> each.sampleNames().stream()).toList();
+        MetricSettings.DEFAULT.bindingsOf("", Model.DEFAULT).stream()
+            .flatMap(each -> each.sampleNames().stream())
+            .toList();
     for (Labels series : RunCoverage.series(run(ReferenceSeries.scenario()))) {
       if (series.get("job").equals("service") && bound.contains(series.metric())) {
         continue;

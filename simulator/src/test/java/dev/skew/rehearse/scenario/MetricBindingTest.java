@@ -1,20 +1,20 @@
 package dev.skew.rehearse.scenario;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.BoundExporter;
-import java.util.function.Consumer;
-import dev.skew.observe.telemetry.Exporter;
-import java.util.List;
 import dev.skew.observe.exposition.MetricsPage;
+import dev.skew.observe.exposition.TextFormat;
+import dev.skew.observe.telemetry.Exporter;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import dev.skew.world.meter.Signals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.skew.observe.exposition.TextFormat;
 
 class MetricBindingTest {
 
@@ -26,7 +26,8 @@ class MetricBindingTest {
     request("POST", "200", 4);
     request("POST", "503", 1);
 
-    assertThat(page("{name: shop_requests_total, signal: request_duration, labels: [status]}", "shop"))
+    assertThat(
+            page("{name: shop_requests_total, signal: request_duration, labels: [status]}", "shop"))
         .containsExactly(
             "shop_requests_total{status=\"200\"} 7", "shop_requests_total{status=\"503\"} 1");
   }
@@ -51,9 +52,16 @@ class MetricBindingTest {
   void bucketsAndSumsAreInTheUnit() throws BadFileException {
     request("GET", "200", 2);
 
-    assertThat(page("{name: ms, signal: request_duration, unit: milliseconds, buckets: [100, 250]}", "ms"))
+    assertThat(
+            page(
+                "{name: ms, signal: request_duration, unit: milliseconds, buckets: [100, 250]}",
+                "ms"))
         .containsExactly(
-            "ms_bucket{le=\"100\"} 0", "ms_bucket{le=\"250\"} 2", "ms_bucket{le=\"+Inf\"} 2", "ms_sum 500", "ms_count 2");
+            "ms_bucket{le=\"100\"} 0",
+            "ms_bucket{le=\"250\"} 2",
+            "ms_bucket{le=\"+Inf\"} 2",
+            "ms_sum 500",
+            "ms_count 2");
   }
 
   @Test
@@ -66,7 +74,8 @@ class MetricBindingTest {
         .containsExactly(
             "http_server_requests_seconds_count" + labels + " 2",
             "http_server_requests_seconds_sum" + labels + " 0.5");
-    assertThat(page("{preset: micrometer, buckets: [1]}", "http_server_requests_seconds_bucket")).hasSize(2);
+    assertThat(page("{preset: micrometer, buckets: [1]}", "http_server_requests_seconds_bucket"))
+        .hasSize(2);
   }
 
   @Test
@@ -99,7 +108,8 @@ class MetricBindingTest {
     Exporter exporter =
         exporter(
             "haproxy",
-            sink -> servers.forEach(up -> sink.value(Signal.INGRESS_SERVERS_UP, List.of("web"), up)));
+            sink ->
+                servers.forEach(up -> sink.value(Signal.INGRESS_SERVERS_UP, List.of("web"), up)));
 
     assertThat(lines(exporter, "haproxy_backend_status"))
         .containsExactly(
@@ -112,7 +122,9 @@ class MetricBindingTest {
   @Test
   void allPresetsCanBeCombined() {
     List<Binding> all =
-        MetricPresets.NAMES.stream().flatMap(name -> MetricPresets.bindingsOf(name).stream()).toList();
+        MetricPresets.NAMES.stream()
+            .flatMap(name -> MetricPresets.bindingsOf(name).stream())
+            .toList();
 
     for (int i = 0; i < all.size(); i++) {
       for (Binding earlier : all.subList(0, i)) {
@@ -130,12 +142,16 @@ class MetricBindingTest {
     return lines(exporter(entry, signals::collect), prefix);
   }
 
-  private static Exporter exporter(String entry, Consumer<SignalSink> source) throws BadFileException {
+  private static Exporter exporter(String entry, Consumer<SignalSink> source)
+      throws BadFileException {
     MetricSettings metrics = MonitoringProfile.read("p.yml", "metrics: [" + entry + "]").metrics();
     return new BoundExporter(metrics.bindingsOf("web", Model.DEFAULT), "web", "web-0", source);
   }
 
   private static List<String> lines(Exporter exporter, String prefix) {
-    return MetricsPage.of(exporter, TextFormat.PROMETHEUS).lines().filter(line -> line.startsWith(prefix)).toList();
+    return MetricsPage.of(exporter, TextFormat.PROMETHEUS)
+        .lines()
+        .filter(line -> line.startsWith(prefix))
+        .toList();
   }
 }
