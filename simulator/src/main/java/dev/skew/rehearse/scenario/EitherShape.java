@@ -15,7 +15,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * @param fromMap converts the map form
  * @param toShort the short form of a value; empty if it has none
  */
-record EitherShape<S, M, T>(
+public record EitherShape<S, M, T>(
     Shape<S> simple,
     ObjectShape<M> map,
     Function<S, T> fromShort,

@@ -10,7 +10,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 
 /** A map whose keys and values each have a shape. */
-record MapShape<K, V>(Shape<K> key, Shape<V> value) implements Shape<Map<K, V>> {
+public record MapShape<K, V>(Shape<K> key, Shape<V> value) implements Shape<Map<K, V>> {
   private static final int MAX_ENTRIES = 100;
 
   @Override

@@ -327,7 +327,8 @@ public final class ObjectShape<T> implements Shape<T> {
      *
      * @param message a format that takes the name
      */
-    <V> Builder<T> unique(Field<T, List<V>> field, Function<V, String> nameOf, String message) {
+    public <V> Builder<T> unique(
+        Field<T, List<V>> field, Function<V, String> nameOf, String message) {
       return check(
           values -> {
             Set<String> seen = new HashSet<>();

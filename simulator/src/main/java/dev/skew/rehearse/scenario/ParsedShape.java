@@ -16,8 +16,8 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  *
  * @param parse throws {@link IllegalArgumentException} with the message for the user
  */
-record ParsedShape<V>(String description, Function<String, V> parse, Function<V, String> render)
-    implements Shape<V> {
+public record ParsedShape<V>(
+    String description, Function<String, V> parse, Function<V, String> render) implements Shape<V> {
   static final Shape<String> TEXT = new ParsedShape<>("text", text -> text, text -> text);
 
   /** An RE2 expression that must match a whole value. */

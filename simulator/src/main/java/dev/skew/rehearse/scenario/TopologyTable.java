@@ -118,16 +118,16 @@ final class TopologyTable {
               .formatted(values.get(ROLE)));
       return;
     }
-    if (ROLES.contains(service.get())) {
-      values.reject(SERVICE, "must not be the name of a role, got " + service.get());
-      return;
-    }
     values
         .place()
         .later(
             names -> {
               List<String> known = system.get().services(names);
-              if (!known.isEmpty() && !known.contains(service.get())) {
+              if (!names.withRole(service.get()).isEmpty()) { // their nodes would share names
+                values.reject(
+                    SERVICE,
+                    "must not be the name of a role in this topology, got " + service.get());
+              } else if (!known.isEmpty() && !known.contains(service.get())) {
                 values
                     .place()
                     .child(SERVICE.key())

@@ -7,13 +7,19 @@ import dev.skew.rehearse.scenario.CallGraph.CacheMode;
 import dev.skew.rehearse.scenario.CallGraph.Call;
 import dev.skew.rehearse.scenario.CallGraph.OutlierDetection;
 import dev.skew.rehearse.scenario.CallGraph.Retry;
+import dev.skew.rehearse.scenario.EitherShape;
 import dev.skew.rehearse.scenario.Field;
 import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shape;
 import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
+import dev.skew.system.service.Blueprint.Edge;
+import dev.skew.world.application.Pool;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The fields of an edge of {@code services}: how one service calls another. */
 final class CallTable {
@@ -142,10 +148,14 @@ final class CallTable {
               "Percentage of the instances that may be ejected at once. One always may be.")
           .makeRecord();
 
-  static final Field<Call, String> FROM =
+  private static final Field<Call, String> FROM =
       Field.required("from", Scalars.name("a service name"), Call::from, "Calling service.");
-  static final Field<Call, String> TO =
-      Field.required("to", Scalars.name("a service name"), Call::to, "Called service.");
+  private static final Field<Call, String> TO =
+      Field.required(
+          "to",
+          Scalars.name("a service name"),
+          Call::to,
+          "Called service, or the role of a data store.");
   private static final Field<Call, Double> FRACTION =
       Field.of(
           "share",
@@ -177,30 +187,83 @@ final class CallTable {
   private static final Field<Call, OutlierDetection> OUTLIERS_OF =
       Field.of("outlierDetection", OUTLIERS, Call::outlierDetection, "Outlier detection.");
 
+  private static final ObjectShape<Pool> POOL_MAP =
+      ObjectShape.of("pool", Pool.DEFAULT, "A connection pool, modeled on HikariCP.")
+          .field("size", Scalars.count(1, 100_000), Pool::size, "Connections per instance.")
+          .field("wait", TIME, Pool::maxWait, "Time that a call waits for a connection.")
+          .makeRecord();
+
+  private static final Field<Edge, Optional<Pool>> POOL =
+      Field.of(
+          "pool",
+          Shapes.optional(
+              new EitherShape<>(
+                  Scalars.count(1, 100_000),
+                  POOL_MAP,
+                  size -> new Pool(size, Pool.DEFAULT.maxWait()),
+                  pool -> pool,
+                  pool -> Optional.empty())),
+          Edge::pool,
+          "Connection pool, or its size (default: no limit).");
+  private static final Field<Edge, Boolean> PARALLEL =
+      Field.of(
+          "parallel",
+          Scalars.BOOLEAN,
+          Edge::parallel,
+          "Make the call together with adjacent parallel calls.");
+  private static final Field<Edge, String> CACHED_IN =
+      Field.of(
+          "cachedIn",
+          Scalars.name("the name of a cache"),
+          Edge::cachedIn,
+          "Shared cache that reads try first, and fill after a miss.");
+
+  private static final List<Field<Call, ?>> COMMON =
+      List.of(
+          FRACTION,
+          OPTIONAL,
+          TIMEOUT,
+          CONCURRENCY,
+          RETRY_OF,
+          BUDGET_OF,
+          BREAKER_OF,
+          CACHE_OF,
+          OUTLIERS_OF);
+
   /** The settings that all edges share, without {@code from} and {@code to}. */
   static final ObjectShape<Call> STANDARD =
-      withCallFields(ObjectShape.of("call", Call.DEFAULT, "Settings for calls between services."))
+      withCallFields(
+              ObjectShape.of("call", Call.DEFAULT, "Settings for calls between services."),
+              call -> call)
           .make(values -> call(values, "", ""));
 
-  static final ObjectShape<Call> EDGE =
+  static final ObjectShape<Edge> EDGE =
       withCallFields(
-              ObjectShape.of("edge", Call.DEFAULT, "A dependency between two services.")
-                  .with(FROM, TO))
-          .make(values -> call(values, values.get(FROM), values.get(TO)));
+              ObjectShape.of(
+                      "edge",
+                      Edge.of(Call.DEFAULT),
+                      "A dependency of a service on another, or on a data store.")
+                  .with(FROM.in(Edge::call), TO.in(Edge::call)),
+              Edge::call)
+          .with(POOL, PARALLEL, CACHED_IN)
+          .make(CallTable::edge);
 
   private CallTable() {}
 
-  private static ObjectShape.Builder<Call> withCallFields(ObjectShape.Builder<Call> builder) {
-    return builder.with(
-        FRACTION,
-        OPTIONAL,
-        TIMEOUT,
-        CONCURRENCY,
-        RETRY_OF,
-        BUDGET_OF,
-        BREAKER_OF,
-        CACHE_OF,
-        OUTLIERS_OF);
+  private static <T> ObjectShape.Builder<T> withCallFields(
+      ObjectShape.Builder<T> builder, Function<T, Call> call) {
+    COMMON.forEach(field -> builder.with(field.in(call)));
+    return builder;
+  }
+
+  private static Edge edge(Values values) {
+    return new Edge(
+        call(values, values.get(FROM), values.get(TO)),
+        values.get(POOL),
+        values.get(PARALLEL),
+        values.get(CACHED_IN),
+        values.isGiven(TIMEOUT),
+        values.isGiven(RETRY_OF));
   }
 
   private static Call call(Values values, String from, String to) {

@@ -8,9 +8,9 @@ import dev.skew.world.service.CallCounters.Counter;
 import dev.skew.world.service.Dependency;
 import dev.skew.world.service.OutlierDetector;
 import dev.skew.world.service.ProxyCounters;
-import dev.skew.world.service.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 
 /** Envoy's statistics of one upstream cluster, which is a service that the instance calls. */
 final class EnvoyClusterMetrics {
@@ -143,29 +143,25 @@ final class EnvoyClusterMetrics {
 
   private final String service;
   private final Labels cluster;
-  private final Labels successes;
-  private final Labels errors;
   private final ResponseCodes codes;
 
   EnvoyClusterMetrics(String service) {
     this.service = service;
     cluster = Labels.of("envoy_cluster_name", service);
-    successes = cluster.with("envoy_response_code_class", "2");
-    errors = cluster.with("envoy_response_code_class", "5");
-    codes = new ResponseCodes(cluster, "envoy_response_code");
+    codes = new ResponseCodes(cluster);
   }
 
   /** The series that Envoy creates with the first error. */
   List<Labels> failureSeries() {
     List<Labels> series = new ArrayList<>();
-    for (Status status : ResponseCodes.ERRORS) {
-      series.add(codes.of(status).with(Labels.NAME, BY_CODE.name()));
-      if (status != Status.EXPIRED) { // never retried
-        series.add(codes.of(status).with(Labels.NAME, RETRIED_BY_CODE.name()));
+    for (int code : List.of(500, 503, 504)) {
+      series.add(codes.ofCode(code).with(Labels.NAME, BY_CODE.name()));
+      if (code != 504) { // never retried
+        series.add(codes.ofCode(code).with(Labels.NAME, RETRIED_BY_CODE.name()));
       }
     }
-    series.add(errors.with(Labels.NAME, BY_CLASS.name()));
-    series.add(errors.with(Labels.NAME, RETRIED_BY_CLASS.name()));
+    series.add(codes.ofClass(5).with(Labels.NAME, BY_CLASS.name()));
+    series.add(codes.ofClass(5).with(Labels.NAME, RETRIED_BY_CLASS.name()));
     return series;
   }
 
@@ -202,18 +198,15 @@ final class EnvoyClusterMetrics {
   private void collectResponses(MetricWriter page, ProxyCounters counters) {
     page.count(TIMEOUT, cluster, counters.timeouts());
     page.count(CONNECTION_LOST, cluster, counters.resets());
-    long completed = 0;
-    long retried = 0;
-    for (Status status : ResponseCodes.STATUSES) {
-      page.countIfAny(BY_CODE, codes.of(status), counters.responses(status));
-      page.countIfAny(RETRIED_BY_CODE, codes.of(status), counters.retried(status));
-      completed += counters.responses(status);
-      retried += counters.retried(status);
-    }
-    page.countIfAny(BY_CLASS, successes, counters.responses(Status.OK));
-    page.countIfAny(BY_CLASS, errors, completed - counters.responses(Status.OK));
-    page.countIfAny(RETRIED_BY_CLASS, errors, retried);
-    page.count(COMPLETED, cluster, completed);
+    SortedMap<Integer, Long> responses = counters.responsesByCode();
+    SortedMap<Integer, Long> retried = counters.retriedByCode();
+    responses.forEach((code, count) -> page.count(BY_CODE, codes.ofCode(code), count));
+    retried.forEach((code, count) -> page.count(RETRIED_BY_CODE, codes.ofCode(code), count));
+    ResponseCodes.byClass(responses)
+        .forEach((digit, count) -> page.count(BY_CLASS, codes.ofClass(digit), count));
+    ResponseCodes.byClass(retried)
+        .forEach((digit, count) -> page.count(RETRIED_BY_CLASS, codes.ofClass(digit), count));
+    page.count(COMPLETED, cluster, responses.values().stream().mapToLong(each -> each).sum());
     page.sink()
         .histogram(
             TIME, cluster, BOUNDS_MILLIS, counters.timeBuckets(), (double) counters.totalMillis());

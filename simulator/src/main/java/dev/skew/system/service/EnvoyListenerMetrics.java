@@ -6,7 +6,10 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.service.ProxyCounters;
 import dev.skew.world.service.ServiceCounters;
-import dev.skew.world.service.Status;
+import dev.skew.world.service.ServiceNode;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Envoy's statistics of the server and of its one listener, which takes the instance's calls. */
 final class EnvoyListenerMetrics {
@@ -59,8 +62,10 @@ final class EnvoyListenerMetrics {
   private static final double[] BOUNDS_MILLIS = ProxyCounters.boundsMillis();
   private static final Labels LISTENER = Labels.of("envoy_listener_address", "0.0.0.0_8080");
   private static final Labels HTTP = Labels.of("envoy_http_conn_manager_prefix", "ingress_http");
-  private static final Labels SUCCESSES = HTTP.with("envoy_response_code_class", "2");
-  private static final Labels ERRORS = HTTP.with("envoy_response_code_class", "5");
+  private static final List<Labels> CLASSES =
+      Stream.of("2", "3", "4", "5")
+          .map(digit -> HTTP.with("envoy_response_code_class", digit))
+          .toList();
 
   private EnvoyListenerMetrics() {}
 
@@ -77,22 +82,23 @@ final class EnvoyListenerMetrics {
     page.count(DESTROYED, HTTP, pool.closed());
     page.count(RECEIVED, HTTP, pool.receivedBytes);
     page.count(SENT, HTTP, pool.sentBytes);
-    collectRequests(page, server.node().counters());
+    collectRequests(page, server.node());
   }
 
-  private static void collectRequests(MetricWriter page, ServiceCounters counters) {
+  private static void collectRequests(MetricWriter page, ServiceNode node) {
+    ServiceCounters counters = node.counters();
     ProxyCounters proxy = counters.proxyCounters();
     long requests = counters.firstAttempts() + counters.retries() + counters.external();
-    long errors = 0;
-    for (Status status : ResponseCodes.ERRORS) {
-      errors += proxy.responses(status);
-    }
-    long completed = errors + proxy.responses(Status.OK);
+    SortedMap<Integer, Long> byClass = ResponseCodes.byClass(proxy.responsesByCode());
+    long completed = byClass.values().stream().mapToLong(each -> each).sum();
     page.count(REQUESTS, HTTP, requests);
-    page.count(ACTIVE, HTTP, requests - completed - proxy.resets());
+    page.count(ACTIVE, HTTP, node.unanswered());
     page.count(COMPLETED, HTTP, completed);
-    page.count(BY_CLASS, SUCCESSES, proxy.responses(Status.OK));
-    page.count(BY_CLASS, ERRORS, errors);
+    for (int digit = 2; digit <= 5; digit++) {
+      if (digit == 2 || digit == 5 || byClass.containsKey(digit)) {
+        page.count(BY_CLASS, CLASSES.get(digit - 2), byClass.getOrDefault(digit, 0L));
+      }
+    }
     page.count(RESETS, HTTP, proxy.resets());
     page.sink()
         .histogram(TIME, HTTP, BOUNDS_MILLIS, proxy.timeBuckets(), (double) proxy.totalMillis());

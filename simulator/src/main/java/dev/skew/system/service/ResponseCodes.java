@@ -1,38 +1,34 @@
 package dev.skew.system.service;
 
+import dev.skew.observe.exporter.LabelsCache;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.world.service.Status;
-import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** The labels of each HTTP status code that a service can answer with. */
+/** The labels of the responses with each HTTP status code and each class of codes. */
 final class ResponseCodes {
+  private final LabelsCache<Integer> codes;
+  private final LabelsCache<Integer> classes;
 
-  /** The statuses with a 5xx code. */
-  static final List<Status> ERRORS = List.of(Status.ERROR, Status.OVERLOADED, Status.EXPIRED);
-
-  /** One status for each code. */
-  static final List<Status> STATUSES =
-      List.of(Status.OK, Status.ERROR, Status.OVERLOADED, Status.EXPIRED);
-
-  private final Labels ok;
-  private final Labels error;
-  private final Labels overloaded;
-  private final Labels expired;
-
-  /** Adds a label of this name to other labels. */
-  ResponseCodes(Labels base, String name) {
-    ok = base.with(name, "200");
-    error = base.with(name, "500");
-    overloaded = base.with(name, "503");
-    expired = base.with(name, "504");
+  /** Adds Envoy's labels to others. */
+  ResponseCodes(Labels base) {
+    codes = new LabelsCache<>(code -> base.with("envoy_response_code", code.toString()));
+    classes = new LabelsCache<>(digit -> base.with("envoy_response_code_class", digit.toString()));
   }
 
-  Labels of(Status status) {
-    return switch (status) {
-      case OK, INVALID -> ok;
-      case ERROR -> error;
-      case OVERLOADED -> overloaded;
-      case EXPIRED -> expired;
-    };
+  Labels ofCode(int code) {
+    return codes.of(code);
+  }
+
+  /** The labels of the codes with this first digit. */
+  Labels ofClass(int digit) {
+    return classes.of(digit);
+  }
+
+  /** The sums of the codes with each first digit. */
+  static SortedMap<Integer, Long> byClass(SortedMap<Integer, Long> byCode) {
+    SortedMap<Integer, Long> sums = new TreeMap<>();
+    byCode.forEach((code, count) -> sums.merge(code / 100, count, Long::sum));
+    return sums;
   }
 }

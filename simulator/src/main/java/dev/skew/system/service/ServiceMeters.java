@@ -59,7 +59,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
   private Meter goodput() {
     return new Meter.OfCompletions() {
       private long startNanos;
-      private long succeeded;
+      private double succeeded;
 
       @Override
       public void begin(long atNanos) {
@@ -69,41 +69,40 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {
         if (services.isEntry(invocation.node()) && completion.outcome() == Outcome.OK) {
-          succeeded++;
+          succeeded += services.weightOf(invocation);
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return atNanos == startNanos
-            ? 0
-            : succeeded * (double) SimTime.SECOND / (atNanos - startNanos);
+        return atNanos == startNanos ? 0 : succeeded * SimTime.SECOND / (atNanos - startNanos);
       }
     };
   }
 
   private Meter amplification(LongPredicate isInScope) {
     return new Meter.OfOperationsAndRecords(ServiceEvent.AttemptSent.class) {
-      private long requests;
+      private double requests;
       private long sent;
 
       @Override
       public void onInvoked(Invocation invocation) {
-        requests += services.isEntry(invocation.node()) ? 1 : 0;
+        requests += services.isEntry(invocation.node()) ? services.weightOf(invocation) : 0;
       }
 
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof ServiceEvent.AttemptSent attempt
+            && attempt.request() >= 0
             && isInScope.test(attempt.request())
             && services.graph().isBottom(attempt.edge().to())) {
-          sent++;
+          sent += attempt.count();
         }
       }
 
       @Override
       public double value(long atNanos) {
-        return requests == 0 ? 0 : (double) sent / requests;
+        return requests == 0 ? 0 : sent / requests;
       }
     };
   }
@@ -116,8 +115,8 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof ServiceEvent.AttemptEnded attempt) {
-          ended++;
-          succeeded += attempt.outcome().equals(OK) ? 1 : 0;
+          ended += attempt.count();
+          succeeded += attempt.outcome().equals(OK) ? attempt.count() : 0;
         }
       }
 
@@ -153,9 +152,9 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
             && isInScope.test(work.request())) {
           Long previousNanos = open.get(work.request());
           if (previousNanos == null) {
-            wastedNanos += work.workNanos();
+            wastedNanos += work.count() * work.workNanos();
           } else {
-            open.put(work.request(), previousNanos + work.workNanos());
+            open.put(work.request(), previousNanos + work.count() * work.workNanos());
           }
         }
       }
@@ -238,7 +237,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
     return node.name() + " " + edge;
   }
 
-  private static Meter duplicateEffects() {
+  private Meter duplicateEffects() {
     return new Meter.OfRecords(ServiceEvent.EffectApplied.class) {
       private final Map<String, EffectLedger> ledgers = new HashMap<>();
       private long duplicates;
@@ -255,7 +254,12 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
 
       @Override
       public double value(long atNanos) {
-        return duplicates;
+        return services.graph().application().conditions().sampled() ? Double.NaN : duplicates;
+      }
+
+      @Override
+      public String excuse() {
+        return "sampled writes cannot be told apart; remove sample from the workload";
       }
     };
   }

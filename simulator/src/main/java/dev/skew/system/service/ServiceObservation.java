@@ -1,12 +1,17 @@
 package dev.skew.system.service;
 
+import dev.skew.rehearse.meter.WorkloadScope;
+import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceNode;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Invocation;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +21,7 @@ final class ServiceObservation {
   private final ServiceGraph graph;
   private final Cluster cluster;
   private final BitSet entries = new BitSet(); // by node index; queried for every operation
+  private final Map<NodeId, Double> weights = new HashMap<>(); // by client; never iterated
 
   /**
    * @param graph the graph as configured, without later changes
@@ -26,12 +32,20 @@ final class ServiceObservation {
     graph.instancesOf(graph.entry()).forEach(node -> entries.set(node.index()));
     for (Workload workload : cluster.scenario().workloads()) {
       entryPoints(workload).forEach(node -> entries.set(node.index()));
+      for (NodeId address : cluster.withRole(Topology.CLIENT)) {
+        weights.put(WorkloadScope.clientId(workload.name(), address), workload.weight());
+      }
     }
   }
 
   /** The instances that a workload calls. */
   List<NodeId> entryPoints(Workload workload) {
     return graph.instancesOf(Objects.requireNonNullElse(workload.entry(), graph.entry()));
+  }
+
+  /** The mean number of real requests that an operation stands for. */
+  double weightOf(Invocation invocation) {
+    return weights.getOrDefault(invocation.client(), 1.0);
   }
 
   ServiceGraph graph() {

@@ -4,6 +4,8 @@ import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.world.application.Conditions;
 import dev.skew.world.service.Backoff;
 import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.EdgeName;
@@ -43,7 +45,14 @@ final class ServicePlan {
         instances,
         new ServiceGraph.Propagation(graph.deadlines(), graph.cancellation()),
         1,
-        Set.of());
+        Set.of(),
+        graph.application().withConditions(none -> conditions(scenario)));
+  }
+
+  private static Conditions conditions(Scenario scenario) {
+    return Conditions.of(
+        scenario.start().toEpochMilli(),
+        scenario.workloads().stream().anyMatch(Workload::isSampled));
   }
 
   /** The service of an instance, such as {@code web} for {@code web-0}. */

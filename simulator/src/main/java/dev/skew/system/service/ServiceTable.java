@@ -1,6 +1,5 @@
 package dev.skew.system.service;
 
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.CallGraph.Call;
 import dev.skew.rehearse.scenario.CallGraph.LatencyMeter;
@@ -16,16 +15,24 @@ import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shape;
 import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
+import dev.skew.system.service.Blueprint.Declared;
+import dev.skew.system.service.Blueprint.Edge;
+import dev.skew.world.application.NameResolution;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Function;
 
 /** The fields of {@code services}. */
 final class ServiceTable {
 
   private static final int MAX_SERVICES = 100;
+
+  /** The concurrency of an event-driven program: the connections of an ingress-nginx worker. */
+  private static final int CONNECTIONS = 16_384;
+
+  private static final Distribution LITTLE_WORK =
+      new Distribution.Constant(Duration.ofNanos(100_000));
   private static final Shape<Duration> TIME =
       Scalars.duration(Duration.ofMillis(1), Duration.ofMinutes(1));
 
@@ -106,104 +113,157 @@ final class ServiceTable {
           Service::measuresLatencyWith,
           "Clock used for latency-aware load balancing across callee instances.");
 
+  private static final List<Field<Service, ?>> COMMON =
+      List.of(CONCURRENCY, QUEUE, WORK, SHED, STATEFUL, IDEMPOTENCY, MEASURES_LATENCY_WITH);
+
   private static final ObjectShape<Service> SERVICE_DEFAULTS =
-      settings(ObjectShape.of("service-defaults", Service.DEFAULT, "Defaults for all services."))
-          .make(values -> service(values, ""));
-  private static final ObjectShape<Service> SERVICE =
-      settings(ObjectShape.of("service", Service.DEFAULT, "One service.").with(NAME))
-          .make(values -> service(values, values.get(NAME)));
+      settings(
+              ObjectShape.of("service-defaults", Service.DEFAULT, "Defaults for all services."),
+              service -> service)
+          .make(values -> service(values, "", values.get(CONCURRENCY), values.get(WORK)));
 
-  /** The fields of {@code services} as written in the file. */
-  private record Parts(
-      Service standard,
-      Call standardEdge,
-      List<Service> services,
-      List<Call> edges,
-      boolean deadlines,
-      boolean cancellation) {}
+  private static final ObjectShape<Declared> SERVICE =
+      ComponentTable.addTo(
+              settings(
+                  ObjectShape.of("service", plain(Service.DEFAULT), "One service.")
+                      .with(NAME.in(Declared::service)),
+                  Declared::service),
+              Declared::parts)
+          .make(ServiceTable::declared);
 
-  private static final Parts TEMPLATE =
-      new Parts(Service.DEFAULT, Call.DEFAULT, List.of(), List.of(), false, false);
+  private static final ObjectShape<NameResolution> NAME_RESOLUTION =
+      ObjectShape.of("dns", NameResolution.DEFAULT, "How callers resolve names.")
+          .field(
+              "ttl",
+              Scalars.duration(Duration.ZERO, Duration.ofDays(1)),
+              NameResolution::ttl,
+              "Time that an address is cached, which delays the effect of a failure.")
+          .field(
+              "timeout",
+              TIME,
+              NameResolution::timeout,
+              "Time that a lookup waits for a name server that does not respond.")
+          .makeRecord();
 
-  private static final Field<Parts, Service> DEFAULT_SERVICE =
-      Field.of("default", SERVICE_DEFAULTS, Parts::standard, "Defaults for all services.");
-  private static final Field<Parts, Call> DEFAULT_EDGE =
-      Field.of("defaultEdge", CallTable.STANDARD, Parts::standardEdge, "Defaults for all edges.");
-  private static final Field<Parts, List<Service>> SERVICES =
+  private static final Blueprint TEMPLATE =
+      new Blueprint(
+          Service.DEFAULT,
+          Call.DEFAULT,
+          List.of(),
+          List.of(),
+          false,
+          false,
+          NameResolution.DEFAULT);
+
+  private static final Field<Blueprint, Service> DEFAULT_SERVICE =
+      Field.of("default", SERVICE_DEFAULTS, Blueprint::standard, "Defaults for all services.");
+  private static final Field<Blueprint, Call> DEFAULT_EDGE =
+      Field.of(
+          "defaultEdge", CallTable.STANDARD, Blueprint::standardEdge, "Defaults for all edges.");
+  private static final Field<Blueprint, List<Declared>> SERVICES =
       Field.of(
               "graph",
               Shapes.list(SERVICE, 1, MAX_SERVICES),
-              Parts::services,
+              Blueprint::services,
               "Services; the first receives user requests (default: api-gw, svc-auth, svc-user,"
                   + " svc-order, database).")
-          .inheriting(values -> List.of(values.get(DEFAULT_SERVICE)));
-  private static final Field<Parts, List<Call>> EDGES =
+          .inheriting(values -> List.of(plain(values.get(DEFAULT_SERVICE))));
+  private static final Field<Blueprint, List<Edge>> EDGES =
       Field.of(
               "edges",
               Shapes.list(CallTable.EDGE, 0, 1_000),
-              Parts::edges,
-              "Dependencies, called sequentially. Requires graph.")
-          .inheriting(values -> List.of(values.get(DEFAULT_EDGE)));
-  private static final Field<Parts, Boolean> DEADLINES =
+              Blueprint::edges,
+              "Dependencies and their settings. A service without endpoints calls them in order."
+                  + " Requires graph.")
+          .inheriting(values -> List.of(Edge.of(values.get(DEFAULT_EDGE))));
+  private static final Field<Blueprint, Boolean> DEADLINES =
       Field.of(
           "deadlines",
           Scalars.BOOLEAN,
-          Parts::deadlines,
+          Blueprint::deadlines,
           "Propagate deadlines, so callees skip expired requests.");
-  private static final Field<Parts, Boolean> CANCELLATION =
+  private static final Field<Blueprint, Boolean> CANCELLATION =
       Field.of(
           "cancellation",
           Scalars.BOOLEAN,
-          Parts::cancellation,
+          Blueprint::cancellation,
           "Propagate cancellation when a caller abandons a call.");
-  private static final ObjectShape<Parts> PARTS =
-      ObjectShape.of("services", TEMPLATE, "Service call graph.")
-          .with(DEFAULT_SERVICE, DEFAULT_EDGE, SERVICES, EDGES, DEADLINES, CANCELLATION)
-          .check(ServiceTable::checkServices, SERVICES)
-          .check(ServiceTable::checkEdges, SERVICES, EDGES)
-          .make(ServiceTable::parts);
+  private static final Field<Blueprint, NameResolution> DNS =
+      Field.of("dns", NAME_RESOLUTION, Blueprint::dns, "Name resolution.");
 
-  static final Shape<CallGraph> GRAPH = new MappedShape<>(PARTS, ServiceTable::graph);
+  private static final ObjectShape<Blueprint> BLUEPRINT =
+      ObjectShape.of("services", TEMPLATE, "Service call graph.")
+          .with(DEFAULT_SERVICE, DEFAULT_EDGE, SERVICES, EDGES, DEADLINES, CANCELLATION, DNS)
+          .unique(SERVICES, Declared::name, "duplicate service \"%s\"; remove one")
+          .check(ServiceTable::checkReferences, SERVICES, EDGES)
+          .make(ServiceTable::blueprint);
+
+  static final Shape<CallGraph> GRAPH = new MappedShape<>(BLUEPRINT, ServiceTable::graph);
 
   /** The default graph, a shop in which half of the requests are orders. */
   static final CallGraph DEFAULT_GRAPH = graph(TEMPLATE);
 
   private ServiceTable() {}
 
-  private static ObjectShape.Builder<Service> settings(ObjectShape.Builder<Service> builder) {
-    return builder.with(
-        CONCURRENCY, QUEUE, WORK, SHED, STATEFUL, IDEMPOTENCY, MEASURES_LATENCY_WITH);
+  private static <T> ObjectShape.Builder<T> settings(
+      ObjectShape.Builder<T> builder, Function<T, Service> service) {
+    COMMON.forEach(field -> builder.with(field.in(service)));
+    return builder;
   }
 
-  private static Service service(Values values, String name) {
+  private static Declared plain(Service service) {
+    return new Declared(service, ComponentTable.Parts.PLAIN);
+  }
+
+  /** The defaults for application servers do not apply to other programs. */
+  private static Declared declared(Values values) {
+    ComponentTable.Parts parts = ComponentTable.parts(values);
+    boolean hasWorkers = !parts.isInfrastructure() && parts.external().isEmpty();
+    return new Declared(
+        service(
+            values,
+            values.get(NAME),
+            hasWorkers || values.isGiven(CONCURRENCY) ? values.get(CONCURRENCY) : CONNECTIONS,
+            !parts.isInfrastructure() || values.isGiven(WORK) ? values.get(WORK) : LITTLE_WORK),
+        parts);
+  }
+
+  private static Service service(Values values, String name, int concurrency, Distribution work) {
     return new Service(
         name,
-        values.get(CONCURRENCY),
+        concurrency,
         values.get(QUEUE),
-        values.get(WORK),
+        work,
         values.get(SHED),
         values.get(STATEFUL),
         values.get(IDEMPOTENCY),
         values.get(MEASURES_LATENCY_WITH));
   }
 
-  private static Parts parts(Values values) {
-    return new Parts(
+  private static Blueprint blueprint(Values values) {
+    return new Blueprint(
         values.get(DEFAULT_SERVICE),
         values.get(DEFAULT_EDGE),
         values.get(SERVICES),
         values.get(EDGES),
         values.get(DEADLINES),
-        values.get(CANCELLATION));
+        values.get(CANCELLATION),
+        values.get(DNS));
   }
 
-  private static CallGraph graph(Parts parts) {
-    boolean isCustom = !parts.services().isEmpty();
-    return new CallGraph(
-        isCustom ? parts.services() : defaultServices(parts.standard()),
-        isCustom ? parts.edges() : defaultEdges(parts.standardEdge()),
-        parts.deadlines(),
-        parts.cancellation());
+  private static CallGraph graph(Blueprint given) {
+    if (!given.services().isEmpty()) {
+      return given.toGraph();
+    }
+    return new Blueprint(
+            given.standard(),
+            given.standardEdge(),
+            defaultServices(given.standard()).stream().map(ServiceTable::plain).toList(),
+            defaultEdges(given.standardEdge()).stream().map(Edge::of).toList(),
+            given.deadlines(),
+            given.cancellation(),
+            given.dns())
+        .toGraph();
   }
 
   private static List<Service> defaultServices(Service defaults) {
@@ -238,44 +298,12 @@ final class ServiceTable {
     }
   }
 
-  private static void checkServices(Values values) {
-    Set<String> seen = new HashSet<>();
-    for (Service service : values.get(SERVICES)) {
-      if (!seen.add(service.name())) {
-        values.reject(SERVICES, "duplicate service \"" + service.name() + "\"; remove one");
-      }
-    }
-  }
-
-  private static void checkEdges(Values values) {
-    if (!values.isGiven(SERVICES)) {
-      if (values.isGiven(EDGES)) {
-        values.reject(EDGES, "requires graph, which defines the services");
-      }
-      return;
-    }
-    List<String> names = values.get(SERVICES).stream().map(Service::name).toList();
-    Set<String> seen = new HashSet<>();
-    for (Call edge : values.get(EDGES)) {
-      for (String end : List.of(edge.from(), edge.to())) {
-        if (!names.contains(end)) {
-          values.reject(EDGES, "unknown service \"" + end + "\"" + Suggestions.hint(end, names));
-        }
-      }
-      // If every edge points forward in the list of services, the graph has no cycle.
-      if (names.indexOf(edge.from()) >= names.indexOf(edge.to())
-          && names.contains(edge.from())
-          && names.contains(edge.to())) {
-        values.reject(
-            EDGES,
-            ("invalid edge %s:%s; list %s after %s in graph, because a service"
-                    + " can only call later ones")
-                .formatted(edge.from(), edge.to(), edge.to(), edge.from()));
-      }
-      if (!seen.add(edge.from() + ":" + edge.to())) {
-        values.reject(
-            EDGES, "duplicate edge \"" + edge.from() + ":" + edge.to() + "\"; remove one");
-      }
+  private static void checkReferences(Values values) {
+    if (values.isGiven(SERVICES)) {
+      new BlueprintCheck(blueprint(values), values.place())
+          .run(problem -> values.reject(EDGES, problem));
+    } else if (values.isGiven(EDGES)) {
+      values.reject(EDGES, "requires graph, which defines the services");
     }
   }
 }

@@ -73,10 +73,12 @@ public sealed interface Kind {
    * A durable queue that delivers the messages of each partition in order, one at a time.
    *
    * @param consumer the service that processes the messages
+   * @param endpoint the consumer's endpoint; empty to let it choose one by share
    * @param maxDeliveries the deliveries after which a message is dead-lettered; 0 for no limit
    * @param redelivery the pause after a failed delivery
    */
-  record MessageQueue(String consumer, int partitions, int maxDeliveries, Duration redelivery)
+  record MessageQueue(
+      String consumer, String endpoint, int partitions, int maxDeliveries, Duration redelivery)
       implements Kind {}
 
   /**

@@ -47,13 +47,18 @@ public final class Histogram {
 
   /** Records a duration; the bounds are in seconds. */
   public void observeNanos(long nanos) {
+    observeNanos(nanos, 1);
+  }
+
+  /** Records a duration that occurred a number of times. */
+  public void observeNanos(long nanos, int times) {
     double seconds = nanos / NANOS_PER_SECOND;
     int bucket = 0;
     while (bucket < upperBounds.length && seconds > upperBounds[bucket]) {
       bucket++;
     }
-    counts[bucket]++;
-    sum += seconds;
+    counts[bucket] += times;
+    sum += times * seconds;
   }
 
   public boolean isEmpty() {

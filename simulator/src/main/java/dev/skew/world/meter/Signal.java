@@ -116,6 +116,8 @@ public enum Signal {
       Type.GAUGE,
       List.of("target"),
       "When the certificate expires; absent unless the last probe got a response over TLS."),
+  CONFIG_REVISION(
+      Type.GAUGE, List.of(), "The number of setting changes that have reached the process."),
   BUILD_INFO(Type.GAUGE, List.of("version"), "Always 1, with the version that the process runs.");
 
   /** How the values of a signal behave. */

@@ -25,23 +25,28 @@ public final class CallCounters {
     /** Calls that the bulkhead rejected. */
     OVER_BULKHEAD,
     /** Replies, including those that arrived after the timeout. */
-    REPLIES
+    REPLIES,
+    /** Calls that got no connection from the pool, or found no instance. */
+    NOT_CONNECTED
   }
 
   private final long[] values = new long[Counter.values().length];
   private final Histogram durations = Histogram.ofRequests();
 
-  /** Failed attempts, and those that the breaker or the bulkhead rejected. */
+  /** Failed attempts, and those that the caller could not send. */
   public long failures() {
-    return get(Counter.FAILED) + get(Counter.NOT_PERMITTED) + get(Counter.OVER_BULKHEAD);
+    return get(Counter.FAILED)
+        + get(Counter.NOT_PERMITTED)
+        + get(Counter.OVER_BULKHEAD)
+        + get(Counter.NOT_CONNECTED);
   }
 
   public long get(Counter counter) {
     return values[counter.ordinal()];
   }
 
-  void increment(Counter counter) {
-    values[counter.ordinal()]++;
+  void add(Counter counter, int count) {
+    values[counter.ordinal()] += count;
   }
 
   /** The durations of attempts, in seconds; one that timed out counts its whole timeout. */

@@ -1,53 +1,65 @@
 package dev.skew.world.service;
 
-import static dev.skew.kernel.Checks.check;
-
+import dev.skew.world.application.Kind;
+import dev.skew.world.application.Pool;
 import dev.skew.world.service.CallCounters.Counter;
-import dev.skew.world.service.ServiceEvent.AttemptEnded;
-import dev.skew.world.service.ServiceEvent.AttemptSent;
 import dev.skew.world.service.ServiceEvent.BreakerChanged;
-import dev.skew.world.service.ServiceEvent.CallWithheld;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** An instance's client for one dependency, with its retries, breaker, bulkhead and cache. */
+/**
+ * An instance's client for one service or data store, with its retries, breaker, bulkhead, pool and
+ * cache.
+ */
 public final class Dependency {
+  final ServiceContext context;
+  final RetryBudget budget;
+  final ReadCache cache;
+  final Balancer balancer;
+  final Resolver resolver;
+  final Occupancy inFlight;
+  final @Nullable HealthChecks health;
+  final Map<Long, Attempt> attempts = new TreeMap<>();
+  @Nullable ConnectionPool pool;
 
-  private static final String TIMEOUT = "timeout";
-  private static final String UNREACHABLE = "unreachable";
-
-  private final ServiceContext context;
-  private final LongSupplier callIds;
   private final CircuitBreaker breaker;
-  private final RetryBudget budget;
-  private final ReadCache cache;
-  private final Map<Long, Attempt> attempts = new TreeMap<>();
-  private EdgeSettings settings;
-  private final LatencyScores scores;
   private final CallCounters counters = new CallCounters();
   private final ProxyCounters proxy = new ProxyCounters();
   private final OutlierDetector outliers;
-  private int roundRobinIndex;
 
-  /**
-   * @param callIds supplies ids that are unique across all dependencies of the instance
-   */
-  Dependency(ServiceContext context, EdgeSettings settings, LongSupplier callIds) {
+  /** By node index, the instances that have replied since their connection was last lost. */
+  private final BitSet connected = new BitSet();
+
+  private EdgeSettings settings;
+
+  Dependency(ServiceContext context, EdgeSettings settings) {
     this.context = context;
     this.settings = settings;
-    this.callIds = callIds;
     this.breaker = new CircuitBreaker(settings.breaker());
     this.budget = new RetryBudget(settings.budget());
     this.cache = new ReadCache(settings.cache());
-    this.scores = new LatencyScores(context.random);
     this.outliers = new OutlierDetector(settings.outliers());
+    this.health = healthChecks(context, settings.name());
+    this.balancer = new Balancer(context, settings.name().to(), outliers, health);
+    this.resolver = new Resolver(context, settings.name().to());
+    this.inFlight = Occupancy.of(context);
+    configurePool();
+  }
+
+  /** An ingress checks its backends, and a queue sends heartbeats to its consumers. */
+  private static @Nullable HealthChecks healthChecks(ServiceContext context, EdgeName edge) {
+    Kind caller = context.application().kindOf(edge.from());
+    if (caller instanceof Kind.Ingress ingress) {
+      return new HealthChecks(context, edge, ingress.healthCheck());
+    }
+    return caller instanceof Kind.MessageQueue
+        ? new HealthChecks(context, edge, Kind.HealthCheck.DEFAULT)
+        : null;
   }
 
   public EdgeSettings settings() {
@@ -71,9 +83,9 @@ public final class Dependency {
     return outliers;
   }
 
-  /** The instances of the service. */
+  /** The instances of the service; empty for a data store, whose client library finds its nodes. */
   public List<NodeId> instances() {
-    return context.graph().instancesOf(settings.name().to());
+    return context.graph().instancesOf(peer());
   }
 
   /** How many of them are neither cordoned nor ejected. */
@@ -91,12 +103,31 @@ public final class Dependency {
 
   /** The number of attempts in flight. */
   public int underWay() {
-    return attempts.size();
+    return inFlight.inUse(bulkhead());
   }
 
   /** Whether an attempt to this instance is in flight. */
   public boolean isWaitingFor(NodeId instance) {
-    return attempts.values().stream().anyMatch(attempt -> attempt.to.equals(instance));
+    return attempts.values().stream().anyMatch(attempt -> instance.equals(attempt.to));
+  }
+
+  String peer() {
+    return settings.name().to();
+  }
+
+  boolean isDataStore() {
+    return instances().isEmpty();
+  }
+
+  /** The maximum number of attempts in flight. */
+  int bulkhead() {
+    return settings.bulkhead() > 0 ? settings.bulkhead() : Integer.MAX_VALUE;
+  }
+
+  void start() {
+    if (health != null) {
+      health.start();
+    }
   }
 
   void configure(EdgeSettings newSettings) {
@@ -106,298 +137,143 @@ public final class Dependency {
     recordBreakerChange(before);
     budget.configure(newSettings.budget());
     cache.configure(newSettings.cache());
+    configurePool();
+  }
+
+  private void configurePool() {
+    Pool size = context.application().pools().get(settings.name().toString());
+    if (size != null && pool != null) {
+      pool.configure(size);
+    } else {
+      pool = size == null ? null : new ConnectionPool(context, peer(), size);
+    }
   }
 
   /**
    * Calls the dependency on behalf of a job.
    *
-   * @param done called once with the result, possibly immediately
+   * @param done receives the results, possibly immediately
    */
-  void call(Job job, Consumer<Status> done) {
-    check(job.outstanding == null, "call %d waits for two dependencies", job.call.id());
-    if (cache.hits(context.nowNanos(), job.request())) {
-      done.accept(Status.OK);
-      return;
+  void call(Job job, ServiceRequest request, Envelope envelope, Continuation done) {
+    int count = envelope.count();
+    if (cache.hits(context.nowNanos(), request)) {
+      done.accept(count, Result.OK);
+    } else if (count > 1 && cache.stores(request)) {
+      // Only the first of the real requests would miss, unless it fails.
+      begin(
+          job,
+          request,
+          envelope.withCount(1),
+          (first, result) -> {
+            if (result.status() == Status.OK || job.cancelled) {
+              done.accept(count, result);
+            } else {
+              done.accept(1, result);
+              begin(job, request, envelope.withCount(count - 1), done);
+            }
+          });
+    } else {
+      begin(job, request, envelope, done);
     }
-    budget.deposit(context.nowNanos());
-    LogicalCall call = new LogicalCall(job, done);
-    job.outstanding = call;
-    call.attempt();
   }
 
-  /** Handles a reply, and returns whether it matched an attempt in flight. */
-  boolean onReply(ServiceMessage.Reply reply) {
-    Attempt attempt = attempts.remove(reply.id());
+  private void begin(Job job, ServiceRequest request, Envelope envelope, Continuation done) {
+    budget.deposit(context.nowNanos(), envelope.count());
+    new OutgoingCall(this, job, request, envelope, done).attempt();
+  }
+
+  /** Handles a reply, and returns whether it matched an attempt or a health check in flight. */
+  boolean onReply(NodeId from, ServiceMessage.Reply reply) {
+    Attempt attempt = attempts.get(reply.id());
     if (attempt == null) {
-      return false;
+      return health != null && health.onReply(from, reply);
     }
-    counters.increment(Counter.REPLIES);
-    attempt.end(reply.status(), reply.status().label());
+    connected.set(from.index());
+    counters.add(Counter.REPLIES, reply.count());
+    if (reply.code() == 0) {
+      attempt.end(reply.count(), Result.UNREACHABLE, "TLS handshake failed");
+    } else {
+      attempt.end(reply.count(), new Result(reply.status(), reply.code(), ""), "");
+    }
     return true;
+  }
+
+  /** Handles the result of a query, if it is one of this dependency's. */
+  void onQueried(ServiceInput.Queried queried) {
+    Attempt attempt = attempts.get(queried.id());
+    if (attempt == null) {
+      return;
+    }
+    if (queried.connectionFailed()) {
+      attempt.fail(Result.UNREACHABLE, queried.error());
+    } else {
+      counters.add(Counter.REPLIES, attempt.pending());
+      Result result = queried.error().isEmpty() ? Result.OK : Result.ERROR;
+      attempt.end(attempt.pending(), result, queried.error());
+    }
   }
 
   /** Fails all attempts to an instance whose connection was lost. */
   void onPeerLost(NodeId peer) {
-    List<Attempt> lost = new ArrayList<>(attempts.values());
-    for (Attempt attempt : lost) {
-      if (attempt.to.equals(peer) && attempts.remove(attempt.id) != null) {
-        proxy.countReset();
-        attempt.end(Status.ERROR, UNREACHABLE);
+    if (health != null) {
+      health.onPeerLost(peer);
+    }
+    boolean wasConnected = connected.get(peer.index());
+    connected.clear(peer.index());
+    for (Attempt attempt : new ArrayList<>(attempts.values())) {
+      if (peer.equals(attempt.to) && attempts.containsKey(attempt.id)) {
+        attempt.mayHaveArrived = wasConnected;
+        proxy.countResets(attempt.pending());
+        attempt.fail(Result.UNREACHABLE, "");
       }
     }
   }
 
-  /** Picks the instance to call; empty if the selection panics. */
-  private Optional<NodeId> pickInstance(ServiceRequest request) {
-    if (isStateful()) { // only the owner has the key's state, even if cordoned
-      List<NodeId> owners = instances();
-      return Optional.of(owners.get(Digests.slot(request.key(), owners.size())));
+  /** How many of some calls the breaker permits. */
+  int acquirePermits(int count) {
+    CircuitBreaker.State before = breaker.state();
+    int permitted = 0;
+    while (permitted < count && breaker.tryAcquire(context.nowNanos())) {
+      permitted = breaker.state() == CircuitBreaker.State.HALF_OPEN ? permitted + 1 : count;
     }
-    List<NodeId> instances =
-        outliers.eligible(
-            context.graph().balancedInstancesOf(settings.name().to()), context.nowNanos());
-    if (context.service().latencyClock() != LatencyClock.NONE) {
-      return scores.choose(instances);
-    }
-    roundRobinIndex = (roundRobinIndex + 1) % instances.size();
-    return Optional.of(instances.get(roundRobinIndex));
+    recordBreakerChange(before);
+    return permitted;
   }
 
-  private boolean isStateful() {
-    for (ServiceSettings service : context.graph().services()) {
-      if (service.name().equals(settings.name().to())) {
-        return service.stateful();
-      }
+  /** Returns the permits of calls whose result will never be known. */
+  void releasePermits(int count) {
+    for (int i = 0; i < Math.min(count, settings.breaker().trials()); i++) {
+      breaker.release();
     }
-    return false;
+  }
+
+  /**
+   * Passes results to the breaker and the outlier detector. Both depend on the order of results, so
+   * the failures are shuffled among the successes, as those of real requests are.
+   *
+   * @param instance null if the calls reached none
+   */
+  void recordResults(@Nullable NodeId instance, int total, int failures) {
+    boolean detectsOutliers = instance != null && settings.outliers().enabled();
+    if (!detectsOutliers && breaker.mode() != CircuitBreaker.Mode.AUTO) {
+      return;
+    }
+    CircuitBreaker.State before = breaker.state();
+    int failuresLeft = failures;
+    for (int left = total; left > 0; left--) {
+      boolean isFailure = context.draw(1, (double) failuresLeft / left) == 1;
+      failuresLeft -= isFailure ? 1 : 0;
+      if (instance != null && detectsOutliers) {
+        outliers.record(instance, isFailure, instances().size(), context.nowNanos());
+      }
+      breaker.record(context.nowNanos(), isFailure);
+    }
+    recordBreakerChange(before);
   }
 
   private void recordBreakerChange(CircuitBreaker.State before) {
     if (breaker.state() != before) {
       context.record(new BreakerChanged(context.self, settings.name(), before, breaker.state()));
-    }
-  }
-
-  /** An invalid response does not count as a failure of the callee. */
-  private static boolean isFailure(Status status) {
-    return status != Status.OK && status != Status.INVALID;
-  }
-
-  private boolean tryAcquirePermit() {
-    CircuitBreaker.State before = breaker.state();
-    boolean passes = breaker.tryAcquire(context.nowNanos());
-    recordBreakerChange(before);
-    return passes;
-  }
-
-  private void record(boolean failure) {
-    CircuitBreaker.State before = breaker.state();
-    breaker.record(context.nowNanos(), failure);
-    recordBreakerChange(before);
-  }
-
-  /** A call with all of its attempts. */
-  private final class LogicalCall implements Job.Call {
-
-    private final Job job;
-    private final Consumer<Status> done;
-    private int count;
-    private long current;
-    private @Nullable ServiceTimer pause;
-    private long sentNanos;
-    private boolean sent;
-    private final long startNanos = context.nowNanos();
-
-    /** The proxy's response if no further attempt is made; null until the first has ended. */
-    private @Nullable Status response;
-
-    private boolean isAnswered;
-    private boolean isTimedOut;
-
-    LogicalCall(Job job, Consumer<Status> done) {
-      this.job = job;
-      this.done = done;
-    }
-
-    void attempt() {
-      count++;
-      if (job.isExpired(context.nowNanos())) {
-        complete(Status.EXPIRED);
-      } else if (settings.bulkhead() > 0 && attempts.size() >= settings.bulkhead()) {
-        counters.increment(Counter.OVER_BULKHEAD);
-        supersede(Status.OVERLOADED);
-        failLocally("bulkhead");
-      } else if (!tryAcquirePermit()) {
-        counters.increment(Counter.NOT_PERMITTED);
-        failLocally("breaker");
-      } else {
-        Optional<NodeId> to = pickInstance(job.request());
-        to.ifPresentOrElse(this::send, this::onPanic);
-      }
-    }
-
-    /** The panic is recovered, and the request fails. */
-    private void onPanic() {
-      breaker.release();
-      failLocally("panic");
-    }
-
-    /** Fails the call without a retry, because the cause is local and would persist. */
-    private void failLocally(String reason) {
-      recordWithheld(reason);
-      complete(Status.ERROR);
-    }
-
-    private void recordWithheld(String reason) {
-      context.record(new CallWithheld(context.self, settings.name(), job.request().id(), reason));
-    }
-
-    private void send(NodeId to) {
-      counters.increment(Counter.ATTEMPTS);
-      if (count > 1) {
-        counters.increment(Counter.RETRIES);
-        supersede(null);
-      }
-      sentNanos = context.nowNanos();
-      sent = true;
-      current = callIds.getAsLong();
-      long remaining = Math.min(settings.timeoutNanos(), job.deadlineNanos - context.nowNanos());
-      attempts.put(
-          current,
-          new Attempt(
-              current, to, this, startTimeout(current, remaining), context.readLatencyClock()));
-      context.record(new AttemptSent(context.self, settings.name(), job.request().id(), count));
-      context.send(
-          to,
-          new ServiceMessage.Call(
-              current,
-              job.request(),
-              count,
-              context.graph().propagation().deadlines() ? remaining : 0));
-    }
-
-    private ServiceTimer startTimeout(long id, long nanos) {
-      return context.after(nanos, () -> onTimeout(id));
-    }
-
-    private void onTimeout(long id) {
-      Attempt attempt = attempts.remove(id);
-      if (attempt != null) {
-        if (context.graph().propagation().cancellation()) {
-          context.send(attempt.to, new ServiceMessage.Cancel(id));
-        }
-        attempt.end(Status.ERROR, TIMEOUT);
-      }
-    }
-
-    void onAttemptEnded(Attempt attempt, Status status, String outcome) {
-      attempt.timer.cancel();
-      countOutcome(status, outcome);
-      isTimedOut = outcome.equals(TIMEOUT);
-      isAnswered = !isTimedOut && !outcome.equals(UNREACHABLE);
-      response = isAnswered ? status : isTimedOut ? Status.EXPIRED : Status.OVERLOADED;
-      if (settings.outliers().enabled()) {
-        outliers.record(attempt.to, isFailure(status), instances().size(), context.nowNanos());
-      }
-      measure(attempt, status == Status.OK);
-      long request = job.request().id();
-      context.record(new AttemptEnded(context.self, settings.name(), request, count, outcome));
-      record(isFailure(status));
-      if (!status.isRetryable()) {
-        complete(status);
-      } else if (!settings.retry().allowsAnother(count)) {
-        counters.increment(Counter.RETRIES_EXHAUSTED);
-        complete(status);
-      } else if (!budget.tryWithdraw(context.nowNanos())) {
-        counters.increment(Counter.RETRIES_OVER_BUDGET);
-        recordWithheld("budget");
-        complete(status);
-      } else {
-        pause =
-            context.after(
-                settings.retry().pauseNanos(count, context.random), LogicalCall.this::attempt);
-      }
-    }
-
-    private void countOutcome(Status status, String outcome) {
-      counters.durations().observeNanos(context.nowNanos() - sentNanos);
-      if (isFailure(status)) {
-        counters.increment(Counter.FAILED);
-      } else {
-        counters.increment(Counter.SUCCEEDED);
-        if (count > 1) {
-          counters.increment(Counter.RETRIES_SUCCEEDED);
-        }
-      }
-      if (outcome.equals(TIMEOUT)) {
-        counters.increment(Counter.TIMED_OUT);
-      }
-    }
-
-    /** A failed attempt counts as its whole timeout. */
-    private void measure(Attempt attempt, boolean succeeded) {
-      if (context.service().latencyClock() != LatencyClock.NONE) {
-        long latencyNanos =
-            succeeded ? context.readLatencyClock() - attempt.startNanos : settings.timeoutNanos();
-        scores.record(attempt.to, latencyNanos);
-      }
-    }
-
-    /** Discards the outcome of the previous attempt. */
-    private void supersede(@Nullable Status next) {
-      if (isAnswered && response != null) {
-        proxy.countRetried(response);
-      }
-      response = next;
-      isAnswered = false;
-      isTimedOut = false;
-    }
-
-    /** Envoy times only the requests that the upstream answered. */
-    private void countResponse(Status last) {
-      proxy.countResponse(last);
-      if (isAnswered) {
-        proxy.time(context.nowNanos() - startNanos);
-      } else if (isTimedOut) {
-        proxy.countTimeout();
-      }
-    }
-
-    private void complete(Status status) {
-      if (response != null) {
-        countResponse(response);
-      }
-      job.outstanding = null;
-      if (sent) { // an unsent call does not affect the cache
-        cache.onResult(context.nowNanos(), job.request(), status == Status.OK);
-      }
-      done.accept(status);
-    }
-
-    @Override
-    public void abandon() {
-      if (pause != null) {
-        pause.cancel();
-      }
-      Attempt attempt = attempts.remove(current);
-      if (attempt != null) {
-        attempt.timer.cancel();
-        context.send(attempt.to, new ServiceMessage.Cancel(current));
-        breaker.release();
-      }
-    }
-  }
-
-  /**
-   * An attempt in flight.
-   *
-   * @param startNanos the latency clock's reading at its start
-   */
-  private record Attempt(
-      long id, NodeId to, LogicalCall call, ServiceTimer timer, long startNanos) {
-
-    void end(Status status, String outcome) {
-      call.onAttemptEnded(this, status, outcome);
     }
   }
 

@@ -1,12 +1,17 @@
 package dev.skew.world.service;
 
+import dev.skew.world.application.Endpoint;
 import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A call that an instance has received, from its arrival to its response. */
+/**
+ * Work of an instance, from its arrival to its last response. With sampled traffic it stands for
+ * several requests, which can end separately.
+ */
 final class Job {
-
-  /** The caller, or null for external load. */
+  /** The caller, or null for external load and for work that the instance starts itself. */
   final @Nullable NodeId caller;
 
   final ServiceMessage.Call call;
@@ -15,28 +20,96 @@ final class Job {
   /** The propagated deadline, or {@link Long#MAX_VALUE} for none. */
   final long deadlineNanos;
 
+  /** The dependency calls in flight. */
+  final List<OutgoingCall> outstanding = new ArrayList<>(1);
+
   /** How long it may wait in the queue. */
-  final long maxWaitNanos;
+  long maxWaitNanos = Long.MAX_VALUE;
 
-  /** The index of the next dependency. */
-  int step;
+  /** The name of its endpoint, route or scheduled job; empty if it has none. */
+  String handler = "";
 
-  /** The dependency call in flight. */
-  @Nullable Call outstanding;
+  /** The endpoint that handles it; at an ingress, that of the backend. */
+  @Nullable Endpoint endpoint;
+
+  /** Records its responses in the signals of the process. */
+  @Nullable Tally tally;
+
+  /** The requests without a response. */
+  int unanswered;
+
+  /** The requests that hold a worker. */
+  int running;
+
+  /**
+   * A user gets one response, that of a request chosen at random: the one that leaves this number
+   * unanswered. Negative if the caller is a service, which gets all responses.
+   */
+  int representative = -1;
 
   boolean cancelled;
 
-  Job(@Nullable NodeId caller, ServiceMessage.Call call, long arrivedNanos, long maxWaitNanos) {
+  /** A recorder of responses. */
+  @FunctionalInterface
+  interface Tally {
+    void record(int count, Result result, long elapsedNanos);
+  }
+
+  Job(@Nullable NodeId caller, ServiceMessage.Call call, long arrivedNanos) {
     this.caller = caller;
     this.call = call;
     this.arrivedNanos = arrivedNanos;
     this.deadlineNanos =
         call.remainingNanos() == 0 ? Long.MAX_VALUE : arrivedNanos + call.remainingNanos();
-    this.maxWaitNanos = maxWaitNanos;
+    this.unanswered = call.envelope().count();
+  }
+
+  /** Work that the instance starts itself, which belongs to no user's request. */
+  static Job internal(String handler, String key, long nowNanos) {
+    ServiceRequest request = new ServiceRequest(-1, "", key, false, true);
+    Job job = new Job(null, new ServiceMessage.Call(0, request, 1, 0), nowNanos);
+    job.handler = handler;
+    return job;
   }
 
   ServiceRequest request() {
     return call.request();
+  }
+
+  Envelope.Purpose purpose() {
+    return call.envelope().purpose();
+  }
+
+  boolean isFromUser() {
+    return representative >= 0;
+  }
+
+  boolean isMessage() {
+    return purpose() == Envelope.Purpose.MESSAGE || purpose() == Envelope.Purpose.POISON_MESSAGE;
+  }
+
+  /** Whether it counts in the request statistics of the server. */
+  boolean isRequest() {
+    return !isMessage() && purpose() != Envelope.Purpose.HEALTH_CHECK;
+  }
+
+  /** The method of its endpoint decides, and otherwise the user's request. */
+  boolean isWrite() {
+    return endpoint == null ? request().write() : endpoint.isWrite();
+  }
+
+  /** The headers of a call on its behalf. */
+  ServiceRequest forwarded(boolean write) {
+    ServiceRequest own = request();
+    return own.write() == write
+        ? own
+        : new ServiceRequest(own.id(), own.user(), own.key(), write, own.critical());
+  }
+
+  /** The envelope of a call on its behalf. */
+  Envelope envelope(String calleeEndpoint, int count) {
+    boolean isProbe = purpose() == Envelope.Purpose.PROBE;
+    return new Envelope(isProbe ? purpose() : Envelope.Purpose.REQUEST, calleeEndpoint, count);
   }
 
   boolean isExpired(long nowNanos) {
@@ -45,12 +118,5 @@ final class Job {
 
   boolean hasWaitedTooLong(long nowNanos) {
     return nowNanos - arrivedNanos > maxWaitNanos;
-  }
-
-  /** A call to a dependency, with all of its attempts. */
-  interface Call {
-
-    /** Cancels the call. */
-    void abandon();
   }
 }

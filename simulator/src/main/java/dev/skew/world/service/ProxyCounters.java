@@ -3,9 +3,9 @@ package dev.skew.world.service;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.meter.Histogram;
 import java.util.Arrays;
+import java.util.SortedMap;
 
 /** The responses in one direction of an instance, counted as Envoy counts them. */
-@SuppressWarnings("EnumOrdinal") // the ordinal never leaves this object
 public final class ProxyCounters {
 
   /** Envoy's default buckets. */
@@ -17,8 +17,8 @@ public final class ProxyCounters {
   private static final double[] BOUNDS_SECONDS =
       Arrays.stream(BOUNDS_MILLIS).map(millis -> millis / 1_000).toArray();
 
-  private final long[] responses = new long[Status.values().length];
-  private final long[] retried = new long[responses.length];
+  private final CodeCounts responses = new CodeCounts();
+  private final CodeCounts retried = new CodeCounts();
   private final Histogram times = new Histogram(BOUNDS_SECONDS);
   private long totalMillis;
   private long timeouts;
@@ -33,12 +33,22 @@ public final class ProxyCounters {
 
   /** Final responses, including those that the proxy generates when no attempt was answered. */
   public long responses(Status status) {
-    return responses[status.ordinal()];
+    return status == Status.INVALID ? 0 : responses.get(status.code());
+  }
+
+  /** The final responses by HTTP status code. An invalid response usually has the code 200. */
+  public SortedMap<Integer, Long> responsesByCode() {
+    return responses.byCode();
   }
 
   /** Responses that were discarded for a retry. */
   public long retried(Status status) {
-    return retried[status.ordinal()];
+    return retried.get(status.code());
+  }
+
+  /** The discarded responses by HTTP status code. */
+  public SortedMap<Integer, Long> retriedByCode() {
+    return retried.byCode();
   }
 
   /** Requests whose last attempt timed out. */
@@ -61,27 +71,26 @@ public final class ProxyCounters {
     return totalMillis;
   }
 
-  /** An invalid response still counts as a 200. */
-  void countResponse(Status status) {
-    responses[(status == Status.INVALID ? Status.OK : status).ordinal()]++;
+  void countResponses(int code, int count) {
+    responses.add(code, count);
   }
 
-  void countRetried(Status status) {
-    retried[status.ordinal()]++;
+  void countRetried(int code, int count) {
+    retried.add(code, count);
   }
 
-  void countTimeout() {
-    timeouts++;
+  void countTimeouts(int count) {
+    timeouts += count;
   }
 
-  void countReset() {
-    resets++;
+  void countResets(int count) {
+    resets += count;
   }
 
   /** Envoy truncates durations to whole milliseconds. */
-  void time(long nanos) {
+  void time(long nanos, int count) {
     long millis = nanos / SimTime.MILLISECOND;
-    times.observeNanos(millis * SimTime.MILLISECOND);
-    totalMillis += millis;
+    times.observeNanos(millis * SimTime.MILLISECOND, count);
+    totalMillis += millis * count;
   }
 }

@@ -49,8 +49,13 @@ public final class ReadCache {
     settings = newSettings;
   }
 
+  /** Whether it would store the result of a request. */
+  boolean stores(ServiceRequest request) {
+    return settings.mode() != Mode.OFF && !request.write();
+  }
+
   boolean hits(long nowNanos, ServiceRequest request) {
-    if (settings.mode() == Mode.OFF || request.write()) {
+    if (!stores(request)) {
       return false;
     }
     Long since = filled.get(request.key());

@@ -1,112 +1,100 @@
 package dev.skew.world.service;
 
-import static dev.skew.kernel.Checks.check;
-
 import dev.skew.world.service.LoadShedding.Policy;
 import dev.skew.world.topology.NodeId;
-import java.util.ArrayDeque;
-import java.util.Iterator;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** An instance's admission control, which starts, queues or rejects each call. */
 final class RequestAdmission {
-
   private final ServiceContext context;
-  private final Consumer<Job> startJob;
-  private final ArrayDeque<Job> queue = new ArrayDeque<>();
-  private int active;
+  private final ObjIntConsumer<Job> start;
+  private final WaitingLine<QueuedJob> workers;
   private long emptyNanos;
 
   /**
-   * @param startJob starts a job; {@link #onJobFinished} must follow
+   * @param start starts some requests of a job; {@link #onFinished} must follow
    */
-  RequestAdmission(ServiceContext context, Consumer<Job> startJob) {
+  RequestAdmission(ServiceContext context, ObjIntConsumer<Job> start) {
     this.context = context;
-    this.startJob = startJob;
+    this.start = start;
+    this.workers = new WaitingLine<>(context, () -> context.service().concurrency());
   }
 
   int queueLength() {
-    return queue.size();
+    return workers.reportedLength();
   }
 
   int active() {
-    return active;
+    return workers.inUse();
   }
 
-  void onCall(@Nullable NodeId caller, ServiceMessage.Call call) {
+  /** Decides on the unanswered requests of a job that has just arrived. */
+  void admit(Job job) {
     ServiceSettings service = context.service();
-    if (caller != null) {
-      context.counters.onRequest(call.attempt() > 1);
-    } else {
-      context.counters.onExternalRequest();
-    }
-    if (queue.isEmpty()) {
+    if (workers.length() == 0) {
       emptyNanos = context.nowNanos();
     }
-    long maxWaitNanos = service.shedding().maxWaitNanos(context.nowNanos() - emptyNanos);
-    Job job = new Job(caller, call, context.nowNanos(), maxWaitNanos);
-    if (isEntryService()
-        && !AdmissionGate.admits(context.graph().admitted(), call.request().user())) {
-      reject(job, Status.OVERLOADED, "gate");
-    } else if (service.shedding().rejects(call.request(), queue.size())) {
-      reject(job, Status.OVERLOADED, "shed");
-    } else if (active < service.concurrency()) {
-      active++;
-      startJob.accept(job);
-    } else if (queue.size() < service.queueLimit()) {
-      queue.addLast(job);
+    job.maxWaitNanos = service.shedding().maxWaitNanos(context.nowNanos() - emptyNanos);
+    if (isGated(job) && !AdmissionGate.admits(context.graph().admitted(), job.request().user())) {
+      context.reject(job, job.unanswered, Result.OVERLOADED, "gate");
+    } else if (service.shedding().rejects(job.request(), workers.length())) {
+      context.reject(job, job.unanswered, Result.OVERLOADED, "shed");
     } else {
-      reject(job, Status.OVERLOADED, "queue-full");
+      workers.join(new QueuedJob(job), service.queueLimit());
     }
   }
 
-  private boolean isEntryService() {
-    return context.service().name().equals(context.graph().entry());
+  private boolean isGated(Job job) {
+    return job.isFromUser()
+        || (job.caller == null && context.service().name().equals(context.graph().entry()));
   }
 
-  /** Removes a job from the queue; false if it is not queued. */
-  boolean cancelQueued(NodeId caller, long call) {
-    for (Iterator<Job> waiting = queue.iterator(); waiting.hasNext(); ) {
-      Job job = waiting.next();
-      if (caller.equals(job.caller) && job.call.id() == call) {
-        waiting.remove();
-        context.counters.onCanceled(context.nowNanos() - job.arrivedNanos);
-        return true;
+  /** Removes a job from the queue and returns it; null if it is not queued. */
+  @Nullable Job cancelQueued(NodeId caller, long call) {
+    QueuedJob queued =
+        workers.find(each -> caller.equals(each.job.caller) && each.job.call.id() == call);
+    if (queued == null) {
+      return null;
+    }
+    workers.leave(queued);
+    return queued.job;
+  }
+
+  /** Frees the workers of finished requests and starts queued ones. */
+  void onFinished(int count, long heldNanos) {
+    workers.release(count, heldNanos);
+  }
+
+  private final class QueuedJob extends WaitingLine.Waiter {
+    final Job job;
+
+    QueuedJob(Job job) {
+      super(job.unanswered);
+      this.job = job;
+    }
+
+    @Override
+    void start(int count) {
+      start.accept(job, count);
+    }
+
+    @Override
+    void overflow(int count) {
+      context.reject(job, count, Result.OVERLOADED, "queue-full");
+    }
+
+    @Override
+    void onTurn() {
+      if (waiting == 0) {
+        return;
+      }
+      if (job.isExpired(context.nowNanos())) {
+        context.reject(job, workers.leave(this), Result.EXPIRED, "expired");
+      } else if (context.service().shedding().policy() == Policy.CODEL
+          && job.hasWaitedTooLong(context.nowNanos())) {
+        context.reject(job, workers.leave(this), Result.OVERLOADED, "shed");
       }
     }
-    return false;
-  }
-
-  /** Frees the slot of a finished job and starts queued ones. */
-  void onJobFinished() {
-    check(active > 0, "a job finished with %d active and %d queued", active, queue.size());
-    active--;
-    while (active < context.service().concurrency() && !queue.isEmpty()) {
-      Job next = queue.removeFirst();
-      if (queue.isEmpty()) {
-        emptyNanos = context.nowNanos();
-      }
-      if (next.isExpired(context.nowNanos())) {
-        reject(next, Status.EXPIRED, "expired");
-      } else if (isShedNow(next)) {
-        reject(next, Status.OVERLOADED, "shed");
-      } else {
-        active++;
-        startJob.accept(next);
-      }
-    }
-  }
-
-  private boolean isShedNow(Job job) {
-    return context.service().shedding().policy() == Policy.CODEL
-        && job.hasWaitedTooLong(context.nowNanos());
-  }
-
-  private void reject(Job job, Status status, String reason) {
-    context.record(
-        new ServiceEvent.CallRefused(
-            context.self, context.service().name(), job.request().id(), reason));
-    context.respond(job, status);
   }
 }

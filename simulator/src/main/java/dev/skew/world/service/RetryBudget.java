@@ -44,23 +44,22 @@ public final class RetryBudget {
     settings = newSettings;
   }
 
-  /** Records a first attempt. */
-  void deposit(long nowNanos) {
+  /** Records first attempts. */
+  void deposit(long nowNanos, int attempts) {
     expire(nowNanos);
-    balances[(int) (slice % SLICES)] += settings.share();
+    balances[(int) (slice % SLICES)] += attempts * settings.share();
   }
 
-  /** Takes a token for a retry, if there is one. */
-  boolean tryWithdraw(long nowNanos) {
+  /** Takes tokens for some retries, and returns how many there were. */
+  int withdraw(long nowNanos, int retries) {
     if (!settings.enabled()) {
-      return true;
+      return retries;
     }
     expire(nowNanos);
-    if (balance() + settings.minPerSecond() * settings.ttlNanos() / 1e9 < 1) {
-      return false;
-    }
-    balances[(int) (slice % SLICES)] -= 1;
-    return true;
+    double tokens = balance() + settings.minPerSecond() * settings.ttlNanos() / 1e9;
+    int taken = (int) Math.max(0, Math.min(retries, tokens));
+    balances[(int) (slice % SLICES)] -= taken;
+    return taken;
   }
 
   private double balance() {

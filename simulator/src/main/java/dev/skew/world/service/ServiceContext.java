@@ -1,8 +1,12 @@
 package dev.skew.world.service;
 
+import static dev.skew.kernel.Checks.check;
+
+import dev.skew.kernel.Counts;
 import dev.skew.kernel.RandomSource;
+import dev.skew.world.application.Application;
+import dev.skew.world.application.Conditions;
 import dev.skew.world.clock.NodeClock;
-import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.Signals;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
@@ -10,16 +14,18 @@ import java.util.List;
 
 /** The state that all parts of an instance share: identity, clock and pending effects. */
 final class ServiceContext {
-
   final NodeId self;
   final RandomSource random;
   final ServiceCounters counters = new ServiceCounters();
   final Signals signals = new Signals();
+
+  private final NodeClock clock;
   private List<ServiceEffect> effects = new ArrayList<>();
   private ServiceGraph graph;
   private ServiceSettings service;
-  private final NodeClock clock;
+  private Defects defects;
   private long nowNanos;
+  private long lastCallId;
 
   ServiceContext(NodeId self, ServiceGraph graph, NodeClock clock, RandomSource random) {
     this.self = self;
@@ -27,6 +33,7 @@ final class ServiceContext {
     this.random = random;
     this.graph = graph;
     this.service = graph.serviceOf(self);
+    this.defects = Defects.of(self, conditions());
   }
 
   void begin(long now) {
@@ -45,17 +52,23 @@ final class ServiceContext {
   void configure(ServiceGraph newGraph) {
     graph = newGraph;
     service = newGraph.serviceOf(self);
+    defects = Defects.of(self, conditions());
   }
 
   long nowNanos() {
     return nowNanos;
   }
 
+  /** The time since the epoch on the machine's clock. */
+  long wallNanos() {
+    return clock.wallNanos(nowNanos);
+  }
+
   /** Reads the service's latency clock; 0 if it has none. */
   long readLatencyClock() {
     return switch (service.latencyClock()) {
       case NONE -> 0;
-      case WALL -> clock.wallNanos(nowNanos);
+      case WALL -> wallNanos();
       case MONOTONIC -> clock.monotonicNanos(nowNanos);
     };
   }
@@ -68,22 +81,77 @@ final class ServiceContext {
     return service;
   }
 
+  Application application() {
+    return graph.application();
+  }
+
+  Conditions conditions() {
+    return graph.application().conditions();
+  }
+
+  boolean isSampled() {
+    return conditions().sampled();
+  }
+
+  /** The defects that this instance runs. */
+  Defects defects() {
+    return defects;
+  }
+
+  /** An id that is unique across all dependencies of the instance. */
+  long nextCallId() {
+    return ++lastCallId;
+  }
+
+  /** How many of some requests are affected by a chance. A certain outcome draws no number. */
+  int draw(int count, double probability) {
+    if (probability <= 0 || count == 0) {
+      return 0;
+    }
+    return probability >= 1 ? count : Counts.binomial(random, count, probability);
+  }
+
   void send(NodeId to, ServiceMessage message) {
     effects.add(new ServiceEffect.Ask(to, message));
   }
 
-  /** Responds to a job's caller; external load is only counted. */
-  void respond(Job job, Status status) {
-    if (job.caller != null) {
-      counters.onResponse(status, nowNanos - job.arrivedNanos);
-      signals
-          .durations(Signal.REQUEST_DURATION, "", "", Integer.toString(status.code()))
-          .observe(nowNanos - job.arrivedNanos, 1);
-      ServiceMessage.Reply reply = new ServiceMessage.Reply(job.call.id(), status);
-      effects.add(new ServiceEffect.Answer(job.caller, reply));
-    } else {
-      counters.onExternalResponse(status, nowNanos - job.arrivedNanos);
+  void query(long id, String store, ServiceRequest request, long timeoutNanos) {
+    effects.add(new ServiceEffect.Query(id, store, request, timeoutNanos));
+  }
+
+  /** Counts the response to some requests of a job, and sends it if the job has a caller. */
+  void respond(Job job, int count, Result result) {
+    long elapsedNanos = nowNanos - job.arrivedNanos;
+    if (job.caller == null) {
+      counters.onExternalResponse(result, elapsedNanos, count);
+    } else if (job.isRequest()) {
+      counters.onResponse(result, elapsedNanos, count);
     }
+    if (job.tally != null) {
+      job.tally.record(count, result, elapsedNanos);
+    }
+    reply(job, count, result);
+  }
+
+  /** Sends a response without counting it. */
+  void reply(Job job, int count, Result result) {
+    check(count <= job.unanswered, "%d responses to %d requests", count, job.unanswered);
+    job.unanswered -= count;
+    boolean isRepresented =
+        job.unanswered <= job.representative && job.representative < job.unanswered + count;
+    if (job.caller != null && (isRepresented || !job.isFromUser())) {
+      int answered = isRepresented ? 1 : count;
+      effects.add(
+          new ServiceEffect.Answer(
+              job.caller,
+              new ServiceMessage.Reply(job.call.id(), result.status(), result.code(), answered)));
+    }
+  }
+
+  /** Responds to requests on which no work is done. */
+  void reject(Job job, int count, Result result, String reason) {
+    record(new ServiceEvent.CallRefused(self, service.name(), job.request().id(), reason));
+    respond(job, count, result);
   }
 
   void record(ServiceEvent event) {

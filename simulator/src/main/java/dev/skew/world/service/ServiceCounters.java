@@ -46,32 +46,38 @@ public final class ServiceCounters {
     return external;
   }
 
-  void onExternalRequest() {
-    external++;
+  /** The requests that have been neither answered nor canceled. */
+  long unanswered() {
+    long answered = proxy.responsesByCode().values().stream().mapToLong(each -> each).sum();
+    return firstAttempts + retries + external - answered - proxy.resets();
   }
 
-  void onExternalResponse(Status status, long elapsedNanos) {
-    proxy.countResponse(status);
-    proxy.time(elapsedNanos);
+  void onExternalRequests(int count) {
+    external += count;
   }
 
-  void onRequest(boolean isRetry) {
+  void onExternalResponse(Result result, long elapsedNanos, int count) {
+    proxy.countResponses(result.code(), count);
+    proxy.time(elapsedNanos, count);
+  }
+
+  void onRequests(boolean isRetry, int count) {
     if (isRetry) {
-      retries++;
+      retries += count;
     } else {
-      firstAttempts++;
+      firstAttempts += count;
     }
   }
 
-  void onResponse(Status status, long elapsedNanos) {
-    Status reported = status == Status.INVALID ? Status.OK : status;
-    durations[reported.ordinal()].observeNanos(elapsedNanos);
-    proxy.countResponse(status);
-    proxy.time(elapsedNanos);
+  void onResponse(Result result, long elapsedNanos, int count) {
+    Status reported = result.status() == Status.INVALID ? Status.OK : result.status();
+    durations[reported.ordinal()].observeNanos(elapsedNanos, count);
+    proxy.countResponses(result.code(), count);
+    proxy.time(elapsedNanos, count);
   }
 
-  void onCanceled(long elapsedNanos) {
-    proxy.countReset();
-    proxy.time(elapsedNanos);
+  void onCanceled(long elapsedNanos, int count) {
+    proxy.countResets(count);
+    proxy.time(elapsedNanos, count);
   }
 }

@@ -16,9 +16,15 @@ public sealed interface ServiceEvent extends TraceEvent {
    * @param edge caller and callee, as {@code svc-order:database}
    * @param request the originating user request
    * @param attempt from 1
+   * @param count the number of real attempts that it stands for
    */
-  record AttemptSent(NodeId node, EdgeName edge, long request, int attempt)
+  record AttemptSent(NodeId node, EdgeName edge, long request, int attempt, int count)
       implements ServiceEvent {
+
+    /** A single attempt. */
+    public AttemptSent(NodeId node, EdgeName edge, long request, int attempt) {
+      this(node, edge, request, attempt, 1);
+    }
 
     @Override
     public String kind() {
@@ -28,7 +34,7 @@ public sealed interface ServiceEvent extends TraceEvent {
     @Override
     public void describe(TraceFields fields) {
       fields.put("node", node.name()).put("edge", edge.toString()).put("request", request);
-      fields.put("attempt", attempt);
+      describeCount(fields.put("attempt", attempt), count);
     }
   }
 
@@ -36,10 +42,26 @@ public sealed interface ServiceEvent extends TraceEvent {
    * An attempt has completed or timed out.
    *
    * @param attempt from 1
-   * @param outcome a {@link Status}, {@code timeout} or {@code unreachable}
+   * @param outcome a {@link Status}, {@code timeout}, {@code unreachable} or {@code unresolved}
+   * @param count the number of real attempts that it stands for
+   * @param code the HTTP status of the response, or 0; for logs only
+   * @param detail the error message, or empty; for logs only
    */
-  record AttemptEnded(NodeId node, EdgeName edge, long request, int attempt, String outcome)
+  record AttemptEnded(
+      NodeId node,
+      EdgeName edge,
+      long request,
+      int attempt,
+      String outcome,
+      int count,
+      int code,
+      String detail)
       implements ServiceEvent {
+
+    /** A single attempt without details. */
+    public AttemptEnded(NodeId node, EdgeName edge, long request, int attempt, String outcome) {
+      this(node, edge, request, attempt, outcome, 1, 0, "");
+    }
 
     @Override
     public String kind() {
@@ -49,14 +71,15 @@ public sealed interface ServiceEvent extends TraceEvent {
     @Override
     public void describe(TraceFields fields) {
       fields.put("node", node.name()).put("edge", edge.toString()).put("request", request);
-      fields.put("attempt", attempt).put("outcome", outcome);
+      describeCount(fields.put("attempt", attempt).put("outcome", outcome), count);
     }
   }
 
   /**
    * The caller did not send an attempt.
    *
-   * @param reason {@code breaker}, {@code bulkhead}, {@code budget} or {@code panic}
+   * @param reason {@code breaker}, {@code bulkhead}, {@code budget}, {@code panic}, {@code pool} or
+   *     {@code no-instance}
    */
   record CallWithheld(NodeId node, EdgeName edge, long request, String reason)
       implements ServiceEvent {
@@ -76,7 +99,8 @@ public sealed interface ServiceEvent extends TraceEvent {
   /**
    * The callee rejected a call.
    *
-   * @param reason {@code gate}, {@code shed}, {@code queue-full} or {@code expired}
+   * @param reason {@code gate}, {@code shed}, {@code queue-full}, {@code expired}, {@code
+   *     rate-limit}, {@code handshake}, {@code not-found} or {@code unauthorized}
    */
   record CallRefused(NodeId node, String service, long request, String reason)
       implements ServiceEvent {
@@ -97,9 +121,15 @@ public sealed interface ServiceEvent extends TraceEvent {
    * An instance has finished its own work for a request, even if the caller has given up.
    *
    * @param workNanos how long a worker was busy with it
+   * @param count the number of real requests that it stands for
    */
-  record WorkDone(NodeId node, String service, long request, long workNanos)
+  record WorkDone(NodeId node, String service, long request, long workNanos, int count)
       implements ServiceEvent {
+
+    /** The work for a single request. */
+    public WorkDone(NodeId node, String service, long request, long workNanos) {
+      this(node, service, request, workNanos, 1);
+    }
 
     @Override
     public String kind() {
@@ -109,7 +139,7 @@ public sealed interface ServiceEvent extends TraceEvent {
     @Override
     public void describe(TraceFields fields) {
       fields.put("node", node.name()).put("service", service).put("request", request);
-      fields.put("work-nanos", workNanos);
+      describeCount(fields.put("work-nanos", workNanos), count);
     }
   }
 
@@ -141,6 +171,78 @@ public sealed interface ServiceEvent extends TraceEvent {
     public void describe(TraceFields fields) {
       fields.put("node", node.name()).put("edge", edge.toString());
       fields.put("from", from.label()).put("to", to.label());
+    }
+  }
+
+  /**
+   * The code of a service has thrown an exception.
+   *
+   * @param handler an endpoint or a scheduled job; empty if the service has none
+   * @param isMessage whether it was processing messages from a queue
+   */
+  record HandlerFailed(NodeId node, String service, String handler, boolean isMessage, int count)
+      implements ServiceEvent {
+    @Override
+    public String kind() {
+      return "service-handler-failed";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("service", service).put("handler", handler);
+      fields.put("count", count);
+    }
+  }
+
+  /** Health checks have taken an instance out of rotation, or returned it. */
+  record HealthChanged(NodeId node, EdgeName edge, NodeId peer, boolean up)
+      implements ServiceEvent {
+    @Override
+    public String kind() {
+      return "service-health-changed";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("edge", edge.toString()).put("peer", peer.name());
+      fields.put("up", up);
+    }
+  }
+
+  /** A run of a scheduled job has ended. */
+  record JobEnded(NodeId node, String service, String job, boolean succeeded, long elapsedNanos)
+      implements ServiceEvent {
+    @Override
+    public String kind() {
+      return "service-job-ended";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("service", service).put("job", job);
+      fields.put("succeeded", succeeded);
+    }
+  }
+
+  /** A queue has given up on messages. */
+  record DeadLettered(NodeId node, String service, int partition, int count)
+      implements ServiceEvent {
+    @Override
+    public String kind() {
+      return "service-dead-lettered";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields.put("node", node.name()).put("service", service).put("partition", partition);
+      fields.put("count", count);
+    }
+  }
+
+  /** The count is absent unless traffic is sampled, as in the traces of frozen models. */
+  private static void describeCount(TraceFields fields, int count) {
+    if (count != 1) {
+      fields.put("count", count);
     }
   }
 }

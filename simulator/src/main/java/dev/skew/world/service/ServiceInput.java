@@ -25,6 +25,17 @@ public sealed interface ServiceInput {
    */
   record Queried(long id, String error, boolean connectionFailed) implements ServiceInput {}
 
+  /** An action on the data of a cache or a message queue. Other components ignore it. */
+  enum Intervention implements ServiceInput {
+    FLUSH_CACHE,
+    /** Publishes a message that no consumer can process. */
+    PUBLISH_POISON,
+    /** Dead-letters all such messages. */
+    DISCARD_POISON,
+    /** Dead-letters the first message of each partition if a delivery of it has failed. */
+    SKIP_FAILING
+  }
+
   /** The control plane has pushed another configuration. */
   record Configured(ServiceGraph graph) implements ServiceInput {}
 }

@@ -140,13 +140,13 @@ class ServiceScenarioTest {
                   nodes:
                     - { role: store, service: web }
                     - { role: service }
-                    - { role: service, service: etcd }
+                    - { role: service, service: store }
                 """))
         .containsExactly(
             "test.yaml:5:31: topology.nodes[0].service: is only valid with role service",
             "test.yaml:6:7: topology.nodes[1]: role service requires the key service, which names"
                 + " the service to run",
-            "test.yaml:7:33: topology.nodes[2].service: must not be the name of a role, got etcd");
+            "test.yaml:7:33: topology.nodes[2].service: must not be the name of a role in this topology, got store");
   }
 
   @Test

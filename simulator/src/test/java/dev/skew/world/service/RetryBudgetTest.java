@@ -49,14 +49,14 @@ class RetryBudgetTest {
 
   private static void deposit(RetryBudget budget, long nowNanos, int times) {
     for (int i = 0; i < times; i++) {
-      budget.deposit(nowNanos);
+      budget.deposit(nowNanos, 1);
     }
   }
 
   private static int withdrawals(RetryBudget budget, long nowNanos, int tries) {
     int granted = 0;
     for (int i = 0; i < tries; i++) {
-      granted += budget.tryWithdraw(nowNanos) ? 1 : 0;
+      granted += budget.withdraw(nowNanos, 1) == 1 ? 1 : 0;
     }
     return granted;
   }

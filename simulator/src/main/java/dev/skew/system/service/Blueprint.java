@@ -1,0 +1,284 @@
+package dev.skew.system.service;
+
+import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.CallGraph.Call;
+import dev.skew.rehearse.scenario.Located;
+import dev.skew.system.service.ComponentTable.IngressParts;
+import dev.skew.system.service.ComponentTable.ProbeParts;
+import dev.skew.system.service.HandlerTable.EndpointParts;
+import dev.skew.world.application.Application;
+import dev.skew.world.application.Component;
+import dev.skew.world.application.Conditions;
+import dev.skew.world.application.Endpoint;
+import dev.skew.world.application.Kind;
+import dev.skew.world.application.NameResolution;
+import dev.skew.world.application.Pool;
+import dev.skew.world.application.ScheduledJob;
+import dev.skew.world.application.Step;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The {@code services} section as written in the file, and its conversion to a call graph.
+ *
+ * @param standard the defaults of services
+ * @param standardEdge the defaults of edges
+ */
+record Blueprint(
+    CallGraph.Service standard,
+    Call standardEdge,
+    List<Declared> services,
+    List<Edge> edges,
+    boolean deadlines,
+    boolean cancellation,
+    NameResolution dns) {
+
+  /** The read timeout of NGINX. */
+  private static final Duration INGRESS_TIMEOUT = Duration.ofSeconds(60);
+
+  /** The visibility timeout of Amazon SQS. */
+  private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+
+  /** An entry of {@code graph}. */
+  record Declared(CallGraph.Service service, ComponentTable.Parts parts) {
+    String name() {
+      return service.name();
+    }
+
+    /** The calls of its endpoints and jobs. */
+    List<Located<Step>> steps() {
+      return Stream.concat(
+              parts.endpoints().stream().flatMap(each -> each.calls().stream()),
+              parts.jobs().stream().flatMap(each -> each.calls().stream()))
+          .toList();
+    }
+  }
+
+  /**
+   * An entry of {@code edges}.
+   *
+   * @param hasTimeout whether the entry itself sets the timeout
+   * @param hasRetry whether it sets the retry policy
+   */
+  record Edge(
+      Call call,
+      Optional<Pool> pool,
+      boolean parallel,
+      String cachedIn,
+      boolean hasTimeout,
+      boolean hasRetry) {
+
+    static Edge of(Call call) {
+      return new Edge(call, Optional.empty(), false, "", false, false);
+    }
+
+    String name() {
+      return call.from() + ":" + call.to();
+    }
+  }
+
+  Optional<Declared> service(String name) {
+    return services.stream().filter(each -> each.name().equals(name)).findFirst();
+  }
+
+  /** The listed edges of a service. */
+  List<Edge> edgesFrom(String service) {
+    return edges.stream().filter(each -> each.call().from().equals(service)).toList();
+  }
+
+  /** The ingress with a host name, or else the service of that name. */
+  Optional<Declared> serviceAt(String host) {
+    return services.stream()
+        .filter(each -> each.parts().ingress().filter(own -> own.host().equals(host)).isPresent())
+        .findFirst()
+        .or(() -> service(host));
+  }
+
+  /** The services and data stores that a service calls, in the order of their first use. */
+  Set<String> callees(Declared caller) {
+    Set<String> callees = new LinkedHashSet<>();
+    Component component = component(caller);
+    Stream.of(
+            component.calls().stream(),
+            component.endpoints().stream().flatMap(each -> each.calls().stream()),
+            component.jobs().stream().flatMap(each -> each.calls().stream()))
+        .flatMap(steps -> steps)
+        .flatMap(step -> Stream.of(step.cachedIn(), step.to()))
+        .filter(name -> !name.isEmpty())
+        .forEach(callees::add);
+    if (component.kind() instanceof Kind.Ingress ingress) {
+      ingress.routes().forEach(route -> callees.add(route.to()));
+    } else if (component.kind() instanceof Kind.MessageQueue queue) {
+      callees.add(queue.consumer());
+    } else if (component.kind() instanceof Kind.Prober prober) {
+      prober.probes().forEach(probe -> callees.add(probe.to()));
+    }
+    return callees;
+  }
+
+  /** The call graph, with an edge for each callee that the file does not list. */
+  CallGraph toGraph() {
+    Map<String, Edge> all = new LinkedHashMap<>();
+    edges.forEach(edge -> all.put(edge.name(), edge));
+    Map<String, Component> components = new LinkedHashMap<>();
+    for (Declared service : services) {
+      for (String callee : callees(service)) {
+        Edge implied = Edge.of(standardEdge.between(service.name(), callee));
+        all.putIfAbsent(implied.name(), implied);
+      }
+      List<Step> plainCalls =
+          edgesFrom(service.name()).stream()
+              .map(each -> Step.of(each.call().to(), each.call().share(), each.call().optional()))
+              .toList();
+      Component component = component(service);
+      if (!component.equals(Component.calling(plainCalls))) {
+        components.put(service.name(), component);
+      }
+    }
+    Map<String, Pool> pools = new LinkedHashMap<>();
+    edges.forEach(edge -> edge.pool().ifPresent(pool -> pools.put(edge.name(), pool)));
+    return new CallGraph(
+        services.stream().map(Declared::service).toList(),
+        all.values().stream().map(this::withDefaultsOfKind).toList(),
+        deadlines,
+        cancellation,
+        new Application(components, pools, dns, Conditions.NONE));
+  }
+
+  private Call withDefaultsOfKind(Edge edge) {
+    Call call = edge.call();
+    ComponentTable.Parts caller = service(call.from()).orElseThrow().parts();
+    boolean isToCache = service(call.to()).flatMap(each -> each.parts().cache()).isPresent();
+    Duration timeout = call.timeout();
+    if (caller.isInfrastructure() && !edge.hasTimeout()) {
+      timeout =
+          caller.ingress().isPresent()
+              ? INGRESS_TIMEOUT
+              : caller.messageQueue().isPresent() ? DELIVERY_TIMEOUT : PROBE_TIMEOUT;
+    }
+    CallGraph.Retry retry = call.retry();
+    if (!edge.hasRetry()
+        && (isToCache || (caller.isInfrastructure() && caller.ingress().isEmpty()))) {
+      retry = new CallGraph.Retry(0, retry.base(), retry.cap(), retry.jitter());
+    }
+    return new Call(
+        call.from(),
+        call.to(),
+        call.share(),
+        call.optional(),
+        timeout,
+        call.concurrency(),
+        retry,
+        call.budget(),
+        call.breaker(),
+        call.cache(),
+        call.outlierDetection());
+  }
+
+  Component component(Declared service) {
+    ComponentTable.Parts parts = service.parts();
+    double rest =
+        HandlerTable.restShare(parts.endpoints().stream().map(EndpointParts::share).toList());
+    return new Component(
+        kind(service),
+        parts.errors(),
+        parts.endpoints().isEmpty() && !parts.isInfrastructure() ? edgeSteps(service) : List.of(),
+        parts.endpoints().stream().map(each -> endpoint(service, each, rest)).toList(),
+        parts.jobs().stream()
+            .map(
+                job ->
+                    new ScheduledJob(
+                        job.name(),
+                        job.every(),
+                        LinkProfiles.latency(job.work()),
+                        steps(service, job.calls())))
+            .toList());
+  }
+
+  /** An edge to a cache through which another edge reads only holds the settings of the lookups. */
+  private List<Step> edgeSteps(Declared service) {
+    List<Edge> own = edgesFrom(service.name());
+    return own.stream()
+        .filter(edge -> own.stream().noneMatch(other -> other.cachedIn().equals(edge.call().to())))
+        .map(edge -> onEdge(service, Step.of(edge.call().to(), 1, false)))
+        .toList();
+  }
+
+  private Endpoint endpoint(Declared service, EndpointParts parts, double restShare) {
+    int space = parts.name().indexOf(' ');
+    return new Endpoint(
+        parts.name().substring(0, space),
+        parts.name().substring(space + 1),
+        parts.share().orElse(restShare),
+        parts.work().map(LinkProfiles::latency),
+        steps(service, parts.calls()),
+        new TreeMap<>(parts.statuses()));
+  }
+
+  private List<Step> steps(Declared service, List<Located<Step>> calls) {
+    return calls.stream().map(each -> onEdge(service, each.value())).toList();
+  }
+
+  /**
+   * A step with the settings of its edge. One that names a cache reads unless it says otherwise.
+   */
+  private Step onEdge(Declared service, Step step) {
+    Edge edge =
+        edgesFrom(service.name()).stream()
+            .filter(each -> each.call().to().equals(step.to()))
+            .findFirst()
+            .orElseGet(() -> Edge.of(standardEdge));
+    boolean isCachedRead = !step.cachedIn().isEmpty() && step.access() == Step.Access.INHERITED;
+    return new Step(
+        step.to(),
+        step.endpoint(),
+        isCachedRead ? Step.Access.READ : step.access(),
+        step.share() * edge.call().share(),
+        step.optional() || edge.call().optional(),
+        step.times(),
+        step.parallel() || edge.parallel(),
+        step.cachedIn().isEmpty() ? edge.cachedIn() : step.cachedIn());
+  }
+
+  private Kind kind(Declared service) {
+    ComponentTable.Parts parts = service.parts();
+    if (!parts.probes().isEmpty()) {
+      return new Kind.Prober(parts.probes().stream().map(each -> probe(each.value())).toList());
+    }
+    return parts
+        .ingress()
+        .<Kind>map(each -> ingress(service.name(), each))
+        .or(parts::cache)
+        .or(() -> parts.messageQueue().map(Located::value))
+        .or(parts::external)
+        .orElse(Kind.PLAIN);
+  }
+
+  private static Kind.Ingress ingress(String name, IngressParts parts) {
+    double rest =
+        HandlerTable.restShare(parts.routes().stream().map(each -> each.value().share()).toList());
+    return new Kind.Ingress(
+        parts.host().isEmpty() ? name : parts.host(),
+        parts.routes().stream()
+            .map(Located::value)
+            .map(route -> new Kind.Route(route.path(), route.to(), route.share().orElse(rest)))
+            .toList(),
+        parts.certificateExpiresIn(),
+        parts.healthCheck());
+  }
+
+  private Kind.Probe probe(ProbeParts parts) {
+    String to = serviceAt(parts.host()).map(Declared::name).orElse(parts.host());
+    return new Kind.Probe(parts.url(), to, parts.path(), parts.interval());
+  }
+}

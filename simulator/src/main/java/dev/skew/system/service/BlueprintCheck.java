@@ -1,0 +1,231 @@
+package dev.skew.system.service;
+
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.scenario.Located;
+import dev.skew.rehearse.scenario.Place;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.system.service.Blueprint.Declared;
+import dev.skew.system.service.Blueprint.Edge;
+import dev.skew.system.service.ComponentTable.ProbeParts;
+import dev.skew.system.service.HandlerTable.EndpointParts;
+import dev.skew.world.application.Kind;
+import dev.skew.world.application.Step;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Checks the references between the services, edges and data stores of a file. */
+final class BlueprintCheck {
+  private final Blueprint blueprint;
+  private final Place place;
+  private final List<String> names;
+
+  /** The roles that a service can call. */
+  private final List<String> stores =
+      WorkloadTarget.all().stream()
+          .map(WorkloadTarget::role)
+          .filter(role -> !role.equals(ServiceSystem.ROLE))
+          .toList();
+
+  BlueprintCheck(Blueprint blueprint, Place place) {
+    this.blueprint = blueprint;
+    this.place = place;
+    this.names = blueprint.services().stream().map(Declared::name).toList();
+  }
+
+  /**
+   * @param edges reports a problem with the list of edges
+   */
+  void run(Consumer<String> edges) {
+    Set<String> seen = new HashSet<>();
+    for (Edge edge : blueprint.edges()) {
+      checkEdge(edge, edges);
+      if (!seen.add(edge.name())) {
+        edges.accept("duplicate edge \"" + edge.name() + "\"; remove one");
+      }
+    }
+    for (Declared service : blueprint.services()) {
+      ComponentTable.Parts parts = service.parts();
+      service.steps().forEach(step -> checkStep(service, step));
+      parts.probes().forEach(this::checkProbe);
+      parts.messageQueue().ifPresent(queue -> checkQueue(service, queue));
+      parts.ingress().stream()
+          .flatMap(ingress -> ingress.routes().stream())
+          .filter(route -> isService(route.value().to(), route.reporter()))
+          .forEach(route -> checkCall(service, route.value().to(), route.reporter()));
+    }
+  }
+
+  private void checkEdge(Edge edge, Consumer<String> report) {
+    String to = edge.call().to();
+    if (!isService(edge.call().from(), report)) {
+      checkCallee(to, report);
+      return;
+    }
+    Declared caller = blueprint.service(edge.call().from()).orElseThrow();
+    if (checkCall(caller, to, report) && !blueprint.callees(caller).contains(to)) {
+      report.accept(
+          "%s never calls %s; remove the edge%s"
+              .formatted(
+                  caller.name(),
+                  to,
+                  caller.parts().isInfrastructure()
+                      ? ""
+                      : ", or add it to the calls of an endpoint"));
+    }
+    checkCache(edge.cachedIn(), report);
+  }
+
+  private void checkStep(Declared caller, Located<Step> located) {
+    Step step = located.value();
+    if (checkCall(caller, step.to(), located.reporter())) {
+      checkEndpoint(step.to(), step.endpoint(), located.reporter());
+    }
+    checkCache(step.cachedIn(), located.reporter());
+  }
+
+  private void checkQueue(Declared service, Located<Kind.MessageQueue> queue) {
+    String consumer = queue.value().consumer();
+    if (isService(consumer, queue.reporter())) {
+      if (blueprint.service(consumer).orElseThrow().parts().isInfrastructure()) {
+        queue.reject(consumer + " cannot process messages; name an application service");
+      }
+      checkEndpoint(consumer, queue.value().endpoint(), queue.reporter());
+    }
+    place.later(
+        scope -> {
+          long instances =
+              scope.withRole(ServiceSystem.ROLE).stream()
+                  .filter(each -> ServicePlan.serviceOf(each.id().name()).equals(service.name()))
+                  .count();
+          if (instances > 1) {
+            queue.reject(
+                "a message queue has one instance, got %d; set count to 1 and use partitions"
+                    .formatted(instances));
+          }
+        });
+  }
+
+  private void checkProbe(Located<ProbeParts> located) {
+    ProbeParts probe = located.value();
+    Declared target = blueprint.serviceAt(probe.host()).orElse(null);
+    if (target == null) {
+      List<String> hosts = new ArrayList<>(names);
+      blueprint
+          .services()
+          .forEach(each -> each.parts().ingress().ifPresent(own -> hosts.add(own.host())));
+      hosts.removeIf(String::isEmpty);
+      located.reject(
+          "unknown host \"" + probe.host() + "\"" + Suggestions.hint(probe.host(), hosts));
+      return;
+    }
+    boolean hasTls =
+        target
+            .parts()
+            .ingress()
+            .flatMap(ComponentTable.IngressParts::certificateExpiresIn)
+            .isPresent();
+    if (probe.usesTls() && !hasTls) {
+      located.reject(
+          target.name() + " has no TLS; use http, or an ingress with certificateExpiresIn");
+    } else if (!target.parts().probes().isEmpty()) {
+      located.reject(target.name() + " is a prober; probe an ingress or a service");
+    } else if (!probe.path().equals("/") || target.parts().ingress().isPresent()) {
+      checkEndpoint(target.name(), "GET " + probe.path(), located.reporter());
+    }
+  }
+
+  /** Whether the callee exists. If every call points forward in the list, there is no cycle. */
+  private boolean checkCall(Declared caller, String to, Consumer<String> report) {
+    if (!checkCallee(to, report)) {
+      return false;
+    }
+    ComponentTable.Parts from = caller.parts();
+    ComponentTable.Parts callee = blueprint.service(to).map(Declared::parts).orElse(null);
+    if (from.external().isPresent()) {
+      report.accept(caller.name() + " is external, so it cannot call " + to + "; remove the call");
+    } else if (callee != null && !callee.probes().isEmpty()) {
+      report.accept(to + " is a prober, so it cannot be called; remove the call");
+    } else if (callee != null
+        && from.messageQueue().isEmpty()
+        && from.probes().isEmpty()
+        && callee.cache().isEmpty()
+        && callee.messageQueue().isEmpty()
+        && callee.external().isEmpty()
+        && names.indexOf(caller.name()) >= names.indexOf(to)) {
+      report.accept(
+          "invalid edge %s:%s; list %s after %s in graph, because a service can only call later ones"
+              .formatted(caller.name(), to, to, caller.name()));
+    }
+    return true;
+  }
+
+  /** A declared service wins over a data store of the same name. */
+  private boolean checkCallee(String name, Consumer<String> report) {
+    if (names.contains(name)) {
+      return true;
+    }
+    if (!stores.contains(name)) {
+      List<String> known = Stream.concat(names.stream(), stores.stream()).toList();
+      report.accept("unknown service \"" + name + "\"" + Suggestions.hint(name, known));
+      return false;
+    }
+    place.later(
+        scope -> {
+          if (scope.isTopologyValid() && scope.withRole(name).isEmpty()) {
+            report.accept(
+                "%s has no nodes; add { role: %s } to topology.nodes".formatted(name, name));
+          }
+        });
+    return true;
+  }
+
+  private boolean isService(String name, Consumer<String> report) {
+    if (!names.contains(name)) {
+      report.accept("unknown service \"" + name + "\"" + Suggestions.hint(name, names));
+    }
+    return names.contains(name);
+  }
+
+  private void checkCache(String name, Consumer<String> report) {
+    if (!name.isEmpty()
+        && isService(name, report)
+        && blueprint.service(name).orElseThrow().parts().cache().isEmpty()) {
+      report.accept(name + " is not a cache; give that service the key cache");
+    }
+  }
+
+  /** An ingress has the endpoints of its backends, and passes on its own root. */
+  private void checkEndpoint(String callee, String endpoint, Consumer<String> report) {
+    if (endpoint.isEmpty()) {
+      return;
+    }
+    Declared service = blueprint.service(callee).orElse(null);
+    if (service != null && blueprint.component(service).kind() instanceof Kind.Ingress ingress) {
+      String path = endpoint.substring(endpoint.indexOf(' ') + 1);
+      Declared backend =
+          ingress.routeOf(path).flatMap(each -> blueprint.service(each.to())).orElse(null);
+      if (backend == null) {
+        report.accept(callee + " has no route for " + path + "; add one, or use another path");
+      } else if (!path.equals("/") && !backend.parts().endpoints().isEmpty()) {
+        checkEndpoint(backend.name(), endpoint, report);
+      }
+      return;
+    }
+    List<String> known =
+        service == null
+            ? List.of()
+            : service.parts().endpoints().stream().map(EndpointParts::name).toList();
+    if (!known.contains(endpoint)) {
+      report.accept(
+          "%s has no endpoint \"%s\"%s"
+              .formatted(
+                  callee,
+                  endpoint,
+                  known.isEmpty() ? "; it declares none" : Suggestions.hint(endpoint, known)));
+    }
+  }
+}

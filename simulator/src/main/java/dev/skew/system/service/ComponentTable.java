@@ -1,0 +1,343 @@
+package dev.skew.system.service;
+
+import static dev.skew.kernel.Checks.check;
+
+import dev.skew.kernel.text.YamlNodes;
+import dev.skew.rehearse.scenario.Field;
+import dev.skew.rehearse.scenario.Located;
+import dev.skew.rehearse.scenario.ObjectShape;
+import dev.skew.rehearse.scenario.ParsedShape;
+import dev.skew.rehearse.scenario.Scalars;
+import dev.skew.rehearse.scenario.Shape;
+import dev.skew.rehearse.scenario.Shapes;
+import dev.skew.rehearse.scenario.Values;
+import dev.skew.system.service.HandlerTable.EndpointParts;
+import dev.skew.system.service.HandlerTable.JobParts;
+import dev.skew.world.application.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The fields that make a service an ingress, a cache, a queue, an external service or a prober. */
+final class ComponentTable {
+  private static final Pattern HOST = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
+  private static final Pattern PATH = Pattern.compile("/[!-~]{0,200}");
+  private static final Pattern URL =
+      Pattern.compile(
+          "(https?)://(" + HOST.pattern() + ")(?::[0-9]{1,5})?(?<path>" + PATH.pattern() + ")?");
+
+  /** A route as written in the file. */
+  record RouteParts(String path, String to, Optional<Double> share) {}
+
+  /** An ingress as written in the file. */
+  record IngressParts(
+      String host,
+      List<Located<RouteParts>> routes,
+      Optional<Duration> certificateExpiresIn,
+      Kind.HealthCheck healthCheck) {}
+
+  /** A probe as written in the file. */
+  record ProbeParts(String url, Duration interval) {
+    boolean usesTls() {
+      return parsed().group(1).equals("https");
+    }
+
+    String host() {
+      return parsed().group(2);
+    }
+
+    /** Without the query. */
+    String path() {
+      return Objects.requireNonNullElse(parsed().group("path"), "/").replaceFirst("[?#].*", "");
+    }
+
+    private Matcher parsed() {
+      Matcher matcher = URL.matcher(url);
+      check(matcher.matches(), "%s is no URL", url);
+      return matcher;
+    }
+  }
+
+  /** What the file says that a service does. */
+  record Parts(
+      double errors,
+      List<EndpointParts> endpoints,
+      List<JobParts> jobs,
+      Optional<IngressParts> ingress,
+      Optional<Kind.Cache> cache,
+      Optional<Located<Kind.MessageQueue>> messageQueue,
+      Optional<Kind.External> external,
+      List<Located<ProbeParts>> probes) {
+
+    static final Parts PLAIN =
+        new Parts(
+            0,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
+
+    /** Whether it is a ready-made program, whose calls follow from its settings. */
+    boolean isInfrastructure() {
+      return ingress.isPresent()
+          || cache.isPresent()
+          || messageQueue.isPresent()
+          || !probes.isEmpty();
+    }
+  }
+
+  private static final Shape<Duration> INTERVAL =
+      Scalars.duration(Duration.ofMillis(100), Duration.ofHours(1));
+
+  private static final ObjectShape<RouteParts> ROUTE =
+      ObjectShape.of(
+              "ingress-route",
+              new RouteParts("/", "", Optional.empty()),
+              "The backend of a path prefix. The longest prefix wins.")
+          .field(
+              "path",
+              matching(PATH, "a path such as /api"),
+              RouteParts::path,
+              "Prefix of whole segments.")
+          .with(Field.required("to", Scalars.name("a service name"), RouteParts::to, "Backend."))
+          .field(
+              "share",
+              Shapes.optional(Scalars.SHARE),
+              RouteParts::share,
+              "Percentage of the users' requests (default: an equal part of the rest).")
+          .makeRecord();
+
+  private static final ObjectShape<Kind.HealthCheck> HEALTH_CHECK =
+      ObjectShape.of(
+              "health-check", Kind.HealthCheck.DEFAULT, "Active health checks, modeled on HAProxy.")
+          .field(
+              "interval", INTERVAL, Kind.HealthCheck::interval, "Interval and timeout of a check.")
+          .field(
+              "fall",
+              Scalars.count(1, 1_000),
+              Kind.HealthCheck::fall,
+              "Failed checks in a row that take an instance out of rotation.")
+          .field(
+              "rise",
+              Scalars.count(1, 1_000),
+              Kind.HealthCheck::rise,
+              "Passed checks in a row that return it.")
+          .makeRecord();
+
+  private static final Field<IngressParts, List<Located<RouteParts>>> ROUTES =
+      Field.required(
+          "routes", Shapes.list(Located.shape(ROUTE), 1, 100), IngressParts::routes, "Routes.");
+
+  private static final ObjectShape<IngressParts> INGRESS_SHAPE =
+      ObjectShape.of(
+              "ingress",
+              new IngressParts("", List.of(), Optional.empty(), Kind.HealthCheck.DEFAULT),
+              "A reverse proxy in front of services.")
+          .field(
+              "host",
+              matching(HOST, "a host name such as shop.example.com"),
+              IngressParts::host,
+              "Public host name (default: the name of the service).")
+          .with(ROUTES)
+          .field(
+              "certificateExpiresIn",
+              Shapes.optional(Scalars.duration(Duration.ZERO, Duration.ofDays(3_650))),
+              IngressParts::certificateExpiresIn,
+              "Enables TLS, with a certificate that is valid for this long from the start.")
+          .field("healthCheck", HEALTH_CHECK, IngressParts::healthCheck, "Checks of the backends.")
+          .unique(ROUTES, route -> route.value().path(), "duplicate path \"%s\"; remove one")
+          .check(
+              values ->
+                  HandlerTable.checkShares(
+                          values.get(ROUTES).stream().map(each -> each.value().share()).toList())
+                      .ifPresent(problem -> values.reject(ROUTES, problem)),
+              ROUTES)
+          .makeRecord();
+
+  private static final ObjectShape<Kind.Cache> CACHE_SHAPE =
+      ObjectShape.of(
+              "shared-cache",
+              new Kind.Cache(0.9, 10_000, Optional.empty()),
+              "A generic cache that callers fill after a miss. Its instances are shards.")
+          .field(
+              "hitRatio",
+              Scalars.SHARE,
+              Kind.Cache::hitRatio,
+              "Percentage of the lookups that hit while the working set is loaded.")
+          .field(
+              "keys",
+              Scalars.count(1, 1_000_000_000),
+              Kind.Cache::keys,
+              "Size of the working set, which determines how long a cold cache takes to fill.")
+          .field(
+              "ttl",
+              Shapes.optional(Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(1))),
+              Kind.Cache::ttl,
+              "Lifetime of the entries in the working set (default: unlimited).")
+          .makeRecord();
+
+  private static final ObjectShape<Kind.MessageQueue> QUEUE_SHAPE =
+      ObjectShape.of(
+              "message-queue",
+              new Kind.MessageQueue("", "", 1, 0, Duration.ofSeconds(1)),
+              "A generic durable queue with one instance. A call to it publishes a message.")
+          .with(
+              Field.required(
+                  "consumer",
+                  Scalars.name("a service name"),
+                  Kind.MessageQueue::consumer,
+                  "Service that processes the messages."))
+          .field(
+              "endpoint",
+              HandlerTable.ENDPOINT_REFERENCE,
+              Kind.MessageQueue::endpoint,
+              "Endpoint of the consumer whose work and calls a message takes (default: any).")
+          .field(
+              "partitions",
+              Scalars.count(1, 256),
+              Kind.MessageQueue::partitions,
+              "Each partition delivers its messages in order, one at a time.")
+          .field(
+              "maxDeliveries",
+              Scalars.count(0, 1_000),
+              Kind.MessageQueue::maxDeliveries,
+              "Failed deliveries after which a message is dead-lettered; 0 for no limit.")
+          .field(
+              "redelivery",
+              INTERVAL,
+              Kind.MessageQueue::redelivery,
+              "Pause after a failed delivery.")
+          .makeRecord();
+
+  private static final ObjectShape<Kind.External> EXTERNAL_SHAPE =
+      ObjectShape.of(
+              "external",
+              new Kind.External(0),
+              "Another organization's service, which only its callers' metrics show.")
+          .field(
+              "rateLimit",
+              Scalars.frequency(1_000_000),
+              Kind.External::requestsPerSecond,
+              "Rate above which it answers 429 (default: no limit).")
+          .makeRecord();
+
+  private static final ObjectShape<ProbeParts> PROBE =
+      ObjectShape.of("probe", new ProbeParts("", Duration.ofSeconds(10)), "A periodic GET request.")
+          .with(
+              Field.required(
+                  "url",
+                  matching(URL, "a URL such as https://shop.example.com/products"),
+                  ProbeParts::url,
+                  "Its host is that of an ingress, or the name of a service."))
+          .field("interval", INTERVAL, ProbeParts::interval, "Time between requests.")
+          .makeRecord();
+
+  private static final Field<Parts, Double> ERRORS =
+      Field.of(
+          "errors",
+          Scalars.SHARE,
+          Parts::errors,
+          "Percentage of the requests that fail while the service is healthy.");
+  private static final Field<Parts, List<EndpointParts>> ENDPOINTS =
+      Field.of(
+          "endpoints",
+          Shapes.list(HandlerTable.ENDPOINT, 1, 100),
+          Parts::endpoints,
+          "Kinds of requests. Without endpoints, a request calls each of the service's edges.");
+  private static final Field<Parts, List<JobParts>> JOBS =
+      Field.of("jobs", Shapes.list(HandlerTable.JOB, 1, 100), Parts::jobs, "Scheduled jobs.");
+  private static final Field<Parts, Optional<IngressParts>> INGRESS =
+      Field.of("ingress", Shapes.optional(INGRESS_SHAPE), Parts::ingress, "Makes it an ingress.");
+  private static final Field<Parts, Optional<Kind.Cache>> CACHE =
+      Field.of("cache", Shapes.optional(CACHE_SHAPE), Parts::cache, "Makes it a shared cache.");
+  private static final Field<Parts, Optional<Located<Kind.MessageQueue>>> QUEUE =
+      Field.of(
+          "messageQueue",
+          Shapes.optional(Located.shape(QUEUE_SHAPE)),
+          Parts::messageQueue,
+          "Makes it a message queue.");
+  private static final Field<Parts, Optional<Kind.External>> EXTERNAL =
+      Field.of(
+          "external",
+          Shapes.optional(EXTERNAL_SHAPE),
+          Parts::external,
+          "Makes it an external service.");
+  private static final Field<Parts, List<Located<ProbeParts>>> PROBES =
+      Field.of(
+          "probes",
+          Shapes.list(Located.shape(PROBE), 1, 100),
+          Parts::probes,
+          "Makes it a prober of these URLs.");
+
+  private ComponentTable() {}
+
+  /** Adds the fields and their checks to the shape of a service. */
+  static <T> ObjectShape.Builder<T> addTo(
+      ObjectShape.Builder<T> builder, Function<T, Parts> parts) {
+    return builder
+        .with(ERRORS.in(parts), ENDPOINTS.in(parts), JOBS.in(parts), INGRESS.in(parts))
+        .with(CACHE.in(parts), QUEUE.in(parts), EXTERNAL.in(parts), PROBES.in(parts))
+        .unique(ENDPOINTS.in(parts), EndpointParts::name, "duplicate endpoint \"%s\"; remove one")
+        .unique(JOBS.in(parts), JobParts::name, "duplicate job \"%s\"; remove one")
+        .unique(PROBES.in(parts), each -> each.value().url(), "duplicate probe \"%s\"; remove one")
+        .check(ComponentTable::checkKind)
+        .check(
+            values ->
+                HandlerTable.checkShares(
+                        values.get(ENDPOINTS).stream().map(EndpointParts::share).toList())
+                    .ifPresent(problem -> values.reject(ENDPOINTS, problem)),
+            ENDPOINTS);
+  }
+
+  static Parts parts(Values values) {
+    return new Parts(
+        values.get(ERRORS),
+        values.get(ENDPOINTS),
+        values.get(JOBS),
+        values.get(INGRESS),
+        values.get(CACHE),
+        values.get(QUEUE),
+        values.get(EXTERNAL),
+        values.get(PROBES));
+  }
+
+  private static void checkKind(Values values) {
+    List<Field<Parts, ?>> kinds =
+        Stream.<Field<Parts, ?>>of(INGRESS, CACHE, QUEUE, PROBES, EXTERNAL)
+            .filter(values::isGiven)
+            .toList();
+    if (kinds.isEmpty()) {
+      return;
+    }
+    String kind = kinds.get(0).key();
+    List<Field<Parts, ?>> others = new ArrayList<>(kinds.subList(1, kinds.size()));
+    others.addAll(kind.equals(EXTERNAL.key()) ? List.of(JOBS) : List.of(ENDPOINTS, JOBS));
+    for (Field<Parts, ?> other : others) {
+      if (values.isGiven(other)) {
+        values.reject(other, "cannot be combined with " + kind + "; move it to another service");
+      }
+    }
+  }
+
+  private static Shape<String> matching(Pattern pattern, String description) {
+    return new ParsedShape<>(
+        description,
+        text -> {
+          if (!pattern.matcher(text).matches()) {
+            throw new IllegalArgumentException(
+                "must be " + description + ", got " + YamlNodes.shorten(text));
+          }
+          return text;
+        },
+        text -> text);
+  }
+}

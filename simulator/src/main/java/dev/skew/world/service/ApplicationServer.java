@@ -1,0 +1,113 @@
+package dev.skew.world.service;
+
+import dev.skew.world.application.Component;
+import dev.skew.world.application.Endpoint;
+import dev.skew.world.application.Kind;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.topology.NodeId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A service that handles requests and messages with its endpoints and their calls. */
+final class ApplicationServer implements Behavior {
+  private static final Result RATE_LIMITED = new Result(Status.OVERLOADED, 429, "");
+
+  private final ServiceContext context;
+  private final Component component;
+  private final StepRunner steps;
+  private final Map<String, Endpoint> endpoints = new LinkedHashMap<>();
+  private final @Nullable Selector<Endpoint> mix;
+  private final @Nullable RateLimiter limiter;
+
+  ApplicationServer(ServiceContext context, Component component, StepRunner steps) {
+    this.context = context;
+    this.component = component;
+    this.steps = steps;
+    component.endpoints().forEach(each -> endpoints.put(each.name(), each));
+    this.mix =
+        endpoints.isEmpty()
+            ? null
+            : new Selector<>(context, component.endpoints(), Endpoint::share);
+    this.limiter =
+        component.kind() instanceof Kind.External external
+            ? new RateLimiter(context, external)
+            : null;
+  }
+
+  @Override
+  public void onArrival(Job job) {
+    if (job.caller == null) {
+      return;
+    }
+    Endpoint endpoint = job.purpose() == Envelope.Purpose.MISROUTED ? null : endpointOf(job);
+    job.endpoint = endpoint;
+    job.handler = endpoint == null ? "" : endpoint.name();
+    job.tally = job.isMessage() ? messageTally(job.caller) : requestTally(endpoint);
+    int excess = limiter == null ? 0 : limiter.excess(job.unanswered);
+    if (excess > 0) {
+      context.reject(job, excess, RATE_LIMITED, "rate-limit");
+    }
+  }
+
+  /** A probe of a path that is no endpoint reads the first one that can be read. */
+  private @Nullable Endpoint endpointOf(Job job) {
+    Endpoint named = endpoints.get(job.call.envelope().endpoint());
+    if (named != null || mix == null) {
+      return named;
+    }
+    return job.purpose() == Envelope.Purpose.PROBE
+        ? endpoints.values().stream()
+            .filter(each -> !each.isWrite())
+            .findFirst()
+            .orElseGet(mix::next)
+        : mix.next();
+  }
+
+  private Job.Tally requestTally(@Nullable Endpoint endpoint) {
+    String method = endpoint == null ? "" : endpoint.method();
+    String route = endpoint == null ? "" : endpoint.path();
+    return (count, result, nanos) ->
+        context
+            .signals
+            .durations(Signal.REQUEST_DURATION, method, route, result.codeText())
+            .observe(nanos, count);
+  }
+
+  private Job.Tally messageTally(NodeId broker) {
+    String queue = context.graph().serviceOf(broker).name();
+    return (count, result, nanos) ->
+        context
+            .signals
+            .durations(
+                Signal.MESSAGE_DURATION,
+                queue,
+                result.status() == Status.OK ? "success" : "failure")
+            .observe(nanos, count);
+  }
+
+  @Override
+  public void handle(Job job, int count, Continuation done) {
+    Endpoint endpoint = job.endpoint;
+    int rest = count;
+    // Redirects and client errors stand for what users ask, which a probe does not vary.
+    if (endpoint != null && job.purpose() == Envelope.Purpose.REQUEST) {
+      double restShare = 1;
+      for (Map.Entry<Integer, Double> status : endpoint.statuses().entrySet()) {
+        int some = context.draw(rest, status.getValue() / restShare);
+        rest -= some;
+        restShare = Math.max(Double.MIN_VALUE, restShare - status.getValue());
+        if (some > 0) {
+          done.accept(some, resultOf(status.getKey()));
+        }
+      }
+    }
+    if (rest > 0) {
+      steps.run(job, endpoint == null ? component.calls() : endpoint.calls(), rest, done);
+    }
+  }
+
+  private static Result resultOf(int code) {
+    return new Result(code >= 500 ? Status.ERROR : Status.OK, code, "");
+  }
+}

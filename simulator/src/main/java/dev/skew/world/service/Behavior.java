@@ -1,0 +1,27 @@
+package dev.skew.world.service;
+
+import dev.skew.world.meter.SignalSink;
+
+/** What one kind of component does. Admission, work and injected failures are common to all. */
+interface Behavior {
+
+  /** The process has started. */
+  default void start() {}
+
+  /** Whether a caller can complete a handshake. */
+  default boolean acceptsConnections() {
+    return true;
+  }
+
+  /** Chooses the handler and the tally of a job that has arrived. It may also respond at once. */
+  default void onArrival(Job job) {}
+
+  /** Handles some requests of a job, after their work is done. */
+  void handle(Job job, int count, Continuation done);
+
+  /** Applies an action if it concerns this kind of component. */
+  default void intervene(ServiceInput.Intervention action) {}
+
+  /** Reports its gauges. */
+  default void collect(SignalSink sink) {}
+}

@@ -1,0 +1,111 @@
+package dev.skew.world.service;
+
+import static dev.skew.kernel.Checks.check;
+
+import dev.skew.world.application.Kind;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+
+/**
+ * One shard of a shared cache. It counts how much of the working set is loaded, without storing
+ * keys. A lookup hits with the configured ratio times that fraction, and only the fills that follow
+ * successful loads raise it, so an origin that cannot keep up with the misses keeps the cache cold.
+ */
+final class CacheServer implements Behavior {
+  /** The entries of a warm cache are spread over this many times of expiry. */
+  private static final int AGES = 100;
+
+  private final ServiceContext context;
+  private final Kind.Cache settings;
+  private final DurableState durable;
+  private final int keys;
+
+  /** In order of expiry; empty if entries do not expire. */
+  private final ArrayDeque<Entries> expiring = new ArrayDeque<>();
+
+  private int loaded;
+
+  private record Entries(long expiresNanos, int count) {}
+
+  CacheServer(ServiceContext context, Kind.Cache settings, DurableState durable) {
+    this.context = context;
+    this.settings = settings;
+    this.durable = durable;
+    this.keys =
+        Math.max(1, settings.keys() / context.graph().instancesOf(context.service().name()).size());
+  }
+
+  /** The cache was in use before the run, but a restart empties it. */
+  @Override
+  public void start() {
+    count("hit", 0);
+    count("miss", 0);
+    if (!durable.hasStarted) {
+      long ttlNanos = settings.ttl().map(Duration::toNanos).orElse(0L);
+      for (int age = 1; age <= AGES; age++) {
+        load((int) ((long) keys * age / AGES) - loaded, ttlNanos / AGES * age);
+      }
+    }
+  }
+
+  @Override
+  public void handle(Job job, int count, Continuation done) {
+    while (!expiring.isEmpty() && expiring.getFirst().expiresNanos() <= context.nowNanos()) {
+      loaded -= expiring.removeFirst().count();
+    }
+    check(loaded >= 0 && loaded <= keys, "%d of %d keys are loaded", loaded, keys);
+    double hitShare = settings.hitRatio() * loaded / keys;
+    if (job.isWrite()) {
+      // The other misses are for keys outside the working set.
+      double usefulShare = loaded == keys ? 0 : (settings.hitRatio() - hitShare) / (1 - hitShare);
+      int added = Math.min(keys - loaded, context.draw(count, usefulShare));
+      load(added, settings.ttl().map(Duration::toNanos).orElse(0L));
+      done.accept(count, Result.OK);
+      return;
+    }
+    int hits = context.draw(count, hitShare);
+    count("hit", hits);
+    count("miss", count - hits);
+    int absent = job.purpose() == Envelope.Purpose.CACHE_LOOKUP ? count - hits : 0;
+    if (absent < count) {
+      done.accept(count - absent, Result.OK);
+    }
+    if (absent > 0) {
+      done.accept(absent, Result.ABSENT);
+    }
+  }
+
+  @Override
+  public void intervene(ServiceInput.Intervention action) {
+    if (action == ServiceInput.Intervention.FLUSH_CACHE) {
+      loaded = 0;
+      expiring.clear();
+    }
+  }
+
+  @Override
+  public void collect(SignalSink sink) {
+    int live = loaded;
+    for (Entries entries : expiring) {
+      if (entries.expiresNanos() > context.nowNanos()) {
+        break;
+      }
+      live -= entries.count();
+    }
+    sink.value(Signal.CACHE_ENTRIES, List.of(context.service().name()), live);
+  }
+
+  private void load(int count, long lifetimeNanos) {
+    loaded += count;
+    if (count > 0 && settings.ttl().isPresent()) {
+      expiring.addLast(new Entries(context.nowNanos() + lifetimeNanos, count));
+    }
+  }
+
+  private void count(String result, int lookups) {
+    context.signals.add(Signal.CACHE_LOOKUPS, lookups, context.service().name(), result);
+  }
+}

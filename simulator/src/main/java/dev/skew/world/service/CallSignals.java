@@ -1,0 +1,59 @@
+package dev.skew.world.service;
+
+import dev.skew.world.application.Kind;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.Signals;
+import dev.skew.world.topology.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/** Records the attempts of an instance in the signals that its kind of component has. */
+final class CallSignals {
+  private CallSignals() {}
+
+  /**
+   * Records some requests of an attempt that ended in the same way.
+   *
+   * @param instance null for a data store
+   */
+  static void record(
+      ServiceContext context,
+      String peer,
+      @Nullable NodeId instance,
+      OutgoingCall call,
+      Result result,
+      long elapsedNanos,
+      int count) {
+    Signals signals = context.signals;
+    Kind caller = context.application().kindOf(context.service().name());
+    if (instance == null) {
+      String operation = call.request.write() ? "write" : "read";
+      String error = result.isResponse() && result.isFailure() ? "error" : error(result);
+      signals.durations(Signal.QUERY_DURATION, peer, operation, error).observe(elapsedNanos, count);
+    } else if (caller instanceof Kind.Ingress) {
+      if (result.isResponse()) {
+        signals.add(
+            Signal.INGRESS_SERVER_RESPONSES, count, peer, instance.name(), result.codeText());
+      } else if (result.equals(Result.UNREACHABLE)) {
+        signals.add(Signal.INGRESS_SERVER_CONNECTION_ERRORS, count, peer, instance.name());
+      }
+    } else if (caller instanceof Kind.Plain) {
+      // A cache miss is an answer like any other.
+      boolean isMiss = call.envelope.purpose() == Envelope.Purpose.CACHE_LOOKUP;
+      Result shown = isMiss && result.equals(Result.ABSENT) ? Result.OK : result;
+      String status = shown.isResponse() ? shown.codeText() : "";
+      signals
+          .durations(Signal.CALL_DURATION, peer, status, error(shown))
+          .observe(elapsedNanos, count);
+    }
+  }
+
+  private static String error(Result result) {
+    if (result.isResponse()) {
+      return "";
+    }
+    if (result.equals(Result.TIMEOUT)) {
+      return "timeout";
+    }
+    return result.equals(Result.UNRESOLVED) ? "dns" : "connection";
+  }
+}

@@ -1,0 +1,108 @@
+package dev.skew.world.service;
+
+import dev.skew.world.application.Pool;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import java.util.List;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** An instance's connections to one dependency, each of which carries one call at a time. */
+final class ConnectionPool {
+  private final ServiceContext context;
+  private final String peer;
+  private final WaitingLine<Borrower> connections;
+  private Pool settings;
+  private int leaked;
+
+  ConnectionPool(ServiceContext context, String peer, Pool settings) {
+    this.context = context;
+    this.peer = peer;
+    this.settings = settings;
+    this.connections = new WaitingLine<>(context, () -> Math.max(0, this.settings.size() - leaked));
+    context.signals.add(Signal.POOL_TIMEOUTS, 0, peer);
+  }
+
+  void configure(Pool newSettings) {
+    settings = newSettings;
+    leaked = context.defects().leaksConnectionsTo(peer) ? leaked : 0;
+    connections.serve();
+  }
+
+  /**
+   * Requests a connection for each of some calls.
+   *
+   * @param acquired receives the number of calls that have got one, possibly in parts
+   * @param timedOut receives the number of calls that gave up
+   * @return an action that withdraws the calls that still wait
+   */
+  Runnable acquire(int count, IntConsumer acquired, IntConsumer timedOut) {
+    Borrower borrower = new Borrower(count, acquired);
+    connections.join(borrower, Integer.MAX_VALUE);
+    if (borrower.waiting > 0) {
+      borrower.timer =
+          context.after(settings.maxWait().toNanos(), () -> expire(borrower, timedOut));
+    }
+    return () -> connections.leave(borrower);
+  }
+
+  /** Returns the connections of a handler's calls, except those that it leaks. */
+  void release(int count, long heldNanos, String handler) {
+    int lost = context.draw(count, context.defects().connectionLeakShare(handler, peer));
+    leaked = Math.max(leaked, Math.min(settings.size(), leaked + lost));
+    context.signals.durations(Signal.POOL_USE_DURATION, peer).observe(heldNanos, count - lost);
+    connections.release(count, heldNanos);
+  }
+
+  void collect(SignalSink sink) {
+    List<String> pool = List.of(peer);
+    int active = connections.inUse() + leaked;
+    sink.value(Signal.POOL_ACTIVE, pool, active);
+    sink.value(Signal.POOL_IDLE, pool, Math.max(0, settings.size() - active));
+    sink.value(Signal.POOL_MAX, pool, settings.size());
+    // Sampled traffic overshoots the number of workers for a moment when they all get stuck.
+    int workers = context.isSampled() ? context.service().concurrency() : Integer.MAX_VALUE;
+    sink.value(Signal.POOL_PENDING, pool, Math.min(connections.reportedLength(), workers));
+  }
+
+  private void expire(Borrower borrower, IntConsumer timedOut) {
+    int count = connections.leave(borrower);
+    if (count > 0) {
+      borrower.recordWait(count);
+      context.signals.add(Signal.POOL_TIMEOUTS, count, peer);
+      timedOut.accept(count);
+    }
+  }
+
+  private final class Borrower extends WaitingLine.Waiter {
+    private final long sinceNanos = context.nowNanos();
+    private final IntConsumer acquired;
+    @Nullable ServiceTimer timer;
+
+    Borrower(int count, IntConsumer acquired) {
+      super(count);
+      this.acquired = acquired;
+    }
+
+    @Override
+    void start(int count) {
+      if (waiting == 0 && timer != null) {
+        timer.cancel();
+      }
+      recordWait(count);
+      acquired.accept(count);
+    }
+
+    @Override
+    void overflow(int count) {
+      throw new AssertionError("the line of a pool has no maximum length");
+    }
+
+    void recordWait(int count) {
+      context
+          .signals
+          .durations(Signal.POOL_WAIT_DURATION, peer)
+          .observe(context.nowNanos() - sinceNanos, count);
+    }
+  }
+}

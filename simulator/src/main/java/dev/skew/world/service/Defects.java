@@ -1,0 +1,92 @@
+package dev.skew.world.service;
+
+import dev.skew.world.application.Conditions;
+import dev.skew.world.application.Defect;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The combined effect of the defects that one instance runs, on one handler at a time. */
+record Defects(List<Defect> all) {
+
+  static Defects of(NodeId instance, Conditions conditions) {
+    return new Defects(
+        conditions.defects().stream().filter(each -> each.instances().contains(instance)).toList());
+  }
+
+  double slowdown(String handler) {
+    double factor = 1;
+    for (Defect.Slowdown each : find(Defect.Slowdown.class, handler)) {
+      factor *= each.factor();
+    }
+    return factor;
+  }
+
+  /** The fraction of requests that fail, given the fraction that fails without a defect. */
+  double errorShare(String handler, double background) {
+    double succeeding = 1 - background;
+    for (Defect.Errors each : find(Defect.Errors.class, handler)) {
+      succeeding *= 1 - each.share();
+    }
+    return 1 - succeeding;
+  }
+
+  long leakedBytesPerRequest(String handler) {
+    long bytes = 0;
+    for (Defect.MemoryLeak each : find(Defect.MemoryLeak.class, handler)) {
+      bytes += each.bytesPerRequest();
+    }
+    return bytes;
+  }
+
+  double connectionLeakShare(String handler, String dependency) {
+    double returned = 1;
+    for (Defect.ConnectionLeak each : find(Defect.ConnectionLeak.class, handler)) {
+      returned *= covers(each.dependency(), dependency) ? 1 - each.share() : 1;
+    }
+    return 1 - returned;
+  }
+
+  double repeats(String handler, String dependency) {
+    double factor = 1;
+    for (Defect.RepeatedCalls each : find(Defect.RepeatedCalls.class, handler)) {
+      factor *= covers(each.dependency(), dependency) ? each.factor() : 1;
+    }
+    return factor;
+  }
+
+  /** The latest mistake in the calls to a dependency. */
+  Defect.@Nullable Mistake mistake(String handler, String dependency) {
+    Defect.Mistake latest = null;
+    for (Defect.Misconfiguration each : find(Defect.Misconfiguration.class, handler)) {
+      latest = covers(each.dependency(), dependency) ? each.mistake() : latest;
+    }
+    return latest;
+  }
+
+  boolean leaksMemory() {
+    return all.stream().anyMatch(each -> each.effect() instanceof Defect.MemoryLeak);
+  }
+
+  boolean leaksConnectionsTo(String dependency) {
+    return all.stream()
+        .anyMatch(
+            each ->
+                each.effect() instanceof Defect.ConnectionLeak leak
+                    && covers(leak.dependency(), dependency));
+  }
+
+  private <E extends Defect.Effect> List<E> find(Class<E> type, String handler) {
+    if (all.isEmpty()) { // the usual case, on the path of every request
+      return List.of();
+    }
+    return all.stream()
+        .filter(each -> type.isInstance(each.effect()) && covers(each.endpoint(), handler))
+        .map(each -> type.cast(each.effect()))
+        .toList();
+  }
+
+  private static boolean covers(String scope, String name) {
+    return scope.isEmpty() || scope.equals(name);
+  }
+}

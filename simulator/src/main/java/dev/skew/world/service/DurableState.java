@@ -1,0 +1,22 @@
+package dev.skew.world.service;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What a component keeps across restarts, besides the effects of writes. */
+public final class DurableState {
+  /** Whether an earlier incarnation has run. */
+  boolean hasStarted;
+
+  final List<Partition> partitions = new ArrayList<>();
+
+  /** By job name, when its last successful run ended on the machine's clock; never iterated. */
+  final Map<String, Long> lastSuccessNanos = new HashMap<>();
+
+  /** Estimated heap of the queued messages. */
+  public long estimatedBytes() {
+    return partitions.stream().mapToLong(Partition::estimatedBytes).sum();
+  }
+}

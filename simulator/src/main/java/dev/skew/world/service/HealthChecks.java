@@ -1,0 +1,101 @@
+package dev.skew.world.service;
+
+import dev.skew.world.application.Kind;
+import dev.skew.world.topology.NodeId;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Active health checks of the instances of one service. A check needs a worker, so an instance that
+ * is saturated fails it, but it does no work and calls nothing.
+ */
+final class HealthChecks {
+  private static final Envelope CHECK = new Envelope(Envelope.Purpose.HEALTH_CHECK, "", 1);
+  private static final ServiceRequest REQUEST = new ServiceRequest(-1, "", "", false, true);
+  private static final long NONE = -1;
+
+  private final ServiceContext context;
+  private final EdgeName edge;
+  private final Kind.HealthCheck settings;
+  private final Map<NodeId, Target> targets = new TreeMap<>();
+
+  private static final class Target {
+    boolean isUp = true;
+
+    /** The consecutive results that contradict its state. */
+    int streak;
+
+    long pendingId = NONE;
+    long failures;
+  }
+
+  HealthChecks(ServiceContext context, EdgeName edge, Kind.HealthCheck settings) {
+    this.context = context;
+    this.edge = edge;
+    this.settings = settings;
+    context.graph().instancesOf(edge.to()).forEach(each -> targets.put(each, new Target()));
+  }
+
+  /** Spreads the first checks over one interval. */
+  void start() {
+    long intervalNanos = settings.interval().toNanos();
+    targets.forEach(
+        (instance, target) ->
+            context.after(context.random.nextLong(intervalNanos), () -> send(instance, target)));
+  }
+
+  boolean isUp(NodeId instance) {
+    return targetOf(instance).isUp;
+  }
+
+  /** The checks that an instance failed while it was up. */
+  long failures(NodeId instance) {
+    return targetOf(instance).failures;
+  }
+
+  long upCount() {
+    return targets.values().stream().filter(each -> each.isUp).count();
+  }
+
+  /** Handles a reply, and returns whether it answers a check. */
+  boolean onReply(NodeId from, ServiceMessage.Reply reply) {
+    Target target = targets.get(from);
+    if (target == null || target.pendingId != reply.id()) {
+      return false;
+    }
+    record(from, target, reply.status() == Status.OK);
+    return true;
+  }
+
+  void onPeerLost(NodeId peer) {
+    Target target = targets.get(peer);
+    if (target != null && target.pendingId != NONE) {
+      record(peer, target, false);
+    }
+  }
+
+  private Target targetOf(NodeId instance) {
+    return Objects.requireNonNull(targets.get(instance));
+  }
+
+  private void send(NodeId instance, Target target) {
+    if (target.pendingId != NONE) {
+      record(instance, target, false);
+    }
+    target.pendingId = context.nextCallId();
+    context.send(instance, new ServiceMessage.Call(target.pendingId, REQUEST, 1, 0, CHECK));
+    context.after(settings.interval().toNanos(), () -> send(instance, target));
+  }
+
+  private void record(NodeId instance, Target target, boolean passed) {
+    target.pendingId = NONE;
+    target.failures += target.isUp && !passed ? 1 : 0;
+    target.streak = passed == target.isUp ? 0 : target.streak + 1;
+    if (target.streak >= (target.isUp ? settings.fall() : settings.rise())) {
+      target.isUp = passed;
+      target.streak = 0;
+      context.record(new ServiceEvent.HealthChanged(context.self, edge, instance, passed));
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package dev.skew.world.service;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.world.application.Application;
+import dev.skew.world.application.Conditions;
+import dev.skew.world.application.Endpoint;
+import dev.skew.world.application.Kind;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import dev.skew.world.service.CallCounters.Counter;
+import dev.skew.world.topology.NodeId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** A reverse proxy that terminates TLS and passes each request to the backend of its route. */
+final class IngressProxy implements Behavior {
+  private final ServiceContext context;
+  private final Kind.Ingress settings;
+  private final StepRunner steps;
+  private final Selector<Kind.Route> routes;
+
+  /** By the path of a route, the endpoints of its backend; absent if the backend has none. */
+  private final Map<String, Selector<Endpoint>> endpoints = new HashMap<>(); // never iterated
+
+  private final List<String> backends;
+
+  IngressProxy(ServiceContext context, Kind.Ingress settings, StepRunner steps) {
+    this.context = context;
+    this.settings = settings;
+    this.steps = steps;
+    this.routes = new Selector<>(context, settings.routes(), Kind.Route::share);
+    this.backends = settings.routes().stream().map(Kind.Route::to).distinct().toList();
+    for (Kind.Route route : settings.routes()) {
+      List<Endpoint> all = context.application().endpointsOf(route.to());
+      List<Endpoint> matching =
+          all.stream()
+              .filter(each -> settings.routeOf(each.path()).equals(Optional.of(route)))
+              .toList();
+      if (!all.isEmpty()) { // without a match, the route is taken to rewrite its paths
+        List<Endpoint> served = matching.isEmpty() ? all : matching;
+        endpoints.put(route.path(), new Selector<>(context, served, Endpoint::share));
+      }
+    }
+  }
+
+  /** The virtual time at which the certificate of a service expires; empty if it has no TLS. */
+  static OptionalLong certificateExpiryNanos(Application application, String service) {
+    if (application.kindOf(service) instanceof Kind.Ingress ingress
+        && ingress.certificateLifetime().isPresent()) {
+      long configured = ingress.certificateLifetime().get().toNanos();
+      return OptionalLong.of(
+          application.conditions().certificateExpiries().getOrDefault(service, configured));
+    }
+    return OptionalLong.empty();
+  }
+
+  /** A virtual time as it is written in a certificate, in whole seconds since the epoch. */
+  static long epochSeconds(Conditions conditions, long nanos) {
+    return (conditions.startMillis() + nanos / SimTime.MILLISECOND) / 1_000;
+  }
+
+  @Override
+  public void start() {
+    for (String backend : backends) {
+      for (NodeId server : context.graph().instancesOf(backend)) {
+        context.signals.add(Signal.INGRESS_SERVER_CONNECTION_ERRORS, 0, backend, server.name());
+      }
+    }
+  }
+
+  @Override
+  public boolean acceptsConnections() {
+    return context.nowNanos() < ownExpiryNanos().orElse(Long.MAX_VALUE);
+  }
+
+  private OptionalLong ownExpiryNanos() {
+    return certificateExpiryNanos(context.application(), context.service().name());
+  }
+
+  @Override
+  public void onArrival(Job job) {
+    if (job.caller == null) {
+      return;
+    }
+    String named = job.call.envelope().endpoint();
+    Optional<Kind.Route> route =
+        named.isEmpty()
+            ? Optional.of(routes.next())
+            : settings.routeOf(named.substring(named.indexOf(' ') + 1));
+    job.handler = route.map(Kind.Route::path).orElse("");
+    Selector<Endpoint> mix = endpoints.get(job.handler);
+    job.endpoint = named.isEmpty() && mix != null ? mix.next() : null;
+    String backend = route.map(Kind.Route::to).orElse("");
+    String method = methodOf(job);
+    job.tally =
+        (count, result, nanos) ->
+            context
+                .signals
+                .durations(
+                    Signal.INGRESS_DURATION,
+                    settings.host(),
+                    job.handler,
+                    backend,
+                    method,
+                    result.codeText())
+                .observe(nanos, count);
+    if (route.isEmpty()) {
+      context.respond(job, job.unanswered, new Result(Status.INVALID, 404, ""));
+    }
+  }
+
+  private static String methodOf(Job job) {
+    String name = backendEndpoint(job);
+    if (name.isEmpty()) {
+      return job.isWrite() ? "POST" : "GET";
+    }
+    return name.substring(0, name.indexOf(' '));
+  }
+
+  private static String backendEndpoint(Job job) {
+    return job.endpoint == null ? job.call.envelope().endpoint() : job.endpoint.name();
+  }
+
+  @Override
+  public void handle(Job job, int count, Continuation done) {
+    if (job.cancelled) {
+      done.accept(count, Result.ERROR);
+      return;
+    }
+    steps
+        .dependency(settings.routeOf(job.handler).orElseThrow().to())
+        .call(job, job.forwarded(job.isWrite()), job.envelope(backendEndpoint(job), count), done);
+  }
+
+  @Override
+  public void collect(SignalSink sink) {
+    for (String backend : backends) {
+      Dependency dependency = steps.dependency(backend);
+      HealthChecks health = Objects.requireNonNull(dependency.health);
+      List<String> name = List.of(backend);
+      sink.value(Signal.INGRESS_IN_FLIGHT, name, dependency.underWay());
+      sink.value(Signal.INGRESS_RETRIES, name, (double) dependency.counters().get(Counter.RETRIES));
+      sink.value(Signal.INGRESS_SERVERS_UP, name, (double) health.upCount());
+      for (NodeId instance : dependency.instances()) {
+        List<String> server = List.of(backend, instance.name());
+        sink.value(Signal.INGRESS_SERVER_UP, server, health.isUp(instance) ? 1 : 0);
+        sink.value(
+            Signal.INGRESS_SERVER_CHECK_FAILURES, server, (double) health.failures(instance));
+      }
+    }
+    ownExpiryNanos()
+        .ifPresent(
+            nanos ->
+                sink.value(
+                    Signal.INGRESS_CERTIFICATE_EXPIRY,
+                    List.of(settings.host()),
+                    (double) epochSeconds(context.conditions(), nanos)));
+  }
+}

@@ -1,0 +1,86 @@
+package dev.skew.world.service;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.world.application.ScheduledJob;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import java.util.List;
+
+/** Starts the runs of one scheduled job. They do not take a worker from the requests. */
+final class JobSchedule {
+  private final ServiceContext context;
+  private final ScheduledJob settings;
+  private final Workbench workbench;
+  private final StepRunner steps;
+  private final DurableState durable;
+  private final long everyNanos;
+  private boolean isRunning;
+  private long lastDurationNanos;
+
+  JobSchedule(
+      ServiceContext context,
+      ScheduledJob settings,
+      Workbench workbench,
+      StepRunner steps,
+      DurableState durable) {
+    this.context = context;
+    this.settings = settings;
+    this.workbench = workbench;
+    this.steps = steps;
+    this.durable = durable;
+    this.everyNanos = settings.every().toNanos();
+    this.lastDurationNanos = settings.work().sampleNanos(0.5);
+  }
+
+  /** The run that was due before the simulation began has succeeded. */
+  void start() {
+    long wallNanos = context.wallNanos();
+    long dueNanos = wallNanos - Math.floorMod(wallNanos, everyNanos);
+    durable.lastSuccessNanos.putIfAbsent(
+        settings.name(), Math.min(wallNanos, dueNanos + lastDurationNanos));
+    context.signals.add(Signal.JOB_RUNS, 0, settings.name(), "success");
+    context.signals.add(Signal.JOB_RUNS, 0, settings.name(), "failure");
+    scheduleNext();
+  }
+
+  void collect(SignalSink sink) {
+    Long successNanos = durable.lastSuccessNanos.get(settings.name());
+    if (successNanos != null) {
+      List<String> name = List.of(settings.name());
+      sink.value(Signal.JOB_RUNNING, name, isRunning ? 1 : 0);
+      sink.value(
+          Signal.JOB_LAST_SUCCESS, name, (double) (successNanos / SimTime.MILLISECOND) / 1e3);
+      sink.value(Signal.JOB_LAST_DURATION, name, (double) lastDurationNanos / SimTime.SECOND);
+    }
+  }
+
+  /** The margin keeps a timer that fires slightly early from starting the same run twice. */
+  private void scheduleNext() {
+    long marginNanos = 100 * SimTime.MILLISECOND;
+    long sinceDueNanos = Math.floorMod(context.wallNanos() + marginNanos, everyNanos) - marginNanos;
+    context.after(everyNanos - sinceDueNanos, this::run);
+  }
+
+  private void run() {
+    scheduleNext();
+    if (isRunning) {
+      return;
+    }
+    isRunning = true;
+    Job job = Job.internal(settings.name(), "key-0", context.nowNanos());
+    Continuation done = (count, result) -> finish(job, result.isSuccess());
+    workbench.work(job, 1, settings.work(), one -> steps.run(job, settings.calls(), 1, done), done);
+  }
+
+  private void finish(Job job, boolean succeeded) {
+    isRunning = false;
+    lastDurationNanos = context.nowNanos() - job.arrivedNanos;
+    if (succeeded) {
+      durable.lastSuccessNanos.put(settings.name(), context.wallNanos());
+    }
+    context.signals.add(Signal.JOB_RUNS, 1, settings.name(), succeeded ? "success" : "failure");
+    context.record(
+        new ServiceEvent.JobEnded(
+            context.self, context.service().name(), settings.name(), succeeded, lastDurationNanos));
+  }
+}

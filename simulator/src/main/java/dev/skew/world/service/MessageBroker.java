@@ -1,0 +1,215 @@
+package dev.skew.world.service;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.world.application.Kind;
+import dev.skew.world.meter.Signal;
+import dev.skew.world.meter.SignalSink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A queue that pushes the messages of each partition to a consumer in order, one at a time. A
+ * message that fails is delivered again after a pause, and holds up those behind it.
+ */
+final class MessageBroker implements Behavior {
+  /** The gain of the smoothed processing time. */
+  private static final int GAIN = 16;
+
+  /** The most redelivery pauses that one delivery of sampled messages causes. */
+  private static final int MAX_PAUSES = 3;
+
+  private static final int KEYS = 100;
+
+  private final ServiceContext context;
+  private final Kind.MessageQueue settings;
+  private final Dependency consumer;
+  private final String name;
+  private final List<Courier> couriers = new ArrayList<>();
+
+  /** The most messages that one publication has stood for. */
+  private int sampleSize = 1;
+
+  private double processingNanos;
+  private int nextKey;
+  private int nextPartition;
+
+  MessageBroker(
+      ServiceContext context, Kind.MessageQueue settings, StepRunner steps, DurableState durable) {
+    this.context = context;
+    this.settings = settings;
+    this.consumer = steps.dependency(settings.consumer());
+    this.name = context.service().name();
+    for (int i = 0; i < settings.partitions(); i++) {
+      if (durable.partitions.size() == i) {
+        durable.partitions.add(new Partition());
+      }
+      couriers.add(new Courier(i, durable.partitions.get(i)));
+    }
+  }
+
+  @Override
+  public void start() {
+    count(Signal.QUEUE_PUBLISHED, 0);
+    count(Signal.QUEUE_ACKNOWLEDGED, 0);
+    count(Signal.QUEUE_REDELIVERED, 0);
+    count(Signal.QUEUE_DEAD_LETTERED, 0);
+    couriers.forEach(Courier::deliver);
+  }
+
+  @Override
+  public void handle(Job job, int count, Continuation done) {
+    if (job.purpose() != Envelope.Purpose.PROBE) {
+      sampleSize = Math.max(sampleSize, count);
+      publish(count, false);
+    }
+    done.accept(count, Result.OK);
+  }
+
+  private void publish(int count, boolean isPoison) {
+    Courier courier = couriers.get(nextPartition);
+    nextPartition = (nextPartition + 1) % couriers.size();
+    count(Signal.QUEUE_PUBLISHED, count);
+    courier.partition.append(count, isPoison, context.nowNanos());
+    courier.deliver();
+  }
+
+  @Override
+  public void intervene(ServiceInput.Intervention action) {
+    switch (action) {
+      case PUBLISH_POISON -> publish(1, true);
+      case DISCARD_POISON -> couriers.forEach(Courier::discardPoison);
+      case SKIP_FAILING -> couriers.forEach(Courier::skipFailing);
+      default -> {}
+    }
+  }
+
+  @Override
+  public void collect(SignalSink sink) {
+    long oldestNanos = 0;
+    for (Courier courier : couriers) {
+      // Of the sampled messages in one delivery, the real queue would hold only the first.
+      long depth = courier.partition.depth() - Math.max(0, courier.inDelivery - 1);
+      sink.value(
+          Signal.QUEUE_DEPTH, List.of(name, Integer.toString(courier.index)), (double) depth);
+      oldestNanos = Math.max(oldestNanos, courier.partition.ageNanos(context.nowNanos()));
+    }
+    sink.value(Signal.QUEUE_OLDEST_AGE, List.of(name), (double) oldestNanos / SimTime.SECOND);
+    long consumers = Objects.requireNonNull(consumer.health).upCount();
+    sink.value(Signal.QUEUE_CONSUMERS, List.of(name), (double) consumers);
+  }
+
+  private void count(Signal signal, int messages) {
+    context.signals.add(signal, messages, name);
+  }
+
+  /** Delivers the messages of one partition. */
+  private final class Courier {
+    final int index;
+    final Partition partition;
+
+    /** The messages of the current delivery; 0 if there is none, or its message was removed. */
+    int inDelivery;
+
+    private boolean isBusy;
+    private int pending;
+    private int failed;
+
+    /** How many sampled messages go together. It doubles with each success after a failure. */
+    private int window = Integer.MAX_VALUE;
+
+    Courier(int index, Partition partition) {
+      this.index = index;
+      this.partition = partition;
+    }
+
+    void deliver() {
+      if (isBusy || partition.depth() == 0) {
+        return;
+      }
+      isBusy = true;
+      if (!consumer.balancer.hasInstances()) {
+        resumeAfter(SimTime.SECOND);
+        return;
+      }
+      inDelivery = (int) Math.min(partition.headCount(), Math.min(window, sampleSize));
+      pending = inDelivery;
+      failed = 0;
+      nextKey = (nextKey + 1) % KEYS;
+      Job job = Job.internal("", "key-" + nextKey, context.nowNanos());
+      Envelope.Purpose purpose =
+          partition.startsWithPoison() ? Envelope.Purpose.POISON_MESSAGE : Envelope.Purpose.MESSAGE;
+      consumer.call(
+          job,
+          job.forwarded(true),
+          new Envelope(purpose, settings.endpoint(), inDelivery),
+          (count, result) -> onResult(count, result, context.nowNanos() - job.arrivedNanos));
+    }
+
+    private void onResult(int count, Result result, long elapsedNanos) {
+      pending -= count;
+      if (result.status() == Status.OK) {
+        processingNanos += (elapsedNanos - processingNanos) / (processingNanos == 0 ? 1 : GAIN);
+      } else {
+        failed += count;
+      }
+      if (pending == 0) {
+        long pauseNanos = inDelivery == 0 ? 0 : settle();
+        inDelivery = 0;
+        resumeAfter(pauseNanos);
+      }
+    }
+
+    /** Applies the results of a delivery, and returns the pause before the next. */
+    private long settle() {
+      int acknowledged = inDelivery - failed;
+      partition.remove(acknowledged);
+      count(Signal.QUEUE_ACKNOWLEDGED, acknowledged);
+      // The real messages would have been processed one after the other.
+      long sequenceNanos = (long) (Math.max(0, acknowledged - 1) * processingNanos);
+      if (failed == 0) {
+        window = (int) Math.min(2L * window, sampleSize);
+        return sequenceNanos;
+      }
+      window = 1;
+      // If all have failed, the first would have held up the others.
+      int failures = acknowledged == 0 ? 1 : failed;
+      if (++partition.deliveries == settings.maxDeliveries()) {
+        partition.remove(failures);
+        recordDeadLetters(failures);
+        return sequenceNanos;
+      }
+      count(Signal.QUEUE_REDELIVERED, failures);
+      return sequenceNanos + Math.min(failures, MAX_PAUSES) * settings.redelivery().toNanos();
+    }
+
+    private void resumeAfter(long nanos) {
+      context.after(
+          nanos,
+          () -> {
+            isBusy = false;
+            deliver();
+          });
+    }
+
+    void discardPoison() {
+      inDelivery = partition.startsWithPoison() ? 0 : inDelivery;
+      recordDeadLetters(partition.removePoison());
+    }
+
+    void skipFailing() {
+      if (partition.deliveries > 0) {
+        inDelivery = 0;
+        partition.remove(1);
+        recordDeadLetters(1);
+      }
+    }
+
+    private void recordDeadLetters(int messages) {
+      if (messages > 0) {
+        count(Signal.QUEUE_DEAD_LETTERED, messages);
+        context.record(new ServiceEvent.DeadLettered(context.self, name, index, messages));
+      }
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package dev.skew.world.service;
+
+import static dev.skew.kernel.Checks.check;
+
+import dev.skew.world.service.CallCounters.Counter;
+import dev.skew.world.topology.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call to a dependency, with all of its attempts. When the requests that it stands for fare
+ * differently, it splits into one call for each part.
+ */
+final class OutgoingCall {
+  /** The code that Envoy generates for a lost connection or an overflow. */
+  private static final int UNAVAILABLE = 503;
+
+  final Job job;
+  final ServiceRequest request;
+
+  /** Its count is the number of requests that have not been split off. */
+  Envelope envelope;
+
+  /** The number of the current attempt, from 1. */
+  int number;
+
+  private final Dependency dependency;
+  private final ServiceContext context;
+  private final Continuation done;
+  private long startNanos;
+  private boolean isSent;
+
+  /** The proxy's response if no further attempt is made; null until the first has ended. */
+  private @Nullable Result response;
+
+  /** Stops what it currently waits for: a pause, a connection or an attempt. */
+  private @Nullable Runnable stop;
+
+  OutgoingCall(
+      Dependency dependency,
+      Job job,
+      ServiceRequest request,
+      Envelope envelope,
+      Continuation done) {
+    this.dependency = dependency;
+    this.context = dependency.context;
+    this.job = job;
+    this.request = request;
+    this.envelope = envelope;
+    this.done = done;
+    this.startNanos = context.nowNanos();
+    job.outstanding.add(this);
+  }
+
+  int count() {
+    return envelope.count();
+  }
+
+  /** A call for some of the requests; this one if that is all of them. */
+  OutgoingCall split(int count) {
+    if (count == count()) {
+      return this;
+    }
+    OutgoingCall part = new OutgoingCall(dependency, job, request, envelope.withCount(count), done);
+    part.number = number;
+    part.startNanos = startNanos;
+    part.isSent = isSent;
+    part.response = response;
+    envelope = envelope.withCount(count() - count);
+    return part;
+  }
+
+  void attempt() {
+    number++;
+    if (job.isExpired(context.nowNanos())) {
+      complete(Result.EXPIRED);
+      return;
+    }
+    int count = count();
+    dependency.inFlight.onArrival(count, dependency.bulkhead());
+    int overflow = dependency.inFlight.lost(count, dependency.bulkhead());
+    if (overflow > 0) {
+      dependency.counters().add(Counter.OVER_BULKHEAD, overflow);
+      OutgoingCall part = split(overflow);
+      part.supersede(Result.withheld("bulkhead"));
+      part.withhold("bulkhead");
+    }
+    int permitted = dependency.acquirePermits(count - overflow);
+    if (permitted < count - overflow) {
+      dependency.counters().add(Counter.NOT_PERMITTED, count - overflow - permitted);
+      split(count - overflow - permitted).withhold("breaker");
+    }
+    if (permitted > 0) {
+      borrowConnections();
+    }
+  }
+
+  private void borrowConnections() {
+    ConnectionPool pool = dependency.pool;
+    if (pool == null) {
+      send(null);
+      return;
+    }
+    // The calls that get a connection leave this one, except the last, which sets its own stop.
+    stop = null;
+    Runnable withdraw =
+        pool.acquire(count(), some -> split(some).send(pool), some -> split(some).onPoolTimeout());
+    if (stop == null) {
+      stop =
+          () -> {
+            withdraw.run();
+            dependency.releasePermits(count());
+          };
+    }
+  }
+
+  private void onPoolTimeout() {
+    dependency.recordResults(null, count(), count());
+    dependency.counters().add(Counter.NOT_CONNECTED, count());
+    withhold("pool");
+  }
+
+  /** Sends an attempt, on connections from a pool if there is one. */
+  private void send(@Nullable ConnectionPool pool) {
+    NodeId to = null;
+    if (!dependency.isDataStore()) {
+      boolean hasInstances = dependency.balancer.hasInstances();
+      to = hasInstances ? dependency.balancer.pick(request, count()).orElse(null) : null;
+      if (to == null) { // a panic is recovered, and the request fails
+        dependency.releasePermits(count());
+        if (pool != null) {
+          pool.release(count(), 0, job.handler);
+        }
+        dependency.counters().add(Counter.NOT_CONNECTED, count());
+        withhold(hasInstances ? "panic" : "no-instance");
+        return;
+      }
+    }
+    dependency.counters().add(Counter.ATTEMPTS, count());
+    if (number > 1) {
+      dependency.counters().add(Counter.RETRIES, count());
+      supersede(null);
+    }
+    isSent = true;
+    Attempt attempt = new Attempt(dependency, this, to, pool);
+    stop = attempt::abandon;
+    attempt.send();
+  }
+
+  /** Fails the call without a retry, because the cause is local and would persist. */
+  private void withhold(String reason) {
+    recordWithheld(reason);
+    complete(Result.withheld(reason));
+  }
+
+  private void recordWithheld(String reason) {
+    context.record(
+        new ServiceEvent.CallWithheld(
+            context.self, dependency.settings().name(), request.id(), reason));
+  }
+
+  /** Retries or completes the call after an attempt. */
+  void onAttemptEnded(Result result, boolean isRetryable) {
+    response = result;
+    stop = null;
+    int count = count();
+    if (!isRetryable) {
+      complete(result);
+    } else if (!dependency.settings().retry().allowsAnother(number)) {
+      dependency.counters().add(Counter.RETRIES_EXHAUSTED, count);
+      complete(result);
+    } else {
+      int allowed = dependency.budget.withdraw(context.nowNanos(), count);
+      if (allowed < count) {
+        dependency.counters().add(Counter.RETRIES_OVER_BUDGET, count - allowed);
+        recordWithheld("budget");
+        split(count - allowed).complete(result);
+      }
+      if (allowed > 0) {
+        long pauseNanos = dependency.settings().retry().pauseNanos(number, context.random);
+        stop = context.after(pauseNanos, this::attempt)::cancel;
+      }
+    }
+  }
+
+  /** Discards the outcome of the previous attempt. */
+  private void supersede(@Nullable Result next) {
+    if (response != null && response.isResponse()) {
+      dependency.proxyCounters().countRetried(response.code(), count());
+    }
+    response = next;
+  }
+
+  /** Envoy times only the requests that the upstream answered. */
+  private void countResponse(Result last) {
+    ProxyCounters proxy = dependency.proxyCounters();
+    boolean isTimeout = last.equals(Result.TIMEOUT);
+    proxy.countResponses(last.isResponse() || isTimeout ? last.code() : UNAVAILABLE, count());
+    if (last.isResponse()) {
+      proxy.time(context.nowNanos() - startNanos, count());
+    } else if (isTimeout) {
+      proxy.countTimeouts(count());
+    }
+  }
+
+  private void complete(Result result) {
+    if (response != null) {
+      countResponse(response);
+    }
+    if (isSent) { // an unsent call does not affect the cache
+      dependency.cache.onResult(context.nowNanos(), request, result.status() == Status.OK);
+    }
+    finish(result);
+  }
+
+  /** Cancels the call. */
+  void abandon() {
+    if (stop != null) {
+      stop.run();
+    }
+    finish(Result.ERROR);
+  }
+
+  private void finish(Result result) {
+    boolean wasOutstanding = job.outstanding.remove(this);
+    check(wasOutstanding, "a call of request %d ended twice", request.id());
+    done.accept(count(), result);
+  }
+}

@@ -1,0 +1,183 @@
+package dev.skew.world.service;
+
+import static dev.skew.kernel.Checks.check;
+
+import dev.skew.world.network.Latency;
+import dev.skew.world.topology.NodeId;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Takes the calls that an instance receives from their arrival to their response. */
+final class RequestProcessor {
+  /** The failure of a user's name lookup or of a handshake, which no request statistic counts. */
+  private static final Result NO_CONNECTION = new Result(Status.ERROR, 0, "");
+
+  private final ServiceContext context;
+  private final EffectLedger ledger;
+  private final Workbench workbench;
+  private final Behavior behavior;
+  private final RequestAdmission admission;
+  private final Map<CallKey, Job> activeJobs = new HashMap<>(); // never iterated
+
+  /** By node index; any other caller is a user. */
+  private final BitSet instances = new BitSet();
+
+  /** Stands for the resolvers of the users, whose requests never arrive if it fails. */
+  private final Resolver ownName;
+
+  /** Identifies a call at the callee. */
+  private record CallKey(NodeId caller, long call) {}
+
+  RequestProcessor(
+      ServiceContext context, EffectLedger ledger, Workbench workbench, Behavior behavior) {
+    this.context = context;
+    this.ledger = ledger;
+    this.workbench = workbench;
+    this.behavior = behavior;
+    this.admission = new RequestAdmission(context, this::start);
+    this.ownName = new Resolver(context, context.service().name());
+    for (List<NodeId> nodes : context.graph().instances().values()) {
+      nodes.forEach(node -> instances.set(node.index()));
+    }
+  }
+
+  RequestAdmission admission() {
+    return admission;
+  }
+
+  /**
+   * @param caller null for external load
+   */
+  void onCall(@Nullable NodeId caller, ServiceMessage.Call call) {
+    Job job = new Job(caller, call, context.nowNanos());
+    int count = job.unanswered;
+    if (caller != null && !instances.get(caller.index())) {
+      job.representative = count == 1 ? 0 : context.random.nextInt(count);
+    }
+    if (job.isFromUser() && ownName.resolve() != null) {
+      context.reply(job, count, NO_CONNECTION);
+    } else if (!behavior.acceptsConnections()) {
+      context.record(
+          new ServiceEvent.CallRefused(
+              context.self, context.service().name(), call.request().id(), "handshake"));
+      context.reply(job, count, NO_CONNECTION);
+    } else if (job.purpose() == Envelope.Purpose.HEALTH_CHECK) {
+      admission.admit(job);
+    } else {
+      receive(job);
+    }
+  }
+
+  private void receive(Job job) {
+    if (job.caller == null) {
+      context.counters.onExternalRequests(job.unanswered);
+    } else if (job.isRequest()) {
+      context.counters.onRequests(job.call.attempt() > 1, job.unanswered);
+    }
+    behavior.onArrival(job);
+    if (job.unanswered == 0) {
+      return;
+    }
+    switch (job.purpose()) {
+      case MISROUTED ->
+          context.reject(job, job.unanswered, new Result(Status.INVALID, 404, ""), "not-found");
+      case UNAUTHORIZED ->
+          context.reject(job, job.unanswered, new Result(Status.INVALID, 401, ""), "unauthorized");
+      default -> admission.admit(job);
+    }
+  }
+
+  void onCancel(NodeId caller, ServiceMessage.Cancel cancel) {
+    if (!context.graph().propagation().cancellation()) {
+      return;
+    }
+    Job queued = admission.cancelQueued(caller, cancel.id());
+    Job job = queued != null ? queued : activeJobs.get(new CallKey(caller, cancel.id()));
+    if (job == null || job.cancelled) {
+      return;
+    }
+    if (job.isRequest()) {
+      context.counters.onCanceled(context.nowNanos() - job.arrivedNanos, job.unanswered);
+    }
+    job.cancelled = true;
+    while (!job.outstanding.isEmpty()) {
+      job.outstanding.get(job.outstanding.size() - 1).abandon();
+    }
+  }
+
+  /** Starts requests that have got a worker, skipping the work of a duplicate write. */
+  private void start(Job job, int count) {
+    job.running += count;
+    if (job.caller != null) {
+      activeJobs.put(new CallKey(job.caller, job.call.id()), job);
+    }
+    long startNanos = context.nowNanos();
+    Continuation done = (some, result) -> finish(job, some, result, startNanos);
+    if (job.purpose() == Envelope.Purpose.HEALTH_CHECK || (isTracked(job) && isDuplicate(job))) {
+      // Deferred, because a queue full of such jobs would recurse as deep.
+      context.after(0, () -> done.accept(count, Result.OK));
+    } else {
+      workbench.work(job, count, workOf(job), some -> afterWork(job, some, done), done);
+    }
+  }
+
+  /** At an ingress, the endpoint is that of the backend. */
+  private Latency workOf(Job job) {
+    Latency own = context.service().work();
+    return job.endpoint == null || behavior instanceof IngressProxy
+        ? own
+        : job.endpoint.work().orElse(own);
+  }
+
+  private void afterWork(Job job, int count, Continuation done) {
+    if (job.caller == null) {
+      done.accept(count, Result.OK);
+    } else if (context.service().stateful() && job.isWrite()) {
+      context.save(
+          () -> {
+            apply(job);
+            behavior.handle(job, count, done);
+          },
+          () -> done.accept(count, Result.ERROR));
+    } else {
+      behavior.handle(job, count, done);
+    }
+  }
+
+  /** Whether it is a write with an id of its own, which sampled requests and messages lack. */
+  private boolean isTracked(Job job) {
+    return context.service().stateful()
+        && job.isWrite()
+        && job.request().id() >= 0
+        && !context.isSampled();
+  }
+
+  private boolean isDuplicate(Job job) {
+    return context.service().idempotent() && ledger.has(job.request().id());
+  }
+
+  /** Two attempts may have run concurrently; a unique key lets only one of them commit. */
+  private void apply(Job job) {
+    if (isTracked(job) && !isDuplicate(job)) {
+      ledger.add(job.request().id());
+      context.record(
+          new ServiceEvent.EffectApplied(
+              context.self, context.service().name(), job.request().id()));
+    }
+  }
+
+  private void finish(Job job, int count, Result result, long startNanos) {
+    check(count <= job.running, "%d of %d requests finished", count, job.running);
+    if (!job.cancelled) {
+      context.respond(job, count, result);
+    }
+    job.running -= count;
+    if (job.caller != null && job.running == 0) {
+      activeJobs.remove(new CallKey(job.caller, job.call.id()));
+    }
+    admission.onFinished(count, context.nowNanos() - startNanos);
+  }
+}

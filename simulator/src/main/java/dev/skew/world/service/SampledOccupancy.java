@@ -1,0 +1,181 @@
+package dev.skew.world.service;
+
+import static dev.skew.kernel.Checks.check;
+
+import dev.skew.kernel.Counts;
+import dev.skew.kernel.SimTime;
+
+/**
+ * The use of a limited resource by sampled traffic.
+ *
+ * <p>The requests of one sample arrive together, but the real ones are spread over the time until
+ * the next sample, so the limit cannot apply to them at one instant. It applies to their rate
+ * instead: by Little's law, a limit of c with a mean holding time h starts c / h requests per
+ * second. Beyond that rate a backlog builds up. Below it, the random waits of the real requests
+ * follow Erlang's C formula with the Allen-Cunneen correction for the variance of holding times.
+ */
+final class SampledOccupancy implements Occupancy {
+  /** The averages follow about this many samples, and at least {@link #MIN_WINDOW_NANOS}. */
+  private static final int WINDOW_SAMPLES = 8;
+
+  private static final double MIN_WINDOW_NANOS = 500 * SimTime.MILLISECOND;
+
+  /** Erlang's formulas magnify noise near saturation, so their load has a longer window. */
+  private static final int LOAD_WINDOWS = 10;
+
+  private static final double MAX_UTILIZATION = 0.98;
+
+  private final ServiceContext context;
+  private long updatedNanos;
+  private long decayedNanos;
+  private long arrivedNanos = -1;
+  private double gapNanos = 10 * SimTime.MILLISECOND;
+  private int held;
+
+  // Sums that decay exponentially over the window.
+  private double busyNanos;
+  private double arrivals;
+  private double completions;
+
+  // The same over the longer window.
+  private double load;
+  private double holds;
+  private double holdNanos;
+  private double squaredHoldNanos;
+
+  private double permits = Double.MAX_VALUE;
+  private int shownInUse;
+  private int shownWaiting;
+
+  SampledOccupancy(ServiceContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public long onArrival(int count, int limit) {
+    advance(limit);
+    if (arrivedNanos >= 0) {
+      gapNanos += (context.nowNanos() - arrivedNanos - gapNanos) / WINDOW_SAMPLES;
+    }
+    arrivedNanos = context.nowNanos();
+    arrivals += count;
+    shownInUse = Counts.poisson(context.random, busyNanos / windowNanos());
+    shownWaiting = 0;
+    if (limit < 1 || holdNanos <= 0) {
+      return 0;
+    }
+    double utilization = Math.min(load / limit, MAX_UTILIZATION);
+    double blocking = erlangB(limit, utilization * limit);
+    if (!context.random.nextBoolean(blocking / (1 - utilization * (1 - blocking)))) {
+      shownInUse = Math.min(shownInUse, limit - 1);
+      return 0;
+    }
+    // Half of 1 plus the squared coefficient of variation, times the mean.
+    double residualNanos = squaredHoldNanos / holdNanos / 2;
+    double waitNanos =
+        context.random.nextExponential() * residualNanos / (limit * (1 - utilization));
+    shownInUse = limit;
+    shownWaiting = (int) (waitNanos * load * holds / holdNanos);
+    return (long) waitNanos;
+  }
+
+  /** A resource whose holders are stuck grants no permits beyond its limit. */
+  @Override
+  public int available(int limit) {
+    advance(limit);
+    boolean isFull = held >= limit && busyNanos / windowNanos() >= limit;
+    return limit < 1 || isFull ? 0 : (int) Math.max(Math.max(0, limit - held), permits);
+  }
+
+  @Override
+  public int lost(int count, int limit) {
+    double offered = arrivals / windowNanos() * meanHoldNanos();
+    return context.draw(count, erlangB(limit, offered));
+  }
+
+  @Override
+  public void occupy(int count) {
+    decay();
+    held += count;
+    permits -= count;
+  }
+
+  @Override
+  public void release(int count, long heldNanos) {
+    check(count <= held, "%d units were released while %d were held", count, held);
+    decay();
+    held -= count;
+    completions += count;
+    holds += count;
+    holdNanos += (double) count * heldNanos;
+    squaredHoldNanos += (double) count * heldNanos * heldNanos;
+  }
+
+  @Override
+  public int inUse(int limit) {
+    return Math.min(limit, isCurrent() ? shownInUse : held);
+  }
+
+  @Override
+  public int unseenWaiting() {
+    return isCurrent() ? shownWaiting : 0;
+  }
+
+  @Override
+  public long pollNanos() {
+    return (long) Math.min(Math.max(gapNanos, 10 * SimTime.MILLISECOND), SimTime.SECOND / 4);
+  }
+
+  /** Whether the last arrival still describes the present. */
+  private boolean isCurrent() {
+    return context.nowNanos() - arrivedNanos < windowNanos();
+  }
+
+  private double windowNanos() {
+    return Math.max(MIN_WINDOW_NANOS, WINDOW_SAMPLES * gapNanos);
+  }
+
+  /** It includes the time of unfinished requests, so it rises as soon as they get stuck. */
+  private double meanHoldNanos() {
+    return Math.max(1, busyNanos / Math.max(1, completions));
+  }
+
+  /** Adds the permits since the last update. Those of one window can be saved up. */
+  private void advance(int limit) {
+    decay();
+    double perNano = limit / meanHoldNanos();
+    double earned = permits + (context.nowNanos() - updatedNanos) * perNano;
+    permits = Math.max(-limit, Math.min(earned, Math.max(1, windowNanos() * perNano)));
+    updatedNanos = context.nowNanos();
+  }
+
+  private void decay() {
+    long elapsedNanos = context.nowNanos() - decayedNanos;
+    if (elapsedNanos == 0) {
+      return;
+    }
+    decayedNanos = context.nowNanos();
+    double windowNanos = windowNanos();
+    double kept = StrictMath.exp(-elapsedNanos / windowNanos);
+    busyNanos = busyNanos * kept + held * windowNanos * (1 - kept);
+    arrivals *= kept;
+    completions *= kept;
+    double keptLonger = StrictMath.exp(-elapsedNanos / (LOAD_WINDOWS * windowNanos));
+    load = load * keptLonger + held * (1 - keptLonger);
+    holds *= keptLonger;
+    holdNanos *= keptLonger;
+    squaredHoldNanos *= keptLonger;
+  }
+
+  /** The probability that all servers are busy in a system without a queue. */
+  static double erlangB(int servers, double offered) {
+    if (servers > offered + 8 * StrictMath.sqrt(offered) + 8) { // below one in a billion
+      return 0;
+    }
+    double blocking = 1;
+    for (int i = 1; i <= servers; i++) {
+      blocking = offered * blocking / (i + offered * blocking);
+    }
+    return blocking;
+  }
+}

@@ -1,0 +1,68 @@
+package dev.skew.world.service;
+
+import dev.skew.kernel.Counts;
+import dev.skew.world.network.Latency;
+import java.util.function.IntConsumer;
+
+/** An instance's own work, on which faults, defects and background errors act. */
+final class Workbench {
+  private final ServiceContext context;
+  private final double backgroundErrorShare;
+  private long leakedBytes;
+
+  Workbench(ServiceContext context, double backgroundErrorShare) {
+    this.context = context;
+    this.backgroundErrorShare = backgroundErrorShare;
+  }
+
+  long leakedBytes() {
+    return leakedBytes;
+  }
+
+  void onConfigured() {
+    leakedBytes = context.defects().leaksMemory() ? leakedBytes : 0;
+  }
+
+  /**
+   * Works on some requests of a job. The work runs to completion even if the caller has given up,
+   * like a query that cannot be canceled.
+   *
+   * @param passed receives the number of requests that go on, if there are any
+   * @param failed receives the others
+   */
+  void work(Job job, int count, Latency duration, IntConsumer passed, Continuation failed) {
+    double slowdown =
+        context.service().trouble().slowness() * context.defects().slowdown(job.handler);
+    long workNanos = Math.round(duration.sampleNanos(context.random.nextDouble()) * slowdown);
+    context.after(workNanos, () -> onDone(job, count, workNanos, passed, failed));
+  }
+
+  private void onDone(Job job, int count, long workNanos, IntConsumer passed, Continuation failed) {
+    String service = context.service().name();
+    context.record(
+        new ServiceEvent.WorkDone(context.self, service, job.request().id(), workNanos, count));
+    leakedBytes += count * context.defects().leakedBytesPerRequest(job.handler);
+    Trouble trouble = context.service().trouble();
+    int injected =
+        trouble.failShare() > 0 ? Counts.binomial(context.random, count, trouble.failShare()) : 0;
+    if (injected > 0) {
+      failed.accept(injected, Result.of(trouble.failsAs()));
+    }
+    int thrown = context.draw(count - injected, errorShare(job));
+    if (thrown > 0) {
+      context.record(
+          new ServiceEvent.HandlerFailed(
+              context.self, service, job.handler, job.isMessage(), thrown));
+      failed.accept(thrown, Result.ERROR);
+    }
+    if (injected + thrown < count) {
+      passed.accept(count - injected - thrown);
+    }
+  }
+
+  private double errorShare(Job job) {
+    return job.purpose() == Envelope.Purpose.POISON_MESSAGE
+        ? 1
+        : context.defects().errorShare(job.handler, backgroundErrorShare);
+  }
+}
