@@ -2,10 +2,12 @@ package dev.skew.rehearse.monitor;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.binding.Binding;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.SystemSchema;
@@ -15,6 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,15 +30,46 @@ import java.util.stream.Stream;
  * @param labels the target labels of each job, including {@code job}
  * @param isPrometheus2 whether bucket bounds are written as in Prometheus 2
  */
-record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2) {
+record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2, Set<String> presets) {
 
-  static final ProfileDraft EMPTY = new ProfileDraft(Map.of(), false);
+  static final ProfileDraft EMPTY = new ProfileDraft(Map.of(), false, Set.of());
 
   /** Labels that identify a deployment. Setting others, such as status, would fake a dimension. */
   private static final Pattern TARGET_LABEL =
       Pattern.compile(
           "(.*_)?(job|cluster|namespace|env|environment|stage|region|zone|dc|datacenter|site|team"
               + "|tenant|project|app|application|component|service|tier|pod|container|node)(_name|_id)?");
+
+  /** The series of each job with a set of presets, of which there are only a few. */
+  private static final Map<Set<String>, Map<ScrapeJob, List<Labels>>> EXPOSED =
+      new ConcurrentHashMap<>();
+
+  /** This draft with the presets that have the metrics of the selectors. */
+  ProfileDraft withPresets(List<Gap> gaps) {
+    Set<String> more = new TreeSet<>(presets);
+    gaps.forEach(gap -> presetFor(gap).ifPresent(more::add));
+    return new ProfileDraft(labels, isPrometheus2, more);
+  }
+
+  /** A preset that has the metric of a selector, or a label that the default metric lacks. */
+  static Optional<String> presetFor(Gap gap) {
+    if (!(gap.expression() instanceof VectorSelector selector)) {
+      return Optional.empty();
+    }
+    Predicate<Binding> closesGap =
+        binding ->
+            binding.sampleNames().contains(selector.metric())
+                && (gap.cause() == Gap.Cause.UNKNOWN_METRIC
+                    || gap.mismatches().stream()
+                        .anyMatch(
+                            each ->
+                                each.values().isEmpty()
+                                    && binding.labels().containsKey(each.matcher().name())));
+    return MetricPresets.NAMES.stream()
+        .filter(name -> !MetricPresets.DEFAULTS.contains(name))
+        .filter(name -> MetricPresets.bindingsOf(name).stream().anyMatch(closesGap))
+        .findFirst();
+  }
 
   /** This draft with the settings that would make the selectors match. */
   ProfileDraft closingGaps(List<Gap> gaps) {
@@ -57,22 +93,31 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2) {
         }
       }
     }
-    return new ProfileDraft(changed, needsPrometheus2);
+    return new ProfileDraft(changed, needsPrometheus2, presets);
   }
 
-  private static boolean canClose(Gap gap, VectorSelector selector, ScrapeJob job) {
+  private boolean canClose(Gap gap, VectorSelector selector, ScrapeJob job) {
     return gap.mismatches().stream()
         .map(each -> each.matcher().name())
         .allMatch(name -> name.equals("le") || isTargetLabel(name, selector, job));
   }
 
-  private static boolean isTargetLabel(String name, VectorSelector selector, ScrapeJob job) {
+  private boolean isTargetLabel(String name, VectorSelector selector, ScrapeJob job) {
     return TARGET_LABEL.matcher(name).matches()
         && series(selector, job).noneMatch(each -> each.has(name));
   }
 
-  private static Stream<Labels> series(VectorSelector selector, ScrapeJob job) {
-    return ReferenceSeries.exposed(job).stream()
+  private Stream<Labels> series(VectorSelector selector, ScrapeJob job) {
+    return EXPOSED
+        .computeIfAbsent(
+            presets,
+            key ->
+                ReferenceSeries.exposed(
+                    new ProfileDraft(Map.of(), false, key)
+                        .read()
+                        .orElse(MonitoringProfile.DEFAULT)))
+        .getOrDefault(job, List.of())
+        .stream()
         .filter(each -> each.metric().equals(selector.metric()));
   }
 
@@ -155,6 +200,7 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2) {
                           + quoted(value)
                           + "\n"));
         });
+    text.append(presets.isEmpty() ? "" : "metrics: [" + String.join(", ", presets) + "]\n");
     return text.toString();
   }
 

@@ -38,7 +38,8 @@ public record ProfileProposal(
             .flatMap(each -> each.gaps().stream())
             .allMatch(
                 gap ->
-                    gap.cause() == Gap.Cause.UNKNOWN_METRIC
+                    (gap.cause() == Gap.Cause.UNKNOWN_METRIC
+                            && ProfileDraft.presetFor(gap).isEmpty())
                         || gap.cause() == Gap.Cause.SHORT_RANGE);
     if (labelsMatch) {
       return Optional.empty();
@@ -67,7 +68,7 @@ public record ProfileProposal(
     Optional<ProfileProposal> best = Optional.empty();
     for (int i = 0; i < coverage.size() && tried.size() <= MAX_CANDIDATES; i++) {
       ProfileDraft next =
-          coverage.get(i).isTestable() ? draft : draft.closingGaps(coverage.get(i).gaps());
+          coverage.get(i).isTestable() ? draft : closingGaps(draft, groups, coverage, i);
       Optional<MonitoringProfile> profile = tried.add(next) ? next.read() : Optional.empty();
       if (profile.isPresent()) {
         List<RuleCoverage> result = coverage(groups, profile.get());
@@ -83,14 +84,21 @@ public record ProfileProposal(
     return best;
   }
 
+  /** The labels that a rule needs show only once its metrics exist, so presets come first. */
+  private static ProfileDraft closingGaps(
+      ProfileDraft draft, List<RuleGroup> groups, List<RuleCoverage> coverage, int rule) {
+    ProfileDraft named = draft.withPresets(coverage.get(rule).gaps());
+    List<RuleCoverage> remaining =
+        named.equals(draft)
+            ? coverage
+            : named.read().map(each -> coverage(groups, each)).orElse(coverage);
+    return named.closingGaps(remaining.get(rule).gaps());
+  }
+
   private static List<RuleCoverage> coverage(List<RuleGroup> groups, MonitoringProfile profile) {
     SelectorCoverage coverage =
         ReferenceSeries.coverage(
-            groups,
-            profile,
-            ReferenceSeries.byJob(profile, SelectorCoverage.metricsReadBy(groups)).values().stream()
-                .flatMap(List::stream)
-                .toList());
+            groups, profile, ReferenceSeries.of(profile, SelectorCoverage.metricsReadBy(groups)));
     return AlertingConfig.of(groups).alerts().stream().map(coverage::of).toList();
   }
 

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -47,7 +46,12 @@ public final class ReferenceSeries {
 
   /** All series as they are stored under a profile. */
   public static List<Labels> of(MonitoringProfile profile) {
-    return byJob(profile).values().stream().flatMap(List::stream).toList();
+    return of(profile, metric -> true);
+  }
+
+  /** Only the series whose metric name, before relabeling, matches the filter. */
+  static List<Labels> of(MonitoringProfile profile, Predicate<String> filter) {
+    return byJob(profile, filter, true).values().stream().flatMap(List::stream).toList();
   }
 
   /** Analyzes rules against the series and scrape intervals of a profile. */
@@ -80,23 +84,26 @@ public final class ReferenceSeries {
         scrapeMillis, groups, profile.equals(MonitoringProfile.DEFAULT) ? List.of() : of(profile));
   }
 
-  /** All stored series, by default job name. */
+  /**
+   * The stored series by default job name, without those of components that only a user's scenario
+   * has, such as an ingress or a queue.
+   */
   public static Map<String, List<Labels>> byJob(MonitoringProfile profile) {
-    return byJob(profile, metric -> true);
+    return byJob(profile, metric -> true, false);
   }
 
-  /** Only the series whose metric name, before relabeling, matches the filter. */
-  static Map<String, List<Labels>> byJob(MonitoringProfile profile, Predicate<String> filter) {
+  private static Map<String, List<Labels>> byJob(
+      MonitoringProfile profile, Predicate<String> filter, boolean hasExamples) {
     Scraper scraper = new Scraper(new TimeSeriesStore(1), profile.scrapeSettings(), 0);
     Map<String, List<Labels>> stored = new TreeMap<>();
-    for (DiscoveredTarget target : targets(profile)) {
+    for (DiscoveredTarget target : targets(profile, hasExamples)) {
       List<Labels> series = stored.computeIfAbsent(target.job().label(), job -> new ArrayList<>());
       target
           .resolveIfValid(profile)
           .ifPresent(
               resolved -> {
                 List<Labels> scraped = new ArrayList<>();
-                for (Labels each : exposed(target, profile)) {
+                for (Labels each : exposed(target, profile, hasExamples)) {
                   if (each.metric().equals("up") || each.metric().startsWith("scrape_")) {
                     series.add(
                         resolved.labels().with(Labels.NAME, each.metric())); // never relabeled
@@ -120,12 +127,23 @@ public final class ReferenceSeries {
     return stored;
   }
 
-  /**
-   * The targets of the reference cluster, one for each added system and each service that the
-   * profile names, and a probe.
-   */
-  private static List<DiscoveredTarget> targets(MonitoringProfile profile) {
+  /** The targets of the reference cluster, and one for each added system. */
+  private static List<DiscoveredTarget> targets(MonitoringProfile profile, boolean hasExamples) {
     List<DiscoveredTarget> targets = new ArrayList<>(DiscoveredTarget.of(SCENARIO));
+    for (ScrapeJob job : ScrapeJob.all()) {
+      if (!EXPOSED.containsKey(job.label()) && !job.equals(ScrapeJob.BLACKBOX)) {
+        targets.add(
+            new DiscoveredTarget(job, job.label() + "-0", job.label(), "local", job.port()));
+      }
+    }
+    if (hasExamples) {
+      addExamples(targets, profile);
+    }
+    return targets;
+  }
+
+  /** Adds an instance of each service that the profile names, and a probe. */
+  private static void addExamples(List<DiscoveredTarget> targets, MonitoringProfile profile) {
     DiscoveredTarget entry =
         targets.stream().filter(ReferenceSeries::isEntry).findFirst().orElseThrow();
     for (String name : profile.namedServices()) {
@@ -150,36 +168,23 @@ public final class ReferenceSeries {
             ScrapeJob.BLACKBOX.port(),
             entry.service(),
             new DiscoveredTarget.Probe(ExampleSignals.URL, "")));
-    for (ScrapeJob job : ScrapeJob.all()) {
-      if (targets.stream().noneMatch(each -> each.job().equals(job))) {
-        targets.add(
-            new DiscoveredTarget(job, job.label() + "-0", job.label(), "local", job.port()));
-      }
-    }
-    return targets;
   }
 
   private static boolean isEntry(DiscoveredTarget target) {
     return target.service().equals(SERVICES.get(0)) && !target.job().equals(ScrapeJob.NODE);
   }
 
-  /** The series of a job under the default profile, without target labels. */
-  static List<Labels> exposed(ScrapeJob job) {
-    return DefaultSeries.BY_JOB.getOrDefault(job, List.of());
+  /** The series of the first target of each job, without target labels. */
+  static Map<ScrapeJob, List<Labels>> exposed(MonitoringProfile profile) {
+    Map<ScrapeJob, List<Labels>> series = new TreeMap<>();
+    for (DiscoveredTarget target : targets(profile, true)) {
+      series.computeIfAbsent(target.job(), job -> exposed(target, profile, true));
+    }
+    return series;
   }
 
-  /** Computes the series on first use. */
-  private static final class DefaultSeries {
-    static final Map<ScrapeJob, List<Labels>> BY_JOB =
-        targets(MonitoringProfile.DEFAULT).stream()
-            .collect(
-                Collectors.toMap(
-                    DiscoveredTarget::job,
-                    target -> exposed(target, MonitoringProfile.DEFAULT),
-                    (first, other) -> first));
-  }
-
-  private static List<Labels> exposed(DiscoveredTarget target, MonitoringProfile profile) {
+  private static List<Labels> exposed(
+      DiscoveredTarget target, MonitoringProfile profile, boolean hasExamples) {
     String job = target.job().label();
     Map<String, String> names = profile.metrics().displacedNames();
     List<Labels> series = new ArrayList<>();
@@ -189,7 +194,8 @@ public final class ReferenceSeries {
     Plugins.named(SystemFactory.class, job)
         .ifPresent(system -> series.addAll(system.exportedSeries()));
     if (!target.service().isEmpty() && !target.job().equals(ScrapeJob.NODE)) {
-      boolean isExample = isEntry(target) || profile.namedServices().contains(target.service());
+      boolean isExample =
+          hasExamples && (isEntry(target) || profile.namedServices().contains(target.service()));
       List<String> peers = SERVICES.subList(1, SERVICES.size());
       series.addAll(
           BoundSeries.of(

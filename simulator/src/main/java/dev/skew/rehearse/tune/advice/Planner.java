@@ -42,6 +42,7 @@ final class Planner {
   private static final PlannedSystem CLOCKS = Plans.about(Subject.CLOCKS);
   private static final PlannedSystem HOSTS = Plans.about(Subject.HOSTS);
 
+  private final List<Labels> allSeries;
   private final Map<String, List<Labels>> seriesByJob;
   private final Map<String, Long> scrapeMillisByJob;
   private final Set<PlannedSystem> selected = new TreeSet<>();
@@ -55,6 +56,7 @@ final class Planner {
   private record Placement(String rule, List<String> scenarios) {}
 
   Planner(MonitoringProfile profile) {
+    this.allSeries = ReferenceSeries.of(profile);
     this.seriesByJob = ReferenceSeries.byJob(profile);
     this.scrapeMillisByJob =
         RunCoverage.scrapeMillisByJob(ReferenceSeries.scenario().withMonitoring(profile));
@@ -62,7 +64,8 @@ final class Planner {
 
   void add(RuleSet ruleSet) {
     RuleInputs.Resolver resolver = new RuleInputs.Resolver(ruleSet.groups());
-    SelectorCoverage everything = coverage(ruleSet, seriesByJob.keySet());
+    SelectorCoverage everything =
+        new SelectorCoverage(ruleSet.groups(), allSeries, scrapeMillisByJob);
     SelectorCoverage planned =
         coverage(ruleSet, Plans.ALL.stream().map(PlannedSystem::job).distinct().toList());
     Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();

@@ -29,13 +29,15 @@ class TuningPlanTest {
         "up{job=~\"etcd|mysql\"} == 0; etcd mysql",
         "rate(cassandra_storage_totalhints[1m]) > 0; store",
         "errors:rate5m > 0; services",
-        "rate(http_client_request_duration_seconds_count[1m]) < 1; clients",
+        "rate(http_client_request_duration_seconds_count[1m]) < 1; services clients",
         "rate(http_client_request_duration_seconds_count{server_address=\"etcd\"}[1m]) < 1; etcd",
         "node_timex_sync_status == 0; clocks",
         "up == 0; hosts",
         "absent(mysql_up); mysql",
         "vector(1); ''",
         "kube_pod_info > 0; kubernetes",
+        "probe_success == 0; ''",
+        "queue_messages > 1000; ''",
         "redis_up > 0; ''"
       })
   void systemsFollowFromTheSelectors(String expression, String systems) throws BadFileException {

@@ -63,6 +63,23 @@ class CheckRulesTest {
   }
 
   @Test
+  void presetsAreProposedTogetherWithJobNames() throws IOException {
+    String rules =
+        rules(
+            "a.yml",
+            """
+        { alert: A, expr: 'hikaricp_connections_pending > 0' },
+          { alert: B, expr: 'rate(http_request_duration_seconds_count{job="shop", code="500"}[5m]) > 0' }""");
+
+    assertThat(check(rules).out())
+        .contains(
+            "0 of 2 alerts",
+            "With this profile, 2 of 2",
+            "job_name: \"shop\"",
+            "metrics: [micrometer, prometheus]");
+  }
+
+  @Test
   void generatedProfileMatchesExactlyTheReportedAlerts() throws IOException {
     String rules =
         rules(
