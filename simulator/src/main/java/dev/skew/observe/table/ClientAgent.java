@@ -6,11 +6,12 @@ import dev.skew.world.kv.Outcome;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
+import java.util.function.Function;
 
 /** Tracks the client requests to one system, from invocation to completion. */
 final class ClientAgent implements HistoryObserver {
 
-  private final String layer;
+  private final Function<Invocation, String> layerOf;
   private final SiteClocks clocks;
   private final RequestLog requests;
   private final WriteLog writes;
@@ -21,8 +22,12 @@ final class ClientAgent implements HistoryObserver {
    * @param hasOwnLog whether the servers log writes themselves
    */
   ClientAgent(
-      String layer, SiteClocks clocks, RequestLog requests, WriteLog writes, boolean hasOwnLog) {
-    this.layer = layer;
+      Function<Invocation, String> layerOf,
+      SiteClocks clocks,
+      RequestLog requests,
+      WriteLog writes,
+      boolean hasOwnLog) {
+    this.layerOf = layerOf;
     this.clocks = clocks;
     this.requests = requests;
     this.writes = writes;
@@ -32,7 +37,9 @@ final class ClientAgent implements HistoryObserver {
   @Override
   public void onInvoked(Invocation invocation) {
     long writtenNanos = clocks.nanosOn(invocation.client(), invocation.invokedNanos());
-    pending.put(invocation.id(), new TrackedRequest(invocation, layer, writtenNanos, 0));
+    pending.put(
+        invocation.id(),
+        new TrackedRequest(invocation, layerOf.apply(invocation), writtenNanos, 0));
   }
 
   @Override
@@ -40,7 +47,8 @@ final class ClientAgent implements HistoryObserver {
     TrackedRequest request = pending.get(invocation.id());
     if (request != null) {
       pending.put(
-          invocation.id(), new TrackedRequest(invocation, layer, request.writtenNanos(), retry));
+          invocation.id(),
+          new TrackedRequest(invocation, request.layer(), request.writtenNanos(), retry));
     }
   }
 
@@ -64,7 +72,8 @@ final class ClientAgent implements HistoryObserver {
       return;
     }
     for (WrittenValue written : WrittenValue.of(invocation.operation())) {
-      writes.onAcknowledged(completion.atNanos(), layer, invocation.node(), written);
+      writes.onAcknowledged(
+          completion.atNanos(), layerOf.apply(invocation), invocation.node(), written);
     }
   }
 }

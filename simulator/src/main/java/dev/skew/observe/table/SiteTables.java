@@ -6,10 +6,12 @@ import dev.skew.observe.log.EventLog;
 import dev.skew.observe.log.SiteClocks;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.workload.HistoryObserver;
+import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** All tables of a sandbox, filled while it runs. */
 public final class SiteTables {
@@ -105,7 +107,12 @@ public final class SiteTables {
    * @param hasOwnLog whether its servers log their writes themselves
    */
   public HistoryObserver clients(String layer, boolean hasOwnLog) {
-    return new ClientAgent(layer, clocks, requests, writes, hasOwnLog);
+    return clients(invocation -> layer, hasOwnLog);
+  }
+
+  /** The same for a system with several names, such as its entry services. */
+  public HistoryObserver clients(Function<Invocation, String> layerOf, boolean hasOwnLog) {
+    return new ClientAgent(layerOf, clocks, requests, writes, hasOwnLog);
   }
 
   /** Polls every machine with every agent. */

@@ -3,6 +3,7 @@ package dev.skew.rehearse.cluster;
 import dev.skew.world.kv.CancelRequest;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
+import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.workload.Invocation;
@@ -40,6 +41,16 @@ public interface ClientProtocol {
 
   /** Whether its clients are notified of closed connections and unsent requests, to fail over. */
   default boolean failsOver() {
+    return false;
+  }
+
+  /** Whether its servers expect a {@link PoolOpened} from a client inside another server. */
+  default boolean countsConnections() {
+    return false;
+  }
+
+  /** Whether a server's error means that it refused the connection. */
+  default boolean isConnectionFailure(String error) {
     return false;
   }
 

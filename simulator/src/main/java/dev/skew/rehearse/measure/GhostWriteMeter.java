@@ -23,6 +23,11 @@ final class GhostWriteMeter implements Meter.OfCompletions {
   }
 
   @Override
+  public boolean followsServers() {
+    return true;
+  }
+
+  @Override
   public void onCompleted(Invocation invocation, Completion completion) {
     if (invocation.operation() instanceof Operation.Put put) {
       if (completion.outcome() == Outcome.UNKNOWN) {

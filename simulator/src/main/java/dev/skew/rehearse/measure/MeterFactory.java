@@ -74,7 +74,7 @@ record MeterFactory(
       case RETRANSMISSIONS -> new IncreaseMeter(this::retransmissions);
       case WRITES_FROZEN ->
           OperationMeters.completed(
-              (invocation, completion) -> completion.error().equals(WriteGate.FROZEN));
+              (invocation, completion) -> completion.error().equals(WriteGate.FROZEN), true);
       case CLOCK_SKEW -> this::skew;
       case NODES_UP -> atNanos -> nodesUp();
       case BYZANTINE_ACCUSATIONS -> new IncreaseMeter(cluster.lies()::accusations);

@@ -218,15 +218,18 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   @Override
   public void onInvoked(Invocation invocation) {
-    if (invocation.operation().isWrite()) {
+    boolean isUsers = cluster.isFromWorkload(invocation);
+    if (isUsers && invocation.operation().isWrite()) {
       cluster.writeAsked(invocation.node());
     }
     for (int i = 0; i < invocationMeters.size(); i++) {
-      invocationMeters.get(i).onInvoked(invocation);
+      if (isUsers || invocationMeters.get(i).followsServers()) {
+        invocationMeters.get(i).onInvoked(invocation);
+      }
     }
     for (int i = 0; i < invocationEvaluators.size(); i++) {
       ExpectationEvaluator evaluator = invocationEvaluators.get(i);
-      if (evaluator.includes(invocation)) {
+      if ((isUsers || evaluator.meter().followsServers()) && evaluator.includes(invocation)) {
         evaluator.meterAt(invocation.invokedNanos()).onInvoked(invocation);
       }
     }
@@ -234,14 +237,19 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
-    recovery.onCompleted(invocation, completion);
-    recovery.storm().onCompleted(invocation, completion);
+    boolean isUsers = cluster.isFromWorkload(invocation);
+    if (isUsers) {
+      recovery.onCompleted(invocation, completion);
+      recovery.storm().onCompleted(invocation, completion);
+    }
     for (int i = 0; i < completionMeters.size(); i++) {
-      completionMeters.get(i).onCompleted(invocation, completion);
+      if (isUsers || completionMeters.get(i).followsServers()) {
+        completionMeters.get(i).onCompleted(invocation, completion);
+      }
     }
     for (int i = 0; i < completionEvaluators.size(); i++) {
       ExpectationEvaluator evaluator = completionEvaluators.get(i);
-      if (evaluator.includes(invocation)) {
+      if ((isUsers || evaluator.meter().followsServers()) && evaluator.includes(invocation)) {
         evaluator.meterAt(completion.atNanos()).onCompleted(invocation, completion);
       }
     }

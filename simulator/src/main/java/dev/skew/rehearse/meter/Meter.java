@@ -35,6 +35,11 @@ public interface Meter {
 
   default void onCompleted(Invocation invocation, Completion completion) {}
 
+  /** Whether it also receives the operations that servers send to data stores. */
+  default boolean followsServers() {
+    return false;
+  }
+
   /** The kinds of trace events that {@link #onTrace} receives; none by default. */
   default List<Class<? extends TraceEvent>> subjects() {
     return List.of();

@@ -48,8 +48,18 @@ public final class OperationMeters {
 
   /** Counts the completed operations that match a filter. */
   public static Meter completed(CompletionFilter filter) {
+    return completed(filter, false);
+  }
+
+  /** The same, optionally with the operations that servers send to data stores. */
+  public static Meter completed(CompletionFilter filter, boolean followsServers) {
     return new Meter.OfCompletions() {
       private long count;
+
+      @Override
+      public boolean followsServers() {
+        return followsServers;
+      }
 
       @Override
       public void onCompleted(Invocation invocation, Completion completion) {

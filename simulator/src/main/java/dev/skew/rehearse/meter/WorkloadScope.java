@@ -1,6 +1,7 @@
 package dev.skew.rehearse.meter;
 
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.History;
@@ -10,6 +11,7 @@ import java.util.BitSet;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +31,15 @@ public final class WorkloadScope {
     if (workload == null) {
       return ALL;
     }
-    return new WorkloadScope(
+    Stream<NodeId> own =
         scenario.topology().withRole(Topology.CLIENT).stream()
-            .map(node -> clientId(workload, node.id()))
-            .collect(Collectors.toSet()));
+            .map(node -> clientId(workload, node.id()));
+    // A server's operations do not identify their workload, so they count for each possible one.
+    Stream<NodeId> servers =
+        scenario.workload(workload).stream()
+            .flatMap(each -> StoreUse.behind(each, scenario).stream())
+            .map(StoreUse::client);
+    return new WorkloadScope(Stream.concat(own, servers).collect(Collectors.toSet()));
   }
 
   public boolean includes(Invocation invocation) {

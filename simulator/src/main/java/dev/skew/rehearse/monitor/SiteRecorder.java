@@ -5,15 +5,20 @@ import dev.skew.observe.log.SiteClocks;
 import dev.skew.observe.table.Machine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.Table;
+import dev.skew.rehearse.cluster.ClientProcess;
+import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.History;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +47,19 @@ public final class SiteRecorder implements RunListener, Onlooker {
     tables = recorded;
     premises = new Premises(observed, clocks, machines, recorded);
     recorded.listenTo(observed.trace());
+    Map<NodeId, String> destinations = new HashMap<>(); // never iterated
+    for (ClientProcess each : observed.clientProcesses()) {
+      destinations.put(WorkloadScope.clientId(each.workload(), each.address()), each.destination());
+    }
     for (WorkloadTarget target : WorkloadTarget.all()) {
+      boolean hasEntries = target.entryService(scenario).isPresent();
       History history = observed.history(target.name());
       history.observe(
           recorded.clients(
-              target.entryService(scenario).orElse(target.name()),
+              invocation ->
+                  hasEntries
+                      ? destinations.getOrDefault(invocation.client(), target.name())
+                      : target.name(),
               target.has(WorkloadTarget.Feature.OWN_WRITE_LOG)));
       history.observe(recorded.events());
     }

@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.ConfiguredEndpoints;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Arrival;
@@ -16,16 +17,13 @@ import dev.skew.world.workload.ClientActor;
 import dev.skew.world.workload.ClientCounters;
 import dev.skew.world.workload.ClientSetup;
 import dev.skew.world.workload.DailyCurve;
-import dev.skew.world.workload.Endpoints;
 import dev.skew.world.workload.KeySkew;
 import dev.skew.world.workload.KeySpace;
 import dev.skew.world.workload.OperationMix;
 import dev.skew.world.workload.RequestPolicy;
-import dev.skew.world.workload.SessionContext;
 import dev.skew.world.workload.TargetPolicy;
 import dev.skew.world.workload.WorkloadProfile;
 import java.util.List;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Distributes a scenario's workloads evenly over its client nodes. */
@@ -78,7 +76,8 @@ final class ClientBuilder {
                     target.name(),
                     cluster.queue(),
                     () -> host.client(slot)),
-            system.endpoints(node, configured(system.entryPoints(workload), node)),
+            system.endpoints(
+                node, new ConfiguredEndpoints(cluster, system.entryPoints(workload), node)),
             counters);
     ActorRef<ClientActor.Command> client =
         cluster.actors().spawn(ClientActor.create(setup, cluster.actors()), "client-" + name);
@@ -117,8 +116,8 @@ final class ClientBuilder {
         new KeySpace(
             workload.keys().prefix(), workload.keys().count(), skew(workload.keys().skew())),
         mix(workload.mix()),
-        context(workload),
-        policy(workload),
+        target(workload).context(workload.carryContext(), workload.waitForPosition()),
+        target(workload).routing(route(workload.route())),
         new RequestPolicy(
             requests.timeout().toNanos(),
             requests.retries(),
@@ -157,20 +156,6 @@ final class ClientBuilder {
         mix.reads(), mix.write(), mix.compareAndSet(), mix.delete(), mix.transaction());
   }
 
-  private static SessionContext context(Workload workload) {
-    if (target(workload).has(WorkloadTarget.Feature.READ_REPLICAS)) {
-      return workload.waitForPosition() ? SessionContext.OF_SESSION : SessionContext.NONE;
-    }
-    return workload.carryContext() ? SessionContext.OF_KEY : SessionContext.NONE;
-  }
-
-  private TargetPolicy policy(Workload workload) {
-    TargetPolicy route = route(workload.route());
-    return target(workload).has(WorkloadTarget.Feature.READ_REPLICAS)
-        ? new TargetPolicy.SplitReads(route)
-        : route;
-  }
-
   private TargetPolicy route(Workload.Route route) {
     return switch (route.way()) {
       case ROUND_ROBIN -> new TargetPolicy.RoundRobin();
@@ -187,34 +172,5 @@ final class ClientBuilder {
       }
     }
     throw new AssertionError("no node " + name);
-  }
-
-  private Endpoints configured(List<NodeId> all, Topology.Node client) {
-    List<NodeId> near =
-        scenario.topology().nodes().stream()
-            .filter(node -> all.contains(node.id()) && node.region().equals(client.region()))
-            .map(Topology.Node::id)
-            .toList();
-    return new KnownEndpoints(cluster, List.copyOf(all), near.isEmpty() ? List.copyOf(all) : near);
-  }
-
-  /** The configured endpoints that a client's balancer may choose. */
-  private record KnownEndpoints(Cluster cluster, List<NodeId> known, List<NodeId> near)
-      implements Endpoints {
-
-    @Override
-    public List<NodeId> all() {
-      return cluster.balanced(known);
-    }
-
-    @Override
-    public Optional<NodeId> leader() {
-      return Optional.empty();
-    }
-
-    @Override
-    public List<NodeId> nearest() {
-      return cluster.balanced(near);
-    }
   }
 }

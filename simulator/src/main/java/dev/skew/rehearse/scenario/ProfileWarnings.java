@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds where a monitoring profile loses the telemetry of a scenario. */
+/** Finds where a monitoring profile or a sample loses the telemetry of a scenario. */
 public final class ProfileWarnings {
   private ProfileWarnings() {}
 
   /** At most one message per job and cause. */
   public static List<String> of(Scenario scenario) {
     List<DiscoveredTarget> all = DiscoveredTarget.of(scenario);
-    List<String> warnings = new ArrayList<>();
+    List<String> warnings = new ArrayList<>(ofSample(scenario));
     Set<Labels> seen = new HashSet<>();
     for (ScrapeJob job : ScrapeJob.all()) {
       List<DiscoveredTarget> targets = all.stream().filter(each -> each.job().equals(job)).toList();
@@ -36,6 +36,16 @@ public final class ProfileWarnings {
       }
     }
     return warnings;
+  }
+
+  /** The message about sampled data stores, if any, which applies under every profile. */
+  public static List<String> ofSample(Scenario scenario) {
+    List<String> stores = StoreUse.sampledStores(scenario);
+    return stores.isEmpty()
+        ? List.of()
+        : List.of(
+            "only the sampled requests reach %s, so the request rates and load there are those of the sample; remove sample to test them"
+                .formatted(String.join(" and ", stores)));
   }
 
   private static Set<String> ofJob(

@@ -52,6 +52,11 @@ public interface SystemSchema extends UnitNamed {
     return List.of();
   }
 
+  /** The data stores that its servers use as clients. */
+  default List<StoreUse> storeUses(Scenario scenario) {
+    return List.of();
+  }
+
   /** The keyspaces that a workload can name; empty if unknown. */
   default List<String> keyspaces(FaultScope scope) {
     return List.of();

@@ -1,6 +1,8 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.world.kv.Consistency;
+import dev.skew.world.workload.SessionContext;
+import dev.skew.world.workload.TargetPolicy;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,7 +14,7 @@ import java.util.Set;
  * @param name the value of a workload's {@code target}
  * @param role the role of the nodes that receive requests
  * @param title its name in sentences, such as {@code the quorum store}
- * @param reads the supported read types
+ * @param reads the supported read types, the default first
  */
 public record WorkloadTarget(
     String name, String role, String title, List<Consistency> reads, Set<Feature> features) {
@@ -46,6 +48,19 @@ public record WorkloadTarget(
 
   public boolean has(Feature feature) {
     return features.contains(feature);
+  }
+
+  /** The routing of a client that asks for a route, which may apply only to reads. */
+  public TargetPolicy routing(TargetPolicy route) {
+    return has(Feature.READ_REPLICAS) ? new TargetPolicy.SplitReads(route) : route;
+  }
+
+  /** What a session with these settings sends with each request. */
+  public SessionContext context(boolean carryContext, boolean waitForPosition) {
+    if (has(Feature.READ_REPLICAS)) {
+      return waitForPosition ? SessionContext.OF_SESSION : SessionContext.NONE;
+    }
+    return carryContext ? SessionContext.OF_KEY : SessionContext.NONE;
   }
 
   /** The service that receives requests by default, if the system runs services. */

@@ -330,14 +330,26 @@ public final class Cluster {
     return membership.balanced(nodes);
   }
 
-  /** The client operation history of a workload target. */
+  /** The operations on a workload target, by workloads and by servers that use it. */
   public History history(String target) {
     return clients.history(target);
   }
 
   /** Reports every completed operation of every workload. */
   public void observeCompletions(BiConsumer<Invocation, Completion> observer) {
-    clients.observeCompletions(observer);
+    clients.observeCompletions(
+        (invocation, completion) -> {
+          if (isFromWorkload(invocation)) {
+            observer.accept(invocation, completion);
+          }
+        });
+  }
+
+  /**
+   * Whether an operation is a user's request, and not that of a server through a {@link StorePort}.
+   */
+  public boolean isFromWorkload(Invocation invocation) {
+    return handle(invocation.client()) == null;
   }
 
   /** Registers an observer that is called after each step of the given nodes. */

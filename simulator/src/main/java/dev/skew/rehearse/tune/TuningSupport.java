@@ -12,6 +12,14 @@ public interface TuningSupport extends Plugin {
     return List.of();
   }
 
+  /**
+   * A regular expression for the metrics that grow with its request rate. Rules that read them are
+   * not tested if it receives only a sample.
+   */
+  default String loadMetrics() {
+    return name() + "_.*";
+  }
+
   /** The smallest group that stays available while one node restarts. */
   default int redundantSize() {
     return 2;

@@ -33,6 +33,12 @@ import java.util.List;
 interface EtcdTuning extends TuningSupport {
 
   @Override
+  default String loadMetrics() {
+    return "grpc_server_.*|etcd_(debugging_)?mvcc_.*|etcd_.*_bytes_total"
+        + "|etcd_server_(proposals|slow|read_indexes)_.*|etcd_disk_.*_(count|sum)";
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     return List.of(
         PlannedSystem.ofServers(

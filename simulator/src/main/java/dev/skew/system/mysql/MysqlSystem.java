@@ -10,6 +10,7 @@ import dev.skew.rehearse.incident.metrics.AnalysisSpec;
 import dev.skew.rehearse.scenario.ReplicationSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
@@ -40,6 +41,7 @@ import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.replica.ReplicaEvent;
+import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -162,12 +164,15 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
 
   @Override
   public List<Labels> failureSeries(Scenario scenario, String node) {
+    List<NodeId> users =
+        StoreUse.of(ServerConfig.ROLE, scenario).stream().map(StoreUse::client).toList();
     List<String> peers =
         scenario.topology().nodes().stream()
             .filter(
                 each ->
                     each.roleName().equals(ServerConfig.ROLE)
-                        || each.roleName().equals(Topology.CLIENT))
+                        || each.roleName().equals(Topology.CLIENT)
+                        || users.contains(each.id()))
             .map(each -> each.id().name())
             .toList();
     List<Labels> series = new ArrayList<>(ProcessListCollector.possibleSeries(peers));

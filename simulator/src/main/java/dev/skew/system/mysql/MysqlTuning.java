@@ -25,6 +25,12 @@ import java.util.List;
 interface MysqlTuning extends TuningSupport {
 
   @Override
+  default String loadMetrics() {
+    return "mysql_global_status_(?!uptime|threads_connected|max_used_connections).*"
+        + "|mysql_binlog_.*|mysql_slave_status_.*_log_(pos|space)";
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     return List.of(
         PlannedSystem.ofServers(

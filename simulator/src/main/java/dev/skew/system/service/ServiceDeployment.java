@@ -18,6 +18,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.StorePorts;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.meter.Signal;
@@ -132,7 +133,8 @@ final class ServiceDeployment extends Deployment implements SignalSource {
         id,
         graph,
         image -> cluster.newDisk(id, none, none, image),
-        cluster.seed().fork("service", id.name()));
+        cluster.seed().fork("service", id.name()),
+        new StorePorts(cluster, node));
   }
 
   @Override

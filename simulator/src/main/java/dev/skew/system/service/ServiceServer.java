@@ -37,6 +37,7 @@ final class ServiceServer implements NodeProcess {
   private final ServiceNode node;
   private final WalDisk<Long> disk;
   private final Connections connections;
+  private final StoreQueries queries;
   private final long startedNanos;
   private final Supplier<Optional<Version>> version;
 
@@ -44,11 +45,13 @@ final class ServiceServer implements NodeProcess {
       NodeContext context,
       ServiceNode node,
       WalDisk<Long> disk,
+      StoreQueries queries,
       Supplier<Optional<Version>> version) {
     this.version = version;
     this.context = context;
     this.node = node;
     this.disk = disk;
+    this.queries = queries;
     this.connections = new Connections(node::serviceOf);
     this.startedNanos = monotonicNanos();
   }
@@ -139,6 +142,8 @@ final class ServiceServer implements NodeProcess {
     } else if (effect instanceof ServiceEffect.Answer answer) {
       connections.onReplySent(answer.reply().sizeBytes());
       context.send(answer.to(), Channel.SERVICE_REPLY, answer.reply());
+    } else if (effect instanceof ServiceEffect.Query query) {
+      queries.send(query, this::step);
     } else if (effect instanceof ServiceEffect.Save save) {
       if (!disk.write(0L, ROW_BYTES, context.disk(), save.done())) {
         step(new ServiceInput.TimerFired(save.failed()));

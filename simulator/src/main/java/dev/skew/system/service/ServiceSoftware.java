@@ -1,7 +1,9 @@
 package dev.skew.system.service;
 
 import dev.skew.kernel.Seed;
+import dev.skew.rehearse.simulation.StorePorts;
 import dev.skew.world.node.NodeContext;
+import dev.skew.world.node.ProcessLibrary;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.node.WalDisk;
 import dev.skew.world.service.EffectLedger;
@@ -19,6 +21,7 @@ final class ServiceSoftware implements ServerSoftware {
   private final NodeId self;
   private final Seed seed;
   private final WalDisk<Long> disk;
+  private final StorePorts ports;
   private final EffectLedger ledger = new EffectLedger();
   private ServiceGraph graph;
   private @Nullable Version version;
@@ -32,7 +35,9 @@ final class ServiceSoftware implements ServerSoftware {
       NodeId self,
       ServiceGraph graph,
       Function<WalDisk.Image<Long>, WalDisk<Long>> disk,
-      Seed seed) {
+      Seed seed,
+      StorePorts ports) {
+    this.ports = ports;
     this.self = self;
     this.graph = graph;
     this.seed = seed;
@@ -49,7 +54,12 @@ final class ServiceSoftware implements ServerSoftware {
             context.clock(),
             seed.fork("life", Integer.toString(incarnation)).random());
     ServiceServer server =
-        new ServiceServer(context, node, disk, () -> Optional.ofNullable(version));
+        new ServiceServer(
+            context,
+            node,
+            disk,
+            new StoreQueries(self, ports, () -> graph),
+            () -> Optional.ofNullable(version));
     current = server;
     return server;
   }
@@ -57,6 +67,11 @@ final class ServiceSoftware implements ServerSoftware {
   @Override
   public WalDisk<Long> disk() {
     return disk;
+  }
+
+  @Override
+  public ProcessLibrary library() {
+    return ports;
   }
 
   /** The version changes in place, without a restart. */
@@ -85,6 +100,6 @@ final class ServiceSoftware implements ServerSoftware {
 
   @Override
   public long estimatedBytes() {
-    return ledger.estimatedBytes();
+    return ledger.estimatedBytes() + ports.estimatedBytes();
   }
 }

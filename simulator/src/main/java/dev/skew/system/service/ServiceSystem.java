@@ -13,6 +13,7 @@ import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
@@ -32,6 +33,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +90,11 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   @Override
   public List<String> services(FaultScope scope) {
     return scope.find(CallGraph.class).map(CallGraph::serviceNames).orElse(List.of());
+  }
+
+  @Override
+  public List<StoreUse> storeUses(Scenario scenario) {
+    return StoreQueries.uses(scenario);
   }
 
   @Override
@@ -149,16 +157,21 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
     return new TableAgent() {
       @Override
       public void listenTo(Trace trace) {
+        // The client of a data store logs its own requests.
+        Set<String> services =
+            site.machines().stream()
+                .filter(machine -> machine.role().equals(ROLE))
+                .map(machine -> ServicePlan.serviceOf(machine.id().name()))
+                .collect(Collectors.toSet());
         trace.on(
             ServiceEvent.AttemptEnded.class,
-            (atNanos, ended) ->
+            (atNanos, ended) -> {
+              if (services.contains(ended.edge().to())) {
                 site.requests()
                     .onCallEnded(
-                        atNanos,
-                        ended.node(),
-                        ended.edge().to(),
-                        ended.attempt(),
-                        ended.outcome()));
+                        atNanos, ended.node(), ended.edge().to(), ended.attempt(), ended.outcome());
+              }
+            });
       }
     };
   }

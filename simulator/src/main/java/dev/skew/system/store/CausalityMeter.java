@@ -32,6 +32,11 @@ final class CausalityMeter extends Meter.OfOperationsAndRecords {
   }
 
   @Override
+  public boolean followsServers() {
+    return true;
+  }
+
+  @Override
   public void onCompleted(Invocation invocation, Completion completion) {
     inspector.onCompleted(invocation, completion);
   }

@@ -29,6 +29,11 @@ import java.util.List;
 interface StoreTuning extends TuningSupport {
 
   @Override
+  default String loadMetrics() {
+    return "cassandra_(?!(up|down)_endpoint_count|keyspace_repairjobs).*";
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     return List.of(
         PlannedSystem.ofServers(

@@ -154,6 +154,7 @@ final class Machine implements NodeContext {
       bootDue = true;
       return;
     }
+    setup.software().library().onStart(this);
     NodeProcess booted = setup.software().boot(this, incarnation);
     process = booted;
     handle.setProcess(booted);
@@ -319,19 +320,11 @@ final class Machine implements NodeContext {
     if (running == null) {
       return;
     }
-    if (work instanceof NodeActor.Deliver deliver) {
-      running.onMessage(deliver.from(), deliver.channel(), deliver.message());
-    } else if (work instanceof NodeActor.TimerFired timer) {
-      running.onTimer(timer.token());
-    } else if (work instanceof NodeActor.DiskDone done) {
-      running.onDisk(done.token());
-    } else if (work instanceof NodeActor.Disconnected lost) {
-      running.onDisconnect(lost.peer(), lost.channel());
-    } else if (work instanceof NodeActor.Unreachable failed) {
-      running.onUnreachable(failed.peer(), failed.channel());
-    } else if (work instanceof NodeActor.Terminate terminate) {
+    if (work instanceof NodeActor.Terminate terminate) {
       restartNanos = terminate.restartNanos();
       running.onTerminate();
+    } else {
+      NodeActor.deliver(work, setup.software().library(), running);
     }
     setup.observer().onStepped(self());
   }
@@ -346,6 +339,7 @@ final class Machine implements NodeContext {
     handle.unit().onExit(exit);
     process = null;
     handle.setProcess(null);
+    setup.software().library().onExit();
     incarnation++;
     handle.onProcessEnded();
     connected.clear();

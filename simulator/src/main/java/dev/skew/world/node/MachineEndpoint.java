@@ -39,6 +39,6 @@ record MachineEndpoint(EventTarget machine, Set<NodeId> connected, @Nullable Cli
 
   @Override
   public void onUnreachable(NodeId peer, Channel channel, WireMessage message) {
-    machine.onEvent(new NodeActor.Unreachable(peer, channel));
+    machine.onEvent(new NodeActor.Unreachable(peer, channel, message));
   }
 }

@@ -5,6 +5,7 @@ import dev.skew.world.network.WireMessage;
 import dev.skew.world.topology.NodeId;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 
 /** The actor that wraps a {@link Machine} and its server process. */
 public final class NodeActor {
@@ -19,7 +20,13 @@ public final class NodeActor {
   public record Disconnected(NodeId peer, Channel channel) implements Command {}
 
   /** A message to a peer was dropped for lack of a connection. */
-  public record Unreachable(NodeId peer, Channel channel) implements Command {}
+  public record Unreachable(NodeId peer, Channel channel, @Nullable WireMessage message)
+      implements Command {
+
+    public Unreachable(NodeId peer, Channel channel) {
+      this(peer, channel, null);
+    }
+  }
 
   /** Starts the process, at the beginning or after a crash. */
   public record Start() implements Command {}
@@ -109,6 +116,30 @@ public final class NodeActor {
       onControl(machine, command);
     }
     return Behaviors.same();
+  }
+
+  /** Passes an input to a process, unless its library takes it. */
+  static void deliver(Command input, ProcessLibrary library, NodeProcess process) {
+    if (input instanceof Deliver deliver) {
+      if (!library.onMessage(deliver.from(), deliver.channel(), deliver.message())) {
+        process.onMessage(deliver.from(), deliver.channel(), deliver.message());
+      }
+    } else if (input instanceof TimerFired timer) {
+      if (!library.onTimer(timer.token())) {
+        process.onTimer(timer.token());
+      }
+    } else if (input instanceof DiskDone done) {
+      process.onDisk(done.token());
+    } else if (input instanceof Disconnected lost) {
+      if (!library.onDisconnect(lost.peer(), lost.channel())) {
+        process.onDisconnect(lost.peer(), lost.channel());
+      }
+    } else if (input instanceof Unreachable failed) {
+      WireMessage unsent = failed.message();
+      if (unsent == null || !library.onUnreachable(failed.peer(), failed.channel(), unsent)) {
+        process.onUnreachable(failed.peer(), failed.channel());
+      }
+    }
   }
 
   /** Handles lifecycle, fault and operator commands. */

@@ -17,6 +17,11 @@ public interface ServerSoftware {
   /** The disk, to which faults apply. */
   WalDisk<?> disk();
 
+  /** The library that its process runs; always the same object. */
+  default ProcessLibrary library() {
+    return ProcessLibrary.NONE;
+  }
+
   /** The contents of its data directory. It is read every second, so it must be cheap and pure. */
   default List<DiskUsage> diskUsage() {
     return List.of(new DiskUsage("log", disk().usedBytes(), 1));

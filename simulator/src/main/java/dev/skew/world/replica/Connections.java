@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connections of a server, up to {@code max_connections}.
  *
- * <p>Workload clients send plain requests, so their connection pools are modeled here. A request
- * takes an idle connection of its host or opens a new one, and returns it with the response. Idle
- * connections expire lazily, so that a healthy server needs no timer.
+ * <p>Clients send plain requests, so their connection pools are modeled here. A request takes an
+ * idle connection of its host or opens a new one, and returns it with the response. Idle
+ * connections expire lazily, so that a healthy server needs no timer. A pool with a stated size is
+ * kept full, as HikariCP does by default.
  */
 final class Connections {
 
-  /** The idle connections that the pool of one host keeps. */
+  /** The idle connections that a pool without a stated size keeps. */
   private static final int POOL_SIZE = 10;
 
   private static final long SWEEP_NANOS = SimTime.SECOND;
@@ -31,12 +32,20 @@ final class Connections {
 
   private record Request(String host, long id) {}
 
+  /**
+   * The pool of a client process that has announced itself.
+   *
+   * @param size 0 if it connects on demand
+   */
+  private record SizedPool(int size, long nextFillNanos) {}
+
   private final ServerContext context;
   private final ServerState state;
   private final Counters counters;
   private final Map<Long, Connection> open = new LinkedHashMap<>();
   private final Map<Request, Connection> running = new HashMap<>(); // never iterated
   private final Map<String, ArrayDeque<Connection>> pools = new HashMap<>(); // never iterated
+  private final Map<String, SizedPool> sized = new HashMap<>(); // never iterated
   private long lastId;
   private int cachedThreads;
   private long nextSweepNanos = Long.MIN_VALUE;
@@ -101,7 +110,7 @@ final class Connections {
     return isAtLimit() ? SqlError.tooManyConnections() : SqlError.accountLocked(account, host);
   }
 
-  /** Starts a workload's statement, or returns null if it gets no connection. */
+  /** Starts a client's statement, or returns null if it gets no connection. */
   @Nullable Connection begin(NodeId client, ClientRequest request) {
     long nowNanos = context.localNanos();
     sweep(nowNanos);
@@ -122,7 +131,56 @@ final class Connections {
       release(duplicate, nowNanos);
     }
     counters.raise(ServerCounter.MAX_RUNNING_STATEMENTS, running.size());
+    fill(client.name(), nowNanos);
     return connection;
+  }
+
+  /** Takes effect with the client's next statement. */
+  void sizePool(NodeId client, int size) {
+    sized.put(client.name(), new SizedPool(size, Long.MIN_VALUE));
+  }
+
+  /** Opens or closes connections until a pool has its size, at most once a second. */
+  private void fill(String host, long nowNanos) {
+    SizedPool pool = sized.get(host);
+    if (pool == null || pool.size == 0 || nowNanos < pool.nextFillNanos) {
+      return;
+    }
+    sized.put(host, new SizedPool(pool.size, nowNanos + SWEEP_NANOS));
+    long count = ofHost(host).filter(each -> !each.isAbandoned).count();
+    for (; count > pool.size && !pool(host).isEmpty(); count--) {
+      close(pool(host).getFirst(), false);
+    }
+    for (; count < pool.size; count++) {
+      Connection added = connect(Account.APP, host);
+      if (added == null) {
+        return;
+      }
+      pool(host).addFirst(added);
+    }
+  }
+
+  /** The sockets of a client process have closed. Its running statements continue. */
+  void closePool(NodeId client) {
+    if (sized.remove(client.name()) == null) {
+      return;
+    }
+    for (Connection each : ofHost(client.name()).toList()) {
+      each.isAbandoned = true;
+      if (each.statement == null) {
+        close(each, true);
+      }
+    }
+  }
+
+  private Stream<Connection> ofHost(String host) {
+    return open.values().stream()
+        .filter(each -> each.account == Account.APP && each.host.equals(host));
+  }
+
+  private int idleLimit(String host) {
+    SizedPool pool = sized.get(host);
+    return pool == null || pool.size == 0 ? POOL_SIZE : pool.size;
   }
 
   /** Ends a statement, if it is running. */
@@ -151,7 +209,9 @@ final class Connections {
     connection.sinceNanos = nowNanos;
     connection.statement = null;
     ArrayDeque<Connection> pool = pool(connection.host);
-    if (connection.isAbandoned || pool.size() == POOL_SIZE || isExpired(connection, nowNanos)) {
+    if (connection.isAbandoned
+        || pool.size() >= idleLimit(connection.host)
+        || isExpired(connection, nowNanos)) {
       close(connection, connection.isAbandoned);
     } else {
       pool.addLast(connection);

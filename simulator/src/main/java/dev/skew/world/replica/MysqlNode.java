@@ -140,6 +140,8 @@ public final class MysqlNode {
       statements.onRequest(asked.client(), asked.request());
     } else if (input instanceof ReplicaInput.Cancelled cancelled) {
       statements.onCancelled(cancelled.client(), cancelled.request());
+    } else if (input instanceof ReplicaInput.PoolSized pool) {
+      context.connections.sizePool(pool.client(), pool.size());
     } else if (input instanceof ReplicaInput.Ordered ordered) {
       onOrder(ordered.order());
     } else if (input instanceof ReplicaInput.Administered administered) {
@@ -150,6 +152,7 @@ public final class MysqlNode {
       demotion.onDisconnected(lost.peer());
     } else if (input instanceof ReplicaInput.Unreachable failed) {
       receiver.onUnreachable(failed.peer());
+      context.connections.closePool(failed.peer());
     } else if (input instanceof ReplicaInput.DiskFull full) {
       commits.onDiskFull(full.index());
     } else if (input instanceof ReplicaInput.Started) {

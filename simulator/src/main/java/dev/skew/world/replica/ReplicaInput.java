@@ -18,6 +18,9 @@ public sealed interface ReplicaInput {
   /** A command of an administrator, or of a client that is not part of a workload. */
   record Administered(ServerOrder order) implements ReplicaInput {}
 
+  /** A client process has opened or resized its pool; at size 0 it connects on demand. */
+  record PoolSized(NodeId client, int size) implements ReplicaInput {}
+
   /** A client request. */
   record Asked(NodeId client, ClientRequest request) implements ReplicaInput {}
 

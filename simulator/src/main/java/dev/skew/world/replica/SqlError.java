@@ -1,6 +1,7 @@
 package dev.skew.world.replica;
 
 import dev.skew.kernel.SimTime;
+import java.util.List;
 
 /**
  * A MySQL error with its code and message.
@@ -10,6 +11,8 @@ import dev.skew.kernel.SimTime;
 public record SqlError(int code, String text) {
 
   public static final SqlError NONE = new SqlError(0, "");
+
+  private static final List<Integer> CONNECT_ERRORS = List.of(1040, 3118, 1045, 2061);
 
   /** {@code ER_DUP_ENTRY} in a row event (manual B.3.1). */
   static SqlError duplicateKey(String key, Gtid gtid) {
@@ -220,7 +223,13 @@ public record SqlError(int code, String text) {
 
   /** Whether it refuses a connection, in which case a receiver keeps trying. */
   boolean isConnectError() {
-    return code == 1040 || code == 3118 || code == 1045 || code == 2061;
+    return CONNECT_ERRORS.contains(code);
+  }
+
+  /** The same for an error as a client prints it. */
+  public static boolean refusesConnection(String line) {
+    return !line.isEmpty()
+        && CONNECT_ERRORS.stream().anyMatch(code -> line.startsWith("ERROR " + code + ":"));
   }
 
   /** {@code ER_NOT_SUPPORTED_YET}. */

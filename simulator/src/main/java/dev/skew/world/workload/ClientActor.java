@@ -1,5 +1,6 @@
 package dev.skew.world.workload;
 
+import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.EventTarget;
 import dev.skew.kernel.pekko.VirtualActorSystem;
 import dev.skew.world.kv.ClientResponse;
@@ -77,15 +78,21 @@ public final class ClientActor {
   public static Behavior<Command> create(ClientSetup setup, VirtualActorSystem actors) {
     return Behaviors.setup(
         context -> {
+          EventTarget self = actors.target(context.getSelf());
+          Scheduler scheduler = (dueNanos, timer) -> setup.queue().schedule(dueNanos, self, timer);
           ClientDriver driver =
-              new ClientDriver(setup, new QueueTimers(setup, actors.target(context.getSelf())));
-          return Behaviors.receiveMessage(command -> onCommand(driver, command));
+              new ClientDriver(setup, new CommandTimers(setup.queue(), scheduler));
+          return Behaviors.receiveMessage(
+              command -> {
+                apply(driver, command);
+                return Behaviors.same();
+              });
         });
   }
 
   private ClientActor() {}
 
-  private static Behavior<Command> onCommand(ClientDriver driver, Command command) {
+  static void apply(ClientDriver driver, Command command) {
     if (command instanceof Deliver message) {
       driver.onResponse(message.requestId(), message.response());
     } else if (command instanceof Disconnect message) {
@@ -115,40 +122,45 @@ public final class ClientActor {
     } else {
       throw new AssertionError("unknown command " + command);
     }
-    return Behaviors.same();
+  }
+
+  /** Delivers a command at a time, and returns the handle of its event. */
+  @FunctionalInterface
+  interface Scheduler {
+    long schedule(long dueNanos, Command command);
   }
 
   /** Timers in the event queue itself, because actor timers are too costly at two per operation. */
-  private record QueueTimers(ClientSetup setup, EventTarget self) implements ClientTimers {
+  record CommandTimers(EventQueue queue, Scheduler scheduler) implements ClientTimers {
 
     @Override
     public long nowNanos() {
-      return setup.queue().nowNanos();
+      return queue.nowNanos();
     }
 
     @Override
     public long beginAt(long dueNanos, int session) {
-      return setup.queue().schedule(dueNanos, self, new Begin(session));
+      return scheduler.schedule(dueNanos, new Begin(session));
     }
 
     @Override
     public long timeOutAt(long dueNanos, long requestId) {
-      return setup.queue().schedule(dueNanos, self, new Timeout(requestId));
+      return scheduler.schedule(dueNanos, new Timeout(requestId));
     }
 
     @Override
     public long retryAt(long dueNanos, PendingOperation operation) {
-      return setup.queue().schedule(dueNanos, self, new Retry(operation));
+      return scheduler.schedule(dueNanos, new Retry(operation));
     }
 
     @Override
     public long resendAt(long dueNanos, PendingOperation operation) {
-      return setup.queue().schedule(dueNanos, self, new Resend(operation));
+      return scheduler.schedule(dueNanos, new Resend(operation));
     }
 
     @Override
     public void cancel(long handle) {
-      setup.queue().cancel(handle);
+      queue.cancel(handle);
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The logic of a client process: it starts operations, sends requests, times out and retries. */
@@ -197,7 +198,9 @@ final class ClientDriver {
   /** Fails or resends the requests in flight on a broken connection. */
   void onDisconnect(NodeId node) {
     for (PendingOperation operation : pending.values()) {
-      if (operation.node.equals(node)
+      // The result of an earlier operation may have made the process exit.
+      if (pending.get(operation.requestId) != null
+          && operation.node.equals(node)
           && !operation.isWaiting
           && !resendIfRetryable(operation, Completion.CONNECTION_LOST)) {
         pending.remove(operation.requestId);
@@ -276,12 +279,46 @@ final class ClientDriver {
     send(operation, choose(operation.invocation.operation(), operation.node));
   }
 
+  /** Starts an operation of the first session, apart from the profile's load. */
+  void submit(Operation operation, boolean critical, long timeoutNanos, Consumer<Completion> done) {
+    begin(0, operation, critical, timeoutNanos, done);
+  }
+
+  /** The process has exited, so nobody learns the outcome of the operations in flight. */
+  void onExit() {
+    for (PendingOperation operation : pending.values()) {
+      pending.remove(operation.requestId);
+      trackTimeout(operation);
+      setup
+          .history()
+          .completed(
+              operation.invocation,
+              Completion.unanswered(timers.nowNanos(), Completion.CLIENT_EXITED));
+    }
+    for (int i = 0; i < sessions.length; i++) {
+      setup.counters().retain(-sessions[i].estimatedBytes());
+      sessions[i] = new Session();
+    }
+    if (connections != null) {
+      connections.clear();
+    }
+  }
+
   private void begin(int sessionNumber, Operation operation) {
+    boolean critical = criticality.nextBoolean(policy.criticalShare());
+    begin(sessionNumber, operation, critical, policy.timeoutNanos(), null);
+  }
+
+  private void begin(
+      int sessionNumber,
+      Operation operation,
+      boolean critical,
+      long timeoutNanos,
+      @Nullable Consumer<Completion> done) {
     long nowNanos = timers.nowNanos();
     Session session = sessions[sessionNumber];
     session.lastBeginNanos = nowNanos;
     session.busy = true;
-    boolean critical = criticality.nextBoolean(policy.criticalShare());
     NodeId node = choose(operation, null);
     Invocation invocation =
         new Invocation(
@@ -294,11 +331,11 @@ final class ClientDriver {
             critical,
             nowNanos);
     setup.history().invoked(invocation);
-    send(new PendingOperation(invocation, contextOf(invocation)), node);
+    send(new PendingOperation(invocation, contextOf(invocation), timeoutNanos, done), node);
   }
 
   private void send(PendingOperation operation, @Nullable NodeId node) {
-    long timeoutNanos = (long) (policy.timeoutNanos() * timeoutFactor);
+    long timeoutNanos = (long) (operation.timeoutNanos * timeoutFactor);
     setup.counters().onSent(operation.attempts > 1, timeoutNanos);
     operation.sentNanos = timers.nowNanos();
     pending.put(operation.requestId, operation);
@@ -363,7 +400,9 @@ final class ClientDriver {
     setup.history().completed(operation.invocation, completion);
     Session session = sessions[operation.invocation.session()];
     session.busy = false;
-    if (running && foundSiblings(operation, completion)) {
+    if (operation.done != null) {
+      operation.done.accept(completion);
+    } else if (running && foundSiblings(operation, completion)) {
       begin(
           operation.invocation.session(),
           generator.merge(operation.invocation.operation().keys().get(0)));

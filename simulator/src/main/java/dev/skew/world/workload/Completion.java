@@ -18,7 +18,10 @@ public record Completion(
   public static final String TIMED_OUT = "client timed out";
 
   /** The client's error for a request whose connection broke. */
-  static final String CONNECTION_LOST = "connection lost";
+  public static final String CONNECTION_LOST = "connection lost";
+
+  /** The error for a request that was in flight when its client's process exited. */
+  static final String CLIENT_EXITED = "client exited";
 
   public Completion {
     values = List.copyOf(values);

@@ -63,6 +63,10 @@ final class Connections {
     }
   }
 
+  void clear() {
+    connections.clear();
+  }
+
   /** Whether clientv3 sends a request again after an error: only a read is safe to repeat. */
   boolean mayRepeat(Operation operation, String error) {
     return !operation.isWrite()

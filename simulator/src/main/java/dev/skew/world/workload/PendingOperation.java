@@ -1,11 +1,20 @@
 package dev.skew.world.workload;
 
 import dev.skew.world.topology.NodeId;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** An operation in flight, with the state of its current attempt. */
 final class PendingOperation {
 
   final Invocation invocation;
+
+  /** The timeout of each attempt, before any stretching. */
+  final long timeoutNanos;
+
+  /** Receives the result of a submitted operation; null for a generated one. */
+  final @Nullable Consumer<Completion> done;
+
   long requestId;
 
   /** The session context of the current attempt. */
@@ -30,7 +39,13 @@ final class PendingOperation {
    */
   boolean anyAttemptUnknown;
 
-  PendingOperation(Invocation invocation, String context) {
+  PendingOperation(
+      Invocation invocation,
+      String context,
+      long timeoutNanos,
+      @Nullable Consumer<Completion> done) {
+    this.timeoutNanos = timeoutNanos;
+    this.done = done;
     this.invocation = invocation;
     this.context = context;
     this.requestId = invocation.requestId();

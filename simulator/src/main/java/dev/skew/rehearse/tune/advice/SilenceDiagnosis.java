@@ -20,8 +20,14 @@ import java.util.Optional;
  * @param isTested whether the scenario could have made it fire; otherwise its silence proves
  *     nothing
  * @param missing the raw selectors that match nothing, if they keep the rule from being exercised
+ * @param isExcluded whether it was left out of the runs
  */
-public record SilenceDiagnosis(boolean isTested, String reason, List<String> missing) {
+public record SilenceDiagnosis(
+    boolean isTested, String reason, List<String> missing, boolean isExcluded) {
+
+  public SilenceDiagnosis(boolean isTested, String reason, List<String> missing) {
+    this(isTested, reason, missing, false);
+  }
 
   public SilenceDiagnosis(boolean isTested, String reason) {
     this(isTested, reason, List.of());
@@ -44,7 +50,8 @@ public record SilenceDiagnosis(boolean isTested, String reason, List<String> mis
           false,
           runs.untested()
               .orElse(coverage.gaps().isEmpty() ? "no scenario exercises it" : coverage.reason()),
-          coverage.isTestable() ? List.of() : coverage.gaps().stream().map(Gap::selector).toList());
+          coverage.isTestable() ? List.of() : coverage.gaps().stream().map(Gap::selector).toList(),
+          runs.untested().isPresent());
     }
     if (faulty.stream().anyMatch(each -> !runs.in(each).alarms().isEmpty())) {
       return new SilenceDiagnosis(false, "fired only while the cluster started");

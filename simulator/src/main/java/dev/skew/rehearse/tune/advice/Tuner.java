@@ -118,11 +118,10 @@ public final class Tuner {
         setup.experiments.isEmpty()
             ? List.of()
             : setup.experiments.get(0).scenario().builtInRules();
-    evaluators.add(RuleEvaluator.of(setup.ruleSet, true, setup.untested));
+    evaluators.add(evaluator(setup.ruleSet, true, setup.untested));
     evaluators.add(
-        RuleEvaluator.of(
-            RuleSet.of(builtIn, setup.ruleSet.routing()), false, rule -> Optional.empty()));
-    setup.old.ifPresent(old -> evaluators.add(RuleEvaluator.of(old, false, setup.untested)));
+        evaluator(RuleSet.of(builtIn, setup.ruleSet.routing()), false, rule -> Optional.empty()));
+    setup.old.ifPresent(old -> evaluators.add(evaluator(old, false, setup.untested)));
     this.runner = new TrialRunner(simulation, List.copyOf(evaluators));
     Seeds seeds = setup.seeds;
     for (Experiment each : setup.experiments) {
@@ -135,6 +134,13 @@ public final class Tuner {
     }
     this.runs = faultTrials.size() + routineTrials().size();
     this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
+  }
+
+  private RuleEvaluator evaluator(
+      RuleSet rules, boolean variesThresholds, Function<Rule.Alerting, Optional<String>> untested) {
+    var sampled = SampledRules.in(rules, setup.experiments);
+    return RuleEvaluator.of(
+        rules, variesThresholds, rule -> untested.apply(rule).or(() -> sampled.apply(rule)));
   }
 
   private void validate(SimulationRunner simulation) {

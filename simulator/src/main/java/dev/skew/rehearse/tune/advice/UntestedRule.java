@@ -42,7 +42,8 @@ public record UntestedRule(
   }
 
   private static Optional<UntestedRule> observed(RuleTuning rule) {
-    Optional<SilenceDiagnosis> silence = rule.silence().filter(each -> !each.missing().isEmpty());
+    Optional<SilenceDiagnosis> silence =
+        rule.silence().filter(each -> each.isExcluded() || !each.missing().isEmpty());
     if (silence.isPresent()) {
       return Optional.of(new UntestedRule(rule.name(), Cause.NO_SERIES, silence.get().reason()));
     }

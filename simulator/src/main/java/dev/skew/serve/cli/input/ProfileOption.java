@@ -48,9 +48,9 @@ public final class ProfileOption {
   /** Replaces the profile of the scenario if one was selected, and warns about lost telemetry. */
   public Scenario apply(Scenario scenario, Console console) {
     Scenario result = isGiven() ? scenario.withMonitoring(value()) : scenario;
-    if (!result.monitoring().equals(MonitoringProfile.DEFAULT)) {
-      ProfileWarnings.of(result).forEach(console::warn);
-    }
+    boolean isDefault = result.monitoring().equals(MonitoringProfile.DEFAULT);
+    (isDefault ? ProfileWarnings.ofSample(result) : ProfileWarnings.of(result))
+        .forEach(console::warn);
     return result;
   }
 

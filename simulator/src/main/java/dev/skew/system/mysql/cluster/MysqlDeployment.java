@@ -3,6 +3,7 @@ package dev.skew.system.mysql.cluster;
 import dev.skew.kernel.Checks;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.telemetry.Exporter;
+import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.meter.Meter;
@@ -11,6 +12,7 @@ import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ReplicationSettings;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
@@ -32,6 +34,7 @@ import dev.skew.world.replica.ReplicaEvent;
 import dev.skew.world.replica.ReplicaSettings;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Endpoints;
+import dev.skew.world.workload.Invocation;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +44,13 @@ public final class MysqlDeployment extends Deployment {
 
   private final ReplicationObservation servers;
   private final FaultCauseTracker causes;
+  private final boolean isUsedByServers;
 
   public MysqlDeployment(SystemSchema system, Cluster cluster) {
     super(system, cluster);
     servers = new ReplicationObservation(members(), cluster);
     servers.listenTo(cluster.trace());
+    isUsedByServers = !StoreUse.of(system.name(), cluster.scenario()).isEmpty();
     causes = new FaultCauseTracker(cluster);
     cluster.trace().on(MachineChanged.class, (atNanos, event) -> joinIfSpare(event.node()));
     long heartbeatNanos =
@@ -145,6 +150,11 @@ public final class MysqlDeployment extends Deployment {
   }
 
   @Override
+  public ClientProtocol protocol() {
+    return new MysqlProtocol();
+  }
+
+  @Override
   public Endpoints endpoints(Topology.Node client, Endpoints configured) {
     return new ReplicaEndpoints(client, cluster, servers);
   }
@@ -167,8 +177,14 @@ public final class MysqlDeployment extends Deployment {
   @Override
   public @Nullable Meter meter(MeasureType type, MeterContext context) {
     return type instanceof Measure measure
-        ? new ReplicaMeters(servers, context.verdicts(), context.exactSamples()).of(measure)
+        ? new ReplicaMeters(servers, context.verdicts(), context.exactSamples(), this::countsAsRead)
+            .of(measure)
         : null;
+  }
+
+  /** A user's request must not count in addition to the queries that it causes. */
+  private boolean countsAsRead(Invocation invocation) {
+    return !isUsedByServers || members().contains(invocation.node());
   }
 
   @Override

@@ -1,12 +1,15 @@
 package dev.skew.system.mysql.cluster;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.system.mysql.server.MysqlSoftware;
 import dev.skew.system.mysql.server.ReplicationObservation;
+import dev.skew.system.mysql.server.ServerConfig;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.ReplicationFault;
 import dev.skew.world.fault.spi.FaultClass;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** MySQL has recovered when one server takes writes and all others replicate its data. */
 final class MysqlRecoveryCheck implements RecoveryCheck {
@@ -35,6 +39,7 @@ final class MysqlRecoveryCheck implements RecoveryCheck {
 
   private final ReplicationObservation servers;
   private final Cluster cluster;
+  private final List<NodeId> clients;
   private final long configuredDelaySeconds;
   private final int size;
   private long unrecoverable;
@@ -42,6 +47,16 @@ final class MysqlRecoveryCheck implements RecoveryCheck {
   MysqlRecoveryCheck(ReplicationObservation servers, Cluster cluster) {
     this.servers = servers;
     this.cluster = cluster;
+    List<NodeId> users =
+        StoreUse.of(ServerConfig.ROLE, cluster.scenario()).stream().map(StoreUse::client).toList();
+    boolean hasWorkload =
+        cluster.scenario().workloads().stream()
+            .anyMatch(
+                each -> WorkloadTarget.named(each.targetName()).role().equals(ServerConfig.ROLE));
+    this.clients =
+        users.isEmpty() || hasWorkload
+            ? Stream.concat(users.stream(), cluster.withRole(Topology.CLIENT).stream()).toList()
+            : users;
     this.size = servers.initialMembers().size();
     this.configuredDelaySeconds =
         cluster.scenario().machinery().replication().throttle().toSeconds();
@@ -143,8 +158,7 @@ final class MysqlRecoveryCheck implements RecoveryCheck {
     boolean isServing =
         servers.node(primary) != null
             && !Objects.requireNonNull(cluster.handle(primary)).isPaused()
-            && cluster.withRole(Topology.CLIENT).stream()
-                .anyMatch(client -> cluster.isLinked(client, primary));
+            && clients.stream().anyMatch(client -> cluster.isLinked(client, primary));
     if (isServing) {
       return;
     }

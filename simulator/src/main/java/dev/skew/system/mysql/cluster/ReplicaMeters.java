@@ -16,8 +16,16 @@ import dev.skew.world.workload.Invocation;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Meters for asynchronous replicas: actual lag, reported lag and divergence. */
-record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int exactSamples) {
+/**
+ * Meters for asynchronous replicas: actual lag, reported lag and divergence.
+ *
+ * @param isCounted selects the operations among which stale reads are counted
+ */
+record ReplicaMeters(
+    ReplicationObservation replication,
+    Verdicts verdicts,
+    int exactSamples,
+    Predicate<Invocation> isCounted) {
 
   private static final double SECONDS_PER_NANO = 1e-9;
 
@@ -100,8 +108,15 @@ record ReplicaMeters(ReplicationObservation replication, Verdicts verdicts, int 
       }
 
       @Override
+      public boolean followsServers() {
+        return true;
+      }
+
+      @Override
       public void onCompleted(Invocation invocation, Completion completion) {
-        if (!OperationMeters.isWrite(invocation) && completion.outcome() == Outcome.OK) {
+        if (isCounted.test(invocation)
+            && !OperationMeters.isWrite(invocation)
+            && completion.outcome() == Outcome.OK) {
           reads++;
           stale += verdicts.isStaleRead() ? 1 : 0;
         }

@@ -5,6 +5,7 @@ import static dev.skew.kernel.Checks.check;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.CancelRequest;
 import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.node.NodeContext;
@@ -112,6 +113,8 @@ public final class MysqlServer implements NodeProcess {
       step(new ReplicaInput.Asked(from, request));
     } else if (message instanceof CancelRequest cancel) {
       step(new ReplicaInput.Cancelled(from, cancel.id()));
+    } else if (message instanceof PoolOpened pool) {
+      step(new ReplicaInput.PoolSized(from, pool.size()));
     } else if (message instanceof ReplicaOrder command) {
       step(new ReplicaInput.Ordered(command));
     } else if (message instanceof ServerOrder command) {

@@ -1,0 +1,44 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+
+/**
+ * A server's use of a data store as a client.
+ *
+ * @param client the server's node
+ * @param store the role of the store's nodes, whose system has a {@link WorkloadTarget}
+ * @param keyPrefix the start of all keys that it uses. A slash keeps them apart from the keys of
+ *     workloads.
+ */
+public record StoreUse(NodeId client, String store, String keyPrefix) {
+
+  /** The uses that the systems of a scenario declare. */
+  public static List<StoreUse> in(Scenario scenario) {
+    return SystemSchema.all().stream().flatMap(each -> each.storeUses(scenario).stream()).toList();
+  }
+
+  /** The uses of one store. */
+  public static List<StoreUse> of(String store, Scenario scenario) {
+    return in(scenario).stream().filter(each -> each.store.equals(store)).toList();
+  }
+
+  /** The uses through which the requests of a workload can reach a store. */
+  public static List<StoreUse> behind(Workload workload, Scenario scenario) {
+    return SystemSchema.of(WorkloadTarget.named(workload.targetName()).role()).storeUses(scenario);
+  }
+
+  /** The roles of the stores that receive only a sample of their real load. */
+  public static List<String> sampledStores(Scenario scenario) {
+    return scenario.workloads().stream()
+        .filter(Workload::isSampled)
+        .flatMap(each -> behind(each, scenario).stream())
+        .map(StoreUse::store)
+        .distinct()
+        .toList();
+  }
+
+  public WorkloadTarget target() {
+    return SystemSchema.of(store).target().orElseThrow();
+  }
+}

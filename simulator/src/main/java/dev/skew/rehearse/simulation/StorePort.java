@@ -1,0 +1,176 @@
+package dev.skew.rehearse.simulation;
+
+import static dev.skew.kernel.Checks.check;
+
+import dev.skew.rehearse.cluster.ClientHost;
+import dev.skew.rehearse.cluster.ClientProtocol;
+import dev.skew.rehearse.scenario.StoreUse;
+import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.Consistency;
+import dev.skew.world.kv.Operation;
+import dev.skew.world.kv.PoolOpened;
+import dev.skew.world.network.Channel;
+import dev.skew.world.network.WireMessage;
+import dev.skew.world.node.NodeContext;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Arrival;
+import dev.skew.world.workload.ClientActor;
+import dev.skew.world.workload.ClientCounters;
+import dev.skew.world.workload.ClientPort;
+import dev.skew.world.workload.ClientSetup;
+import dev.skew.world.workload.Completion;
+import dev.skew.world.workload.EmbeddedClient;
+import dev.skew.world.workload.Invocation;
+import dev.skew.world.workload.KeySkew;
+import dev.skew.world.workload.KeySpace;
+import dev.skew.world.workload.OperationMix;
+import dev.skew.world.workload.RequestPolicy;
+import dev.skew.world.workload.TargetPolicy;
+import dev.skew.world.workload.WorkloadProfile;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A server process's client of one data store. It has the protocol, routing and failover of a
+ * workload with default settings, and its operations enter the history that the checkers read.
+ */
+public final class StorePort {
+
+  private final StoreUse use;
+  private final WorkloadTarget target;
+  private final NodeContext context;
+  private final ClientProtocol protocol;
+  private final ClientHost host;
+  private final EmbeddedClient client;
+  private final ClientCounters counters = new ClientCounters();
+
+  /** The pool size that each connected server knows. */
+  private final Map<NodeId, Integer> announced = new HashMap<>(); // never iterated
+
+  private int poolSize;
+  private long valueCount;
+
+  StorePort(Cluster cluster, Topology.Node node, StoreUse use, NodeContext context) {
+    Deployment store = cluster.deployment(use.store());
+    this.use = use;
+    this.target = use.target();
+    this.context = context;
+    this.protocol = new ReportingProtocol(store.protocol());
+    this.host = new ClientHost(node.id(), cluster.network());
+    ClientPort port = announcing(host.port(protocol));
+    this.client =
+        new EmbeddedClient(
+            new ClientSetup(
+                node.id(),
+                profile(),
+                cluster.seed().fork("port", use.store()),
+                cluster.queue(),
+                cluster.history(target.name()),
+                cluster.writeGate().before(port, target.name(), cluster.queue(), () -> this::post),
+                store.endpoints(node, new ConfiguredEndpoints(cluster, store.entryPoints(), node)),
+                counters),
+            context);
+    host.bind(command -> client.handle((ClientActor.Command) Objects.requireNonNull(command)));
+  }
+
+  /** One session without retries. Its load is never started. */
+  private WorkloadProfile profile() {
+    Workload.Requests defaults = Workload.Requests.DEFAULT;
+    return new WorkloadProfile(
+        use.store(),
+        new Arrival.ClosedLoop(1, 0, 0),
+        new KeySpace(use.keyPrefix(), 1, new KeySkew.Uniform()),
+        new OperationMix(Map.of(), 1, 0, 0, 0),
+        target.context(true, false),
+        target.routing(new TargetPolicy.RoundRobin()),
+        new RequestPolicy(defaults.timeout().toNanos(), 0, 0, (int) defaults.valueBytes(), 0));
+  }
+
+  /**
+   * Makes one attempt, apart from what the store's client library repeats by itself.
+   *
+   * @param operation its keys have the declared prefix, and its values are unique in the run
+   * @param critical whether it passes a freeze of non-critical writes
+   * @param timeoutNanos on the node's clock
+   * @param done called once in a later step of the process, unless the process exits first
+   */
+  public void submit(
+      Operation operation, boolean critical, long timeoutNanos, Consumer<Completion> done) {
+    for (String key : operation.keys()) {
+      check(key.startsWith(use.keyPrefix()), "key %s lacks the prefix %s", key, use.keyPrefix());
+    }
+    client.submit(operation, critical, timeoutNanos, done);
+  }
+
+  /** A value that no other write has, by which the checkers recognize a write. */
+  public String uniqueValue() {
+    return use.client().name() + "/" + ++valueCount;
+  }
+
+  /** The store's default read consistency; empty if it has no reads. */
+  public Optional<Consistency> defaultConsistency() {
+    return target.reads().isEmpty() ? Optional.empty() : Optional.of(target.reads().get(0));
+  }
+
+  /** Sets the connections that the process keeps to each server that it uses; 0 for no pool. */
+  public void setPoolSize(int size) {
+    poolSize = size;
+  }
+
+  /** Whether an operation failed because its connection was refused or lost. */
+  public boolean isConnectionFailure(Completion completion) {
+    return protocol.isConnectionFailure(completion.error());
+  }
+
+  private ClientPort announcing(ClientPort port) {
+    return new ClientPort() {
+      @Override
+      public void send(NodeId to, ClientRequest request, Invocation invocation) {
+        if (protocol.countsConnections()
+            && !Objects.equals(announced.put(to, poolSize), poolSize)) {
+          context.send(to, protocol.channel(), new PoolOpened(poolSize));
+        }
+        port.send(to, request, invocation);
+      }
+
+      @Override
+      public void cancel(NodeId to, long requestId) {
+        port.cancel(to, requestId);
+      }
+    };
+  }
+
+  private void post(@Nullable Object command) {
+    client.post((ClientActor.Command) Objects.requireNonNull(command));
+  }
+
+  void onMessage(NodeId from, Channel channel, WireMessage message) {
+    host.onMessage(from, channel, message);
+  }
+
+  void onDisconnect(NodeId peer, Channel channel) {
+    announced.remove(peer);
+    host.onDisconnect(peer, channel);
+  }
+
+  void onUnreachable(NodeId peer, Channel channel, WireMessage message) {
+    announced.remove(peer);
+    host.onUnreachable(peer, channel, message);
+  }
+
+  void onExit() {
+    announced.clear();
+    client.onExit();
+  }
+
+  long estimatedBytes() {
+    return counters.estimatedBytes();
+  }
+}

@@ -1,0 +1,102 @@
+package dev.skew.system.service;
+
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StoreUse;
+import dev.skew.rehearse.simulation.StorePort;
+import dev.skew.rehearse.simulation.StorePorts;
+import dev.skew.world.application.Pool;
+import dev.skew.world.kv.Consistency;
+import dev.skew.world.kv.Operation;
+import dev.skew.world.kv.Outcome;
+import dev.skew.world.service.EdgeSettings;
+import dev.skew.world.service.ServiceEffect;
+import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.service.ServiceInput;
+import dev.skew.world.service.ServiceRequest;
+import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Completion;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Turns the queries of a service instance into operations on data stores. */
+final class StoreQueries {
+
+  /** All services share these keys. No workload's prefix has a slash. */
+  private static final String PREFIX = "app/";
+
+  /** No more than a client keeps causal contexts for, so that its writes leave no siblings. */
+  private static final int KEYS = 1_000;
+
+  private final StorePorts ports;
+  private final Supplier<ServiceGraph> graph;
+  private final String service;
+
+  StoreQueries(NodeId self, StorePorts ports, Supplier<ServiceGraph> graph) {
+    this.ports = ports;
+    this.graph = graph;
+    this.service = ServicePlan.serviceOf(self.name());
+  }
+
+  /** A use for each instance of each edge whose callee is not a service. */
+  static List<StoreUse> uses(Scenario scenario) {
+    if (scenario.topology().withRole(ServiceSystem.ROLE).isEmpty()) {
+      return List.of();
+    }
+    ServiceGraph graph = ServicePlan.graph(scenario);
+    return graph.edges().stream()
+        .map(EdgeSettings::name)
+        .filter(edge -> graph.instancesOf(edge.to()).isEmpty())
+        .flatMap(
+            edge ->
+                graph.instancesOf(edge.from()).stream()
+                    .map(node -> new StoreUse(node, edge.to(), PREFIX)))
+        .toList();
+  }
+
+  /** Reports the result unless the attempt times out, for which the instance has its own timer. */
+  void send(ServiceEffect.Query query, Consumer<ServiceInput> results) {
+    StorePort port = ports.to(query.store());
+    ServiceRequest request = query.request();
+    Optional<Consistency> consistency = port.defaultConsistency();
+    if (!request.write() && consistency.isEmpty()) {
+      results.accept(
+          new ServiceInput.Queried(query.id(), query.store() + " does not support reads", false));
+      return;
+    }
+    Pool pool = graph.get().application().pools().get(service + ":" + query.store());
+    port.setPoolSize(pool == null ? 0 : pool.size());
+    String key = keyOf(request.key());
+    port.submit(
+        request.write()
+            ? new Operation.Put(key, port.uniqueValue())
+            : new Operation.Get(key, consistency.orElseThrow()),
+        request.critical(),
+        query.timeoutNanos(),
+        result -> {
+          if (!result.error().equals(Completion.TIMED_OUT)) {
+            results.accept(
+                new ServiceInput.Queried(
+                    query.id(), errorOf(result), port.isConnectionFailure(result)));
+          }
+        });
+  }
+
+  /** Keeps the number at the end of a request's key, and with it the workload's skew. */
+  static String keyOf(String key) {
+    int number = 0;
+    for (int i = 0; i < key.length(); i++) {
+      char each = key.charAt(i);
+      number = each >= '0' && each <= '9' ? (10 * number + each - '0') % KEYS : 0;
+    }
+    return PREFIX + number;
+  }
+
+  private static String errorOf(Completion result) {
+    if (result.outcome() == Outcome.OK) {
+      return "";
+    }
+    return result.error().isEmpty() ? result.outcome().label() : result.error();
+  }
+}

@@ -1,0 +1,27 @@
+package dev.skew.world.kv;
+
+import dev.skew.kernel.TraceFields;
+import dev.skew.world.network.WireMessage;
+
+/**
+ * Precedes the requests of a client process whose connections close when it exits.
+ *
+ * @param size the connections that its pool keeps open; 0 if it opens them on demand
+ */
+public record PoolOpened(int size) implements WireMessage {
+
+  @Override
+  public String kind() {
+    return "client-pool";
+  }
+
+  @Override
+  public int sizeBytes() {
+    return 60;
+  }
+
+  @Override
+  public void describe(TraceFields fields) {
+    fields.put("size", size);
+  }
+}
