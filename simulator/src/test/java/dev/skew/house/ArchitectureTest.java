@@ -74,6 +74,7 @@ class ArchitectureTest {
           "observe.exposition",
           "observe.template",
           "observe.alert",
+          "observe.history",
           "observe.pager",
           "observe.table",
           "observe.lint",

@@ -22,14 +22,14 @@ public final class OpenMetricsDump {
 
   private OpenMetricsDump() {}
 
-  /** Writes all series of a store, followed by {@code # EOF}. */
+  /** Writes all series of a store without its history, followed by {@code # EOF}. */
   public static void write(TimeSeriesStore store, Appendable out) throws IOException {
     Map<String, Metric> families = new HashMap<>();
     for (Metric metric : store.metrics()) {
       sampleNames(metric).forEach(name -> families.put(name, metric));
     }
     Map<String, List<Series>> sorted = new TreeMap<>();
-    for (Series series : store.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)) {
+    for (Series series : store.withoutHistory().select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)) {
       String name = series.labels().metric();
       Metric metric = families.computeIfAbsent(name, other -> Metric.untyped(other, ""));
       sorted.computeIfAbsent(metric.name(), other -> new ArrayList<>()).add(series);

@@ -5,10 +5,18 @@ import java.util.Arrays;
 /** Aggregations over the samples of a window. */
 final class OverTimeFunctions {
 
+  /** From this length, the precomputed sums of history are faster than reading it. */
+  private static final int LONG_PAST_SAMPLES = 1_000;
+
   private OverTimeFunctions() {}
 
   static RangeFunction average(Mode mode) {
+    RangeFunction sum = sum(mode);
     return window -> {
+      if (window.pastSize() > LONG_PAST_SAMPLES) {
+        return sum.of(window) / window.size();
+      }
+
       Means.Mean mean =
           mode == Mode.V2 ? new Means.Incremental(true) : new Means.SumThenIncremental();
       for (int i = 0; i < window.size(); i++) {
@@ -20,8 +28,8 @@ final class OverTimeFunctions {
 
   static RangeFunction sum(Mode mode) {
     return window -> {
-      KahanSum sum = new KahanSum(mode);
-      for (int i = 0; i < window.size(); i++) {
+      KahanSum sum = new KahanSum(window.sumOfPast(), 0, mode);
+      for (int i = window.pastSize(); i < window.size(); i++) {
         sum.add(window.value(i));
       }
       return sum.total();

@@ -140,6 +140,7 @@ public final class PromqlEngine {
     List<Samples> windows = new ArrayList<>();
     RangeFunction capture =
         window -> {
+          evaluator.budget().addSamples(window.pastSize());
           Samples samples = new Samples(window.size());
           for (int i = 0; i < window.size(); i++) {
             samples.add(window.millis(i), window.value(i));

@@ -1,11 +1,11 @@
 package dev.skew.observe.promql;
 
 /** Thrown when a valid expression fails during evaluation. */
-public final class PromqlQueryException extends PromqlException {
+public class PromqlQueryException extends PromqlException {
 
   private static final long serialVersionUID = 1L;
 
-  PromqlQueryException(String message) {
+  protected PromqlQueryException(String message) {
     super(message);
   }
 }

@@ -40,7 +40,7 @@ final class SampleCache {
     for (Series each : source.select(matchers, fromMillis, toMillis)) {
       Samples samples = new Samples(256);
       each.read(fromMillis, toMillis, samples);
-      budget.addSamples(samples.size());
+      budget.addSamples(samples.size() - samples.pastSize());
       series.add(new SeriesSamples(each.labels(), samples, false));
     }
     cached.add(new Read(fromMillis, toMillis, series));

@@ -13,6 +13,9 @@ import java.util.List;
 /** Evaluates instant selectors, range selectors and subqueries. */
 final class SelectorEvaluator {
 
+  /** History is computed instead of loaded, so it counts toward the limit as it is read. */
+  private static final int READS_PER_SAMPLE = 8;
+
   private final Evaluator evaluator;
   private final SampleCache cache;
   private final long queryStartMillis;
@@ -72,9 +75,8 @@ final class SelectorEvaluator {
     int next = 0;
     for (int i = 0; i < values.length; i++) {
       long reference = referenceMillis(shift, steps.millisAt(i));
-      while (next < samples.size() && samples.millisAt(next) <= reference) {
-        next++;
-      }
+      next = samples.countUpTo(reference, next);
+
       int newest = next - 1;
       boolean isPresent =
           newest >= 0
@@ -118,6 +120,9 @@ final class SelectorEvaluator {
         long end = referenceMillis(shift, steps.millisAt(i));
         window.moveTo(end - rangeMillis, end, i, steps.millisAt(i));
         values[i] = window.isEmpty() ? Column.ABSENT : function.of(window);
+        if (window.reads() >= READS_PER_SAMPLE && window.pastSize() > 0) {
+          budget.addSamples(window.reads() / READS_PER_SAMPLE);
+        }
       }
       columns.add(new Column(each.labels(), values, each.dropsName()));
     }

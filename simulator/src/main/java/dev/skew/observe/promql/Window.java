@@ -13,6 +13,7 @@ final class Window {
   private long endMillis;
   private long evaluatedAtMillis;
   private int step;
+  private int reads;
   private int[] nextReset = {};
 
   Window(Samples samples, boolean isLeftOpen) {
@@ -30,16 +31,25 @@ final class Window {
     startMillis = newStartMillis;
     endMillis = newEndMillis;
     step = atStep;
+    reads = 0;
     evaluatedAtMillis = atMillis;
-    int size = samples.size();
-    long before = isLeftOpen ? newStartMillis : newStartMillis - 1;
-    while (from < size && samples.millisAt(from) <= before) {
-      from++;
-    }
-    to = Math.max(to, from);
-    while (to < size && samples.millisAt(to) <= newEndMillis) {
-      to++;
-    }
+    from = samples.countUpTo(isLeftOpen ? newStartMillis : newStartMillis - 1, from);
+    to = samples.countUpTo(newEndMillis, Math.max(to, from));
+  }
+
+  /** The number of leading samples that belong to the history before a run. */
+  int pastSize() {
+    return Math.max(0, Math.min(to, samples.pastSize()) - from);
+  }
+
+  /** The number of values that have been read by index since the last move. */
+  int reads() {
+    return reads;
+  }
+
+  /** The sum of the samples of history, which is faster than adding them. */
+  double sumOfPast() {
+    return pastSize() == 0 ? 0 : samples.sumOfPast(from, from + pastSize());
   }
 
   int size() {
@@ -51,6 +61,7 @@ final class Window {
   }
 
   double value(int index) {
+    reads++;
     return samples.valueAt(from + index);
   }
 
@@ -87,23 +98,25 @@ final class Window {
    * the next reset shows in constant time.
    */
   double adjustForResets(double change) {
+    int skipped = Math.max(0, samples.risingSize() - 1);
     if (nextReset.length == 0) {
-      nextReset = nextResets(samples);
+      nextReset = nextResets(samples, skipped);
     }
+
     double adjusted = change;
-    for (int i = nextReset[from]; i < to; i = nextReset[i]) {
+    for (int i = nextReset[Math.max(0, from - skipped)]; i < to; i = nextReset[i - skipped]) {
       adjusted += samples.valueAt(i - 1);
     }
     return adjusted;
   }
 
-  /** Returns, for each sample, the index of the next counter reset after it. */
-  private static int[] nextResets(Samples samples) {
-    int[] next = new int[samples.size()];
+  /** Returns, for each sample but the skipped ones, the index of the next reset after it. */
+  private static int[] nextResets(Samples samples, int skipped) {
+    int[] next = new int[samples.size() - skipped];
     int reset = Integer.MAX_VALUE;
-    for (int i = samples.size() - 1; i >= 0; i--) {
-      next[i] = reset;
-      if (i > 0 && samples.valueAt(i) < samples.valueAt(i - 1)) {
+    for (int i = samples.size() - 1; i >= skipped; i--) {
+      next[i - skipped] = reset;
+      if (i > skipped && samples.valueAt(i) < samples.valueAt(i - 1)) {
         reset = i;
       }
     }

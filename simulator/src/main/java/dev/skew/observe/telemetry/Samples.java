@@ -1,10 +1,15 @@
 package dev.skew.observe.telemetry;
 
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** The samples of one series in time order, stored as two columns. */
+/**
+ * The samples of one series in time order, stored as two columns. The first ones may instead be a
+ * range of {@link PastSamples}.
+ */
 public final class Samples {
 
   /**
@@ -16,6 +21,10 @@ public final class Samples {
   private long[] millis;
   private double[] values;
   private int size;
+
+  private @Nullable PastSamples past;
+  private int pastFrom;
+  private int pastSize;
 
   public Samples() {
     this(16);
@@ -41,32 +50,100 @@ public final class Samples {
     values[size++] = value;
   }
 
+  /** Appends a range of indexes, whose end is exclusive. */
+  void addAll(PastSamples other, int from, int to) {
+    if (isEmpty()) {
+      past = other;
+      pastFrom = from;
+      pastSize = to - from;
+    } else {
+      IntStream.range(from, to).forEach(i -> add(other.millisAt(i), other.valueAt(i)));
+    }
+  }
+
   public int size() {
-    return size;
+    return pastSize + size;
+  }
+
+  /** The number of leading samples that occupy no memory here. None of them is a stale marker. */
+  public int pastSize() {
+    return pastSize;
+  }
+
+  /** The number of leading samples that are known not to fall. */
+  public int risingSize() {
+    return pastSize > 0 && past().neverFalls() ? pastSize : 0;
+  }
+
+  /** The sum of the values in a range of indexes below {@link #pastSize}, without its end. */
+  public double sumOfPast(int from, int to) {
+    return past().sum(pastFrom + from, pastFrom + to);
+  }
+
+  private PastSamples past() {
+    return Objects.requireNonNull(past);
   }
 
   public boolean isEmpty() {
-    return size == 0;
+    return size() == 0;
   }
 
   /** Milliseconds since the epoch. */
   public long millisAt(int index) {
-    return millis[index];
+    return index < pastSize ? past().millisAt(pastFrom + index) : millis[index - pastSize];
   }
 
   public double valueAt(int index) {
-    return values[index];
+    return index < pastSize ? past().valueAt(pastFrom + index) : values[index - pastSize];
   }
 
   /** Removes all samples, keeping the capacity. */
   public void clear() {
     size = 0;
+    pastSize = 0;
   }
 
   /** Returns the number of samples at or before a time. */
   public int countUpTo(long atMillis) {
     int index = Arrays.binarySearch(millis, 0, size, atMillis);
-    return index >= 0 ? index + 1 : -index - 1;
+    return countPastUpTo(atMillis) + (index >= 0 ? index + 1 : -index - 1);
+  }
+
+  /** The same, but faster if the result is at or shortly after a known lower bound. */
+  public int countUpTo(long atMillis, int atLeast) {
+    int count = atLeast < pastSize ? Math.max(atLeast, countPastUpTo(atMillis)) : atLeast;
+    while (count >= pastSize && count < size() && millis[count - pastSize] <= atMillis) {
+      count++;
+    }
+    return count;
+  }
+
+  private int countPastUpTo(long atMillis) {
+    return pastSize == 0
+        ? 0
+        : Math.max(0, Math.min(past().countUpTo(atMillis) - pastFrom, pastSize));
+  }
+
+  /** Returns the samples without stale markers; this instance if it has none. */
+  public Samples withoutStale() {
+    int stale = 0;
+    for (int i = 0; i < size; i++) {
+      stale += isStale(values[i]) ? 1 : 0;
+    }
+    if (stale == 0) {
+      return this;
+    }
+
+    Samples real = new Samples(size - stale);
+    if (pastSize > 0) {
+      real.addAll(past(), pastFrom, pastFrom + pastSize);
+    }
+    for (int i = 0; i < size; i++) {
+      if (!isStale(values[i])) {
+        real.add(millis[i], values[i]);
+      }
+    }
+    return real;
   }
 
   public DoubleStream values() {

@@ -1,6 +1,8 @@
 package dev.skew.observe.telemetry;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The series that a scraper writes about each of its targets. */
 final class ScrapeReport {
@@ -32,6 +34,15 @@ final class ScrapeReport {
     for (int i = 0; i < values.length; i++) {
       store.offer(series.get(i), atMillis, values[i]);
     }
+  }
+
+  static Map<Labels, Double> ofSuccess(Labels target, double seconds, int samples, int kept) {
+    double[] values = {1, seconds, samples, kept, 0};
+    Map<Labels, Double> report = new TreeMap<>();
+    for (int i = 0; i < values.length; i++) {
+      report.put(target.with(Labels.NAME, METRICS.get(i).name()), values[i]);
+    }
+    return report;
   }
 
   void end(long atMillis) {

@@ -124,8 +124,7 @@ public final class Scraper {
   /** The series as they would be stored if the target exposed them, without dropped ones. */
   public List<Labels> storedAs(ScrapeTarget target, List<Labels> exposed) {
     TargetConfig config = target.configOr(settings);
-    SeriesLabeler names =
-        new SeriesLabeler(target.labels(), settings.normalizesBounds(), config.honorLabels());
+    SeriesLabeler names = labeler(target);
     try {
       return exposed.stream()
           .map(series -> names.seriesLabels(series.metric(), series))
@@ -135,6 +134,35 @@ public final class Scraper {
     } catch (IllegalArgumentException e) {
       return List.of(); // The scrape would fail.
     }
+  }
+
+  /**
+   * The series of a sample, or of the buckets, sum and count of a histogram, as they would be
+   * stored. Dropped ones are empty.
+   *
+   * @throws IllegalArgumentException if relabeling would fail the scrape
+   */
+  public List<Labels> storedAs(ScrapeTarget target, Metric metric, Labels labels, double[] bounds) {
+    return labeler(target).of(metric, labels, bounds).stream()
+        .map(target.configOr(settings)::relabel)
+        .toList();
+  }
+
+  private SeriesLabeler labeler(ScrapeTarget target) {
+    return new SeriesLabeler(
+        target.labels(), settings.normalizesBounds(), target.configOr(settings).honorLabels());
+  }
+
+  /** The series that describe a successful scrape without new series, such as {@code up}. */
+  public static Map<Labels, Double> report(
+      ScrapeTarget target, ScrapeAnswer answer, int samples, int kept) {
+    return ScrapeReport.ofSuccess(
+        target.labels(), (double) answer.afterNanos() / SimTime.SECOND, samples, kept);
+  }
+
+  /** When a target that is added at virtual time zero is first scraped, since the epoch. */
+  public long firstScrapeMillis(ScrapeTarget target) {
+    return startMillis + firstAfter(0, target.configOr(settings)) / SimTime.MILLISECOND;
   }
 
   /** The scraped metrics of which relabeling has left no series, sorted by name. */

@@ -27,12 +27,14 @@ final class SeriesLabeler {
     this.normalizesBounds = normalizesBounds;
   }
 
-  Labels ofSample(Metric metric, Labels labels) {
-    return seriesLabels(metric.name(), labels);
-  }
+  /**
+   * Returns the series of a sample, or of a histogram's buckets in order, its sum and its count.
+   */
+  List<Labels> of(Metric metric, Labels labels, double[] upperBounds) {
+    if (metric.type() != Metric.Type.HISTOGRAM) {
+      return List.of(seriesLabels(metric.name(), labels));
+    }
 
-  /** Returns the series of the buckets in order, the {@code +Inf} bucket, the sum and the count. */
-  List<Labels> ofHistogram(Metric metric, Labels labels, double[] upperBounds) {
     List<Labels> all = new ArrayList<>(upperBounds.length + 3);
     Labels bucket = seriesLabels(metric.name() + "_bucket", labels);
     for (double bound : upperBounds) {

@@ -247,10 +247,7 @@ final class TargetLoop implements MetricSink {
   }
 
   private ScrapeCacheEntry createEntry(Metric metric, Labels labels, double[] bounds) {
-    List<Labels> all =
-        metric.type() == Metric.Type.HISTOGRAM
-            ? labeler.ofHistogram(metric, labels, bounds)
-            : List.of(labeler.ofSample(metric, labels));
+    List<Labels> all = labeler.of(metric, labels, bounds);
     store.declare(metric);
     @Nullable StoredSeries[] series = new StoredSeries[all.size()];
     for (int i = 0; i < series.length; i++) {

@@ -29,6 +29,7 @@ public final class TimeSeriesStore implements SeriesSource {
   private long newestMillis = Long.MIN_VALUE;
   private long nextSweepMillis = Long.MIN_VALUE;
   private long allocatedBytes;
+  private SeriesSource queried = withoutHistory();
 
   /**
    * Creates an empty store.
@@ -112,6 +113,20 @@ public final class TimeSeriesStore implements SeriesSource {
 
   @Override
   public List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
+    return queried.select(matchers, fromMillis, toMillis);
+  }
+
+  /** Makes queries read a source that prepends history to {@link #withoutHistory}. */
+  public void setHistory(SeriesSource withHistory) {
+    queried = withHistory;
+  }
+
+  /** The samples that were added, which the other methods describe. */
+  public SeriesSource withoutHistory() {
+    return this::selectStored;
+  }
+
+  private List<Series> selectStored(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
     List<Series> selected = new ArrayList<>();
     for (Map<Labels, StoredSeries> family : families(matchers)) {
       for (StoredSeries each : family.values()) {

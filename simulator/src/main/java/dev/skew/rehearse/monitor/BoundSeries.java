@@ -2,6 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.observe.binding.BoundExporter;
 import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.observe.history.ScheduledMetrics;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
@@ -29,6 +30,23 @@ final class BoundSeries {
         target.service(),
         target.node(),
         sink -> source.accept(new ProbeFilter(target.probe().url(), sink)));
+  }
+
+  /** The metrics of the signals that follow a schedule. */
+  static ScheduledMetrics schedule(
+      Scenario scenario, DiscoveredTarget target, SignalSource source) {
+    return new ScheduledMetrics() {
+      private long atMillis;
+      private final Exporter exporter =
+          exporter(
+              scenario, target, sink -> source.collectScheduled(target.service(), atMillis, sink));
+
+      @Override
+      public void collect(long millis, MetricSink sink) {
+        atMillis = millis;
+        exporter.collect(sink);
+      }
+    };
   }
 
   /** The series that these signals would have, without target labels. */

@@ -50,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +66,7 @@ public final class Monitoring implements RunListener {
   private final RunDates dates;
   private final ScrapeSettings scrapes;
   private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+  private final RunHistory history;
   private final Scraper scraper;
   private final RuleSetup setup;
   private final List<RuleGroup> groups;
@@ -101,7 +103,13 @@ public final class Monitoring implements RunListener {
     this.scraper = new Scraper(store, scrapes, dates.startMillis());
     this.manager = new ScrapeManager(scraper);
     PromqlEngine engine = new PromqlEngine(profile().promqlOptions());
-    this.setup = new RuleSetup(engine, store, store::offer, Phases.spread(seed), Server.NAMELESS);
+    this.history = new RunHistory(request, store.withoutHistory());
+    this.setup =
+        history.recording(
+            this.groups,
+            new RuleSetup(
+                engine, history.scraped(), store::offer, Phases.spread(seed), Server.NAMELESS));
+    store.setHistory(setup.source());
     this.rules = new RuleEngine(this.groups, setup, dates.startMillis());
   }
 
@@ -229,6 +237,7 @@ public final class Monitoring implements RunListener {
     return runSeed == request.seed()
         && dates.startMillis() == request.scenario().start().toEpochMilli()
         && profile().equals(request.scenario().monitoring())
+        && scenario.history().equals(request.scenario().history())
         && !manager.hasFailures()
         && (groups.equals(otherGroups) || requestedGroups.equals(otherGroups));
   }
@@ -243,16 +252,14 @@ public final class Monitoring implements RunListener {
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
     this.cluster = cluster;
-    List<TelemetryTargets.Candidate> targets =
-        new ArrayList<>(TelemetryTargets.candidates(cluster, true, profile()));
-    List<Onlooker> onlookers = new ArrayList<>(List.of(manager, new Evaluations()));
-    if (scenario.model().hasKubeStateMetrics()) {
-      KubernetesApi api = new KubernetesApi(cluster);
-      targets.addAll(TelemetryTargets.kubeStateMetrics(cluster, api, profile()));
-      onlookers.add(0, api);
-    }
-    manager.start(targets, scenario.model().hasDynamicDiscovery());
-    return onlookers;
+    Discovery discovery = Discovery.of(cluster, scenario);
+    LongSupplier clock = () -> millisAt(manager.nowNanos());
+    manager.start(
+        discovery.candidates(),
+        candidate -> history.continuing(candidate, scraper, clock),
+        scenario.model().hasDynamicDiscovery());
+    return Stream.concat(discovery.onlookers().stream(), Stream.of(manager, new Evaluations()))
+        .toList();
   }
 
   @Override
@@ -265,9 +272,14 @@ public final class Monitoring implements RunListener {
     return groups;
   }
 
-  /** All series scraped or recorded so far. */
+  /** All series scraped or recorded so far, preceded by the scenario's history. */
   public TimeSeriesStore series() {
     return store;
+  }
+
+  /** Why the scenario's history is missing or may be unrealistic. */
+  public List<String> historyWarnings() {
+    return history.warnings();
   }
 
   /**
@@ -275,8 +287,14 @@ public final class Monitoring implements RunListener {
    * data. Their output is stored separately.
    */
   public RuleSetup hindsight() {
-    RuleOutputOverlay series = new RuleOutputOverlay(store);
-    return new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server());
+    return hindsight(List.of());
+  }
+
+  /** The same, with history for the recording rules among these. */
+  public RuleSetup hindsight(List<RuleGroup> others) {
+    RuleOutputOverlay series = new RuleOutputOverlay(history.scraped());
+    return history.recording(
+        others, new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server()));
   }
 
   /** The engine that evaluates the rules, for queries over {@link #series}. */
@@ -312,7 +330,7 @@ public final class Monitoring implements RunListener {
   public ScrapedRun scrapedRun(String title) {
     return new ScrapedRun(
         title,
-        store,
+        store.withoutHistory(),
         dates.startMillis(),
         store.newestMillis().orElse(dates.startMillis()),
         scrapes.intervalNanos() / SimTime.MILLISECOND);
@@ -377,7 +395,7 @@ public final class Monitoring implements RunListener {
 
     @Override
     public long estimatedBytes() {
-      return store.estimatedBytes() + transitionBytes;
+      return store.estimatedBytes() + history.estimatedBytes() + transitionBytes;
     }
 
     private static long bytesOf(AlertTransition transition) {

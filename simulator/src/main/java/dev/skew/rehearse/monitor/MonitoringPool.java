@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +28,13 @@ public final class MonitoringPool {
     return find(request, rules);
   }
 
-  /** The model's rules under the default profile, for consumers that affect the run. */
+  /**
+   * The model's rules under the default profile and without history, for consumers that affect the
+   * run.
+   */
   Monitoring withDefaults() {
-    Scenario scenario = request.scenario().withMonitoring(MonitoringProfile.DEFAULT);
+    Scenario scenario =
+        request.scenario().withMonitoring(MonitoringProfile.DEFAULT).withHistory(Duration.ZERO);
     return find(request.withScenario(scenario), scenario.model().rules());
   }
 

@@ -24,7 +24,7 @@ public final class RunCoverage {
         series(monitoring),
         scrapeMillisByJob(monitoring.scenario()),
         monitoring.profile().mode(),
-        TimeUnit.NANOSECONDS.toMillis(nowNanos));
+        monitoring.scenario().history().plusNanos(nowNanos).toMillis());
   }
 
   /** The shortest scrape interval for each value of the {@code job} label. */

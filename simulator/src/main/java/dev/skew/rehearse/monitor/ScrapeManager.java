@@ -9,6 +9,7 @@ import dev.skew.rehearse.simulation.Onlooker;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
 
 /** Drives a scraper and keeps its targets in sync with service discovery. */
 final class ScrapeManager implements Onlooker {
@@ -19,6 +20,7 @@ final class ScrapeManager implements Onlooker {
   private final List<Monitoring.ScrapeFailure> failures = new ArrayList<>();
   private final BitSet listed = new BitSet();
   private List<Candidate> candidates = List.of();
+  private List<ScrapeTarget> scraped = List.of();
   private long nextRefreshNanos = Long.MAX_VALUE;
   private long nowNanos;
 
@@ -26,14 +28,23 @@ final class ScrapeManager implements Onlooker {
     this.scraper = scraper;
   }
 
-  void start(List<Candidate> all, boolean isDynamic) {
+  /**
+   * @param asScraped gives the target that the scraper sees
+   */
+  void start(List<Candidate> all, Function<Candidate, ScrapeTarget> asScraped, boolean isDynamic) {
     candidates = all;
+    scraped = all.stream().map(asScraped).toList();
     nextRefreshNanos = isDynamic ? REFRESH_NANOS : Long.MAX_VALUE;
     refresh();
   }
 
   void inject(Monitoring.ScrapeFailure failure) {
     failures.add(failure);
+  }
+
+  /** The time of the current or last scrape. */
+  long nowNanos() {
+    return nowNanos;
   }
 
   boolean hasFailures() {
@@ -67,7 +78,7 @@ final class ScrapeManager implements Onlooker {
   private void refresh() {
     for (int i = 0; i < candidates.size(); i++) {
       boolean isListed = candidates.get(i).isListed().getAsBoolean();
-      ScrapeTarget target = candidates.get(i).target();
+      ScrapeTarget target = scraped.get(i);
       if (isListed && !listed.get(i)) {
         scraper.add(
             new ScrapeTarget(

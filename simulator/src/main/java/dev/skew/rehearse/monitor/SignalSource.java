@@ -11,6 +11,9 @@ public interface SignalSource {
   /** Reports the current series of a machine's process; none while it is down. */
   void collect(Cluster.Host host, MachineClock clock, SignalSink sink);
 
+  /** Reports the series that follow a schedule, as of a time in history since the epoch. */
+  void collectScheduled(String service, long atMillis, SignalSink sink);
+
   /** The series that an instance of a service may report later, such as those of an error. */
   PossibleSignals possibleSignals(String service);
 }

@@ -3,6 +3,7 @@ package dev.skew.rehearse.monitor;
 import dev.skew.observe.exporter.ClientExporter;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.history.ScheduledMetrics;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -12,6 +13,7 @@ import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.rehearse.cluster.ClientProcess;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
@@ -47,7 +49,7 @@ public final class TelemetryTargets {
   private final List<Candidate> candidates = new ArrayList<>();
 
   /** A target, and whether service discovery currently lists it. */
-  record Candidate(ScrapeTarget target, BooleanSupplier isListed) {}
+  record Candidate(ScrapeTarget target, BooleanSupplier isListed, ScheduledMetrics schedule) {}
 
   private TelemetryTargets(Cluster cluster, boolean includeCustom, MonitoringProfile profile) {
     this.profile = profile;
@@ -150,7 +152,17 @@ public final class TelemetryTargets {
             resolved ->
                 new ScrapeTarget(
                     resolved.labels(), exporter, request, Optional.of(resolved.config())))
-        .ifPresent(kept -> candidates.add(new Candidate(kept, isListed)));
+        .ifPresent(kept -> candidates.add(new Candidate(kept, isListed, schedule(target))));
+  }
+
+  private ScheduledMetrics schedule(DiscoveredTarget target) {
+    Scenario scenario = cluster.scenario();
+    if (!target.service().isEmpty()
+        && !target.job().equals(ScrapeJob.NODE)
+        && cluster.deployment(target.role()) instanceof SignalSource source) {
+      return BoundSeries.schedule(scenario.withMonitoring(profile), target, source);
+    }
+    return ScheduledMetrics.NONE;
   }
 
   /** A sampled client exports nothing, because its counters do not show the real rate. */

@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
  * @param routing the Alertmanager configuration, without credentials
  * @param ignoredAlerts the alerts that did not count as pages
  * @param isDrill whether its traffic continued past the workloads' stop times
+ * @param history the history of the run; empty for that of the scenario file
  */
 public record Recording(
     String version,
@@ -44,7 +46,8 @@ public record Recording(
     List<SourceText> rules,
     Optional<SourceText> routing,
     List<String> ignoredAlerts,
-    boolean isDrill) {
+    boolean isDrill,
+    Optional<Duration> history) {
 
   public Recording {
     commands = List.copyOf(commands);
@@ -53,7 +56,7 @@ public record Recording(
     ignoredAlerts = List.copyOf(ignoredAlerts);
   }
 
-  /** A recording of a run that is not a drill. */
+  /** A recording of a run that is not a drill, and has the history of its scenario file. */
   public Recording(
       String version,
       String scenarioFile,
@@ -82,13 +85,15 @@ public record Recording(
         rules,
         routing,
         ignoredAlerts,
-        false);
+        false,
+        Optional.empty());
   }
 
   /** The request that replays it. A truncated recording ends at its last checkpoint. */
   public RunRequest request(Scenario scenario) {
+    Scenario monitored = withProfile(history.map(scenario::withHistory).orElse(scenario));
     return new RunRequest(
-        withProfile(isDrill ? DrillTraffic.continued(scenario) : scenario),
+        isDrill ? DrillTraffic.continued(monitored) : monitored,
         seed,
         commands,
         damage.isEmpty() ? untilNanos : OptionalLong.of(lastCheckpointNanos()));

@@ -18,6 +18,7 @@ final class RecordingFormat {
   static final String SCENARIO_FILE = "scenario-file";
   static final String SCENARIO_TEXT = "scenario-text";
   static final String PROFILE = "profile";
+  static final String HISTORY = "history";
   static final String RULES = "rules";
   static final String ROUTING = "routing";
   static final String IGNORED_ALERTS = "ignored-alerts";

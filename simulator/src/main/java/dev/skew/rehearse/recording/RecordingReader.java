@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,6 +92,7 @@ public final class RecordingReader {
             ? Optional.of(source(scenario.path(RecordingFormat.ROUTING)))
             : Optional.empty();
     List<String> ignoredAlerts = ignoredAlerts(scenario);
+    Optional<Duration> history = monitoringHistory(scenario);
     readHistory();
     return new Recording(
         header.path(RecordingFormat.VERSION).asText(),
@@ -107,7 +110,22 @@ public final class RecordingReader {
         rules,
         routing,
         ignoredAlerts,
-        header.path(RecordingFormat.DRILL).asBoolean());
+        header.path(RecordingFormat.DRILL).asBoolean(),
+        history);
+  }
+
+  private Optional<Duration> monitoringHistory(JsonNode scenario)
+      throws UnreadableRecordingException {
+    if (!scenario.has(RecordingFormat.HISTORY)) {
+      return Optional.empty();
+    }
+    long nanos = scenario.path(RecordingFormat.HISTORY).asLong();
+    if (!isNumber(scenario, RecordingFormat.HISTORY)
+        || nanos < 0
+        || nanos > Scenario.MAX_HISTORY.toNanos()) {
+      throw unreadable("history must be at most 30 days, in nanoseconds");
+    }
+    return Optional.of(Duration.ofNanos(nanos));
   }
 
   private List<String> ignoredAlerts(JsonNode scenario) throws UnreadableRecordingException {

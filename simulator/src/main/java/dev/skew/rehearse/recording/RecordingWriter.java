@@ -9,6 +9,7 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.time.Duration;
 
 /**
  * Writes a recording line by line during the run, so that an interrupted run leaves a valid prefix.
@@ -48,6 +49,7 @@ public final class RecordingWriter implements RunListener {
                     RecordingFormat.PROFILE, recording.profile().map(RecordingWriter::source))
                 .putIfPresent(
                     RecordingFormat.ROUTING, recording.routing().map(RecordingWriter::source))
+                .putIfPresent(RecordingFormat.HISTORY, recording.history().map(Duration::toNanos))
                 .putUnlessEmpty(
                     RecordingFormat.RULES,
                     recording.rules().stream().map(RecordingWriter::source).toList())

@@ -38,7 +38,8 @@ public final class DrillTraffic {
         scenario.drill(),
         scenario.model(),
         scenario.monitoring(),
-        scenario.baseline());
+        scenario.baseline(),
+        scenario.history());
   }
 
   private static List<Expectation> toleratingDataLoss(List<Expectation> expected) {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param model the version of the simulation model that runs it
  * @param monitoring the Prometheus configuration
  * @param baseline weekly rates of routine events, where they differ from the defaults
+ * @param history how much healthy history the monitoring system has at the start
  */
 public record Scenario(
     String name,
@@ -45,7 +46,11 @@ public record Scenario(
     Optional<DrillPart> drill,
     Model model,
     MonitoringProfile monitoring,
-    Map<String, Double> baseline) {
+    Map<String, Double> baseline,
+    Duration history) {
+
+  /** The longest {@link #history}. */
+  public static final Duration MAX_HISTORY = Duration.ofDays(30);
 
   public Scenario {
     workloads = List.copyOf(workloads);
@@ -53,6 +58,45 @@ public record Scenario(
     remedies = List.copyOf(remedies);
     expect = List.copyOf(expect);
     baseline = Collections.unmodifiableMap(new TreeMap<>(baseline));
+    if (history.isNegative() || history.compareTo(MAX_HISTORY) > 0) {
+      throw new IllegalArgumentException("history must be between 0 and 30 days, got " + history);
+    }
+  }
+
+  /** A scenario without history. */
+  public Scenario(
+      String name,
+      String description,
+      String teaches,
+      Instant start,
+      Duration duration,
+      Topology topology,
+      Machinery machinery,
+      List<Workload> workloads,
+      List<TimelineEntry> timeline,
+      List<Remedy> remedies,
+      List<Expectation> expect,
+      Optional<DrillPart> drill,
+      Model model,
+      MonitoringProfile monitoring,
+      Map<String, Double> baseline) {
+    this(
+        name,
+        description,
+        teaches,
+        start,
+        duration,
+        topology,
+        machinery,
+        workloads,
+        timeline,
+        remedies,
+        expect,
+        drill,
+        model,
+        monitoring,
+        baseline,
+        Duration.ZERO);
   }
 
   /** A scenario of the default model. */
@@ -111,21 +155,29 @@ public record Scenario(
 
   /** A copy with other expectations. */
   public Scenario withExpect(List<Expectation> other) {
-    return with(timeline, other, monitoring);
+    return with(timeline, other, monitoring, history);
   }
 
   /** A copy with another monitoring profile. */
   public Scenario withMonitoring(MonitoringProfile other) {
-    return with(timeline, expect, other);
+    return with(timeline, expect, other, history);
   }
 
   /** A copy with another timeline. */
   public Scenario withTimeline(List<TimelineEntry> other) {
-    return with(other, expect, monitoring);
+    return with(other, expect, monitoring, history);
+  }
+
+  /** A copy with another length of history, which has the same trace. */
+  public Scenario withHistory(Duration other) {
+    return with(timeline, expect, monitoring, other);
   }
 
   private Scenario with(
-      List<TimelineEntry> entries, List<Expectation> expectations, MonitoringProfile profile) {
+      List<TimelineEntry> entries,
+      List<Expectation> expectations,
+      MonitoringProfile profile,
+      Duration past) {
     return new Scenario(
         name,
         description,
@@ -141,7 +193,8 @@ public record Scenario(
         drill,
         model,
         profile,
-        baseline);
+        baseline,
+        past);
   }
 
   /**

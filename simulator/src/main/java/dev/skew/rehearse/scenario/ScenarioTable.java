@@ -48,6 +48,12 @@ final class ScenarioTable {
           Scalars.duration(Duration.ofMillis(1), MAX_DURATION),
           Scenario::duration,
           "Run length in virtual time.");
+  private static final Field<Scenario, Duration> HISTORY =
+      Field.of(
+          "history",
+          Scalars.duration(Duration.ZERO, Scenario.MAX_HISTORY),
+          Scenario::history,
+          "Healthy monitoring data that precedes the run. `--history` replaces it.");
   private static final Field<Scenario, Topology> TOPOLOGY =
       Field.required("topology", TopologyTable.TOPOLOGY, Scenario::topology, "Regions and nodes.");
   private static final List<Field<Scenario, ?>> SECTIONS =
@@ -120,7 +126,7 @@ final class ScenarioTable {
 
   static final ObjectShape<Scenario> SCENARIO =
       ObjectShape.of("scenario", TEMPLATE, "Top-level keys of a scenario file.")
-          .with(NAME, DESCRIPTION, TEACHES, MODEL, START, DURATION, TOPOLOGY)
+          .with(NAME, DESCRIPTION, TEACHES, MODEL, START, DURATION, HISTORY, TOPOLOGY)
           .withAll(SECTIONS)
           .with(
               CLOCKS,
@@ -189,7 +195,8 @@ final class ScenarioTable {
         values.get(DRILL),
         Model.of(values.get(MODEL)),
         values.get(MONITORING),
-        values.get(BASELINE));
+        values.get(BASELINE),
+        values.get(HISTORY));
   }
 
   private static String routineEvent(String name) {

@@ -36,7 +36,7 @@ final class SilentAlerts {
 
   private SilentAlerts(
       Monitoring monitoring, AlertAudit audit, AlertHistory alerts, long endNanos) {
-    this.engine = monitoring.hindsight().engine();
+    this.engine = monitoring.engine();
     this.audit = audit;
 
     this.series = monitoring.series();

@@ -6,15 +6,19 @@ import java.util.List;
 /**
  * The phases of a planned run.
  *
- * @param warmUpMillis fills the longest range with healthy data; on a partly filled range, an error
- *     ratio would cross its threshold sooner than in production
+ * @param historyMillis fills the longest range with healthy data if the warm-up does not; on a
+ *     partly filled range, an error ratio would cross its threshold sooner than in production
  */
-public record PlanTiming(long warmUpMillis, long faultMillis, long recoveryMillis) {
+public record PlanTiming(
+    long historyMillis, long warmUpMillis, long faultMillis, long recoveryMillis) {
 
   private static final long MINUTE = 60_000;
 
   /** Time for symptoms to build up and for Alertmanager to notify. */
   private static final long MARGIN_MILLIS = 3 * MINUTE;
+
+  /** Longer ranges are filled with history, which costs less than simulating them. */
+  private static final long MAX_SIMULATED_MILLIS = 30 * MINUTE;
 
   public static PlanTiming of(List<RuleInputs> rules) {
     long window = 0;
@@ -28,8 +32,12 @@ public record PlanTiming(long warmUpMillis, long faultMillis, long recoveryMilli
                   + rule.forMillis()
                   + rule.intervalMillis());
     }
+    long history = window > MAX_SIMULATED_MILLIS ? wholeMinutes(window) : 0;
     return new PlanTiming(
-        wholeMinutes(window + 2 * MINUTE), wholeMinutes(fault + MARGIN_MILLIS), MARGIN_MILLIS);
+        history,
+        wholeMinutes((history > 0 ? 5 * MINUTE : window) + 2 * MINUTE),
+        wholeMinutes(fault + MARGIN_MILLIS),
+        MARGIN_MILLIS);
   }
 
   public long durationMillis() {

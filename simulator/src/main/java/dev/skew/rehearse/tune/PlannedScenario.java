@@ -31,9 +31,11 @@ public record PlannedScenario(
     }
     yaml.put("name", name)
         .put("model", model.number())
-        .put("duration", Durations.format(timing.durationMillis()))
-        .source(topology)
-        .begin("timeline");
+        .put("duration", Durations.format(timing.durationMillis()));
+    if (timing.historyMillis() > 0) {
+      yaml.put("history", Durations.format(timing.historyMillis()));
+    }
+    yaml.source(topology).begin("timeline");
     faults.forEach(fault -> fault.writeEntry(yaml, timing));
     return yaml.end().toString();
   }

@@ -58,7 +58,8 @@ record IncidentReplay(
     if (metrics == null) {
       return List.of();
     }
-    List<ComparedSeries> all = Fitter.compare(metrics, outcome.monitoring().series());
+    List<ComparedSeries> all =
+        Fitter.compare(metrics, outcome.monitoring().series().withoutHistory());
     all.stream()
         .filter(each -> !each.explained())
         .forEach(each -> warnings.add("Not explained: " + each.mismatch()));

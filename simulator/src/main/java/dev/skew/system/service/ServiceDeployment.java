@@ -20,6 +20,7 @@ import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.StorePorts;
 import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.world.application.Component;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
@@ -154,6 +155,15 @@ final class ServiceDeployment extends Deployment implements SignalSource {
       Version initial = cluster.scenario().topology().nodes().get(host.id().index()).version();
       sink.value(
           Signal.BUILD_INFO, List.of(server.deployedVersion().orElse(initial).toString()), 1);
+    }
+  }
+
+  @Override
+  public void collectScheduled(String service, long atMillis, SignalSink sink) {
+    long startMillis = cluster.scenario().start().toEpochMilli();
+    Component component = graph.application().components().get(service);
+    if (component != null) {
+      component.jobs().forEach(job -> JobHistory.collect(job, startMillis, atMillis, sink));
     }
   }
 

@@ -349,7 +349,8 @@ class DrillOutcomeTest {
             List.of(),
             Optional.empty(),
             List.of(),
-            true));
+            true,
+            Optional.empty()));
     new Simulation().run(request, writer);
     writer.end();
 

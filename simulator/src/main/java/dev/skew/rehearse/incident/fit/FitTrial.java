@@ -49,7 +49,8 @@ record FitTrial(
       Monitoring monitoring = new Monitoring(request, List.of());
       monitoring.restrictTo(List.of(), MetricNames.ALL);
       Report report = runner.run(request, monitoring);
-      Analysis.Observation observation = analysis.observe(monitoring.series(), false);
+      Analysis.Observation observation =
+          analysis.observe(monitoring.series().withoutHistory(), false);
       return new FitTrial(
           findings,
           SignalComparison.of(analysis.signals(), observation.signals()),

@@ -98,6 +98,7 @@ public final class Tuner {
   }
 
   private final Setup setup;
+  private final AddedHistory filled;
   private final List<RuleEvaluator> evaluators = new ArrayList<>();
   private final TrialRunner runner;
   private final List<TuningTrial> faultTrials = new ArrayList<>();
@@ -114,6 +115,7 @@ public final class Tuner {
   public Tuner(SimulationRunner simulation, Setup setup) {
     this.setup = setup;
     validate(simulation);
+    this.filled = AddedHistory.to(setup);
     List<RuleGroup> builtIn =
         setup.experiments.isEmpty()
             ? List.of()
@@ -124,7 +126,7 @@ public final class Tuner {
     setup.old.ifPresent(old -> evaluators.add(evaluator(old, false, setup.untested)));
     this.runner = new TrialRunner(simulation, List.copyOf(evaluators));
     Seeds seeds = setup.seeds;
-    for (Experiment each : setup.experiments) {
+    for (Experiment each : filled.experiments()) {
       faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
       faultTrials.addAll(each.trials(seeds.lastSelection() + 1, seeds.last(), true));
       setup.quiet.stream()
@@ -211,7 +213,7 @@ public final class Tuner {
   private List<TuningTrial> routineTrials() {
     Seeds seeds = setup.seeds;
     List<TuningTrial> trials = new ArrayList<>();
-    for (Experiment experiment : setup.experiments) {
+    for (Experiment experiment : filled.experiments()) {
       List<TrialOutcome> own =
           outcomes.stream()
               .filter(each -> each.scenario().equals(experiment.scenario().name()))
@@ -260,6 +262,6 @@ public final class Tuner {
             .collect(Collectors.joining(", "));
     return new TuningAnalysis(
             evaluators, Stream.concat(outcomes.stream(), history.stream()).toList())
-        .tuning(name, setup.seeds, setup.history);
+        .tuning(name, setup.seeds, setup.history, filled.notesWithWarnings(setup.seeds.first()));
   }
 }

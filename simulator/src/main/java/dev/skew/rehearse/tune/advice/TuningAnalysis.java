@@ -67,14 +67,15 @@ final class TuningAnalysis {
     return RuleRuns.of(evaluators.get(index), index, outcomes);
   }
 
-  Tuning tuning(String scenario, Seeds seeds, Optional<History> history) {
+  Tuning tuning(String scenario, Seeds seeds, Optional<History> history, List<String> setupNotes) {
     Score overall = Score.of(outcomes, RuleRuns.alarmSources(rules));
     List<RuleTuning> results = results();
     Map<NamedFault, Addition> additions =
         new BuiltInRuleAdvisor(
                 evaluators.get(RuleRuns.BUILT_IN).ruleSet(), rules(RuleRuns.BUILT_IN), ruleSet)
             .additionsFor(Tuning.undetected(overall, results));
-    List<String> notes = new ArrayList<>(notes(overall));
+    List<String> notes = new ArrayList<>(setupNotes);
+    notes.addAll(notes(overall));
     history.ifPresent(each -> notes.addAll(historyNotes(each, results, additions.values())));
     return new Tuning(
         scenario,

@@ -6,6 +6,7 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -24,7 +25,7 @@ import java.util.function.ToLongFunction;
 public record RuleInputs(
     List<VectorSelector> selectors, long windowMillis, long forMillis, long intervalMillis) {
 
-  static final long MAX_WINDOW_MILLIS = 6 * 3_600_000L;
+  static final long MAX_WINDOW_MILLIS = Scenario.MAX_HISTORY.toMillis();
   static final long MAX_FOR_MILLIS = 3_600_000L;
 
   /** Why a planned run is too short for the rule; empty if it fits. */

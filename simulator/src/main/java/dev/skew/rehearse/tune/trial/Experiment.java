@@ -113,7 +113,8 @@ public record Experiment(
             Optional.empty(),
             scenario.model(),
             scenario.monitoring(),
-            scenario.baseline())
+            scenario.baseline(),
+            scenario.history())
         .withoutMeasuredExpectations();
   }
 }

@@ -72,7 +72,13 @@ public record TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluator
     for (RuleEvaluator each : evaluators) {
       results.add(
           each.evaluate(
-              new RuleEvaluator.Input(monitoring.hindsight(), series, scrapes, start, event, end)));
+              new RuleEvaluator.Input(
+                  monitoring.hindsight(each.ruleSet().groups()),
+                  series,
+                  scrapes,
+                  start,
+                  event,
+                  end)));
     }
     Optional<String> defect =
         isComplete

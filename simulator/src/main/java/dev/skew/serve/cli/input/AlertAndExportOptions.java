@@ -159,6 +159,9 @@ public final class AlertAndExportOptions {
       Path file = each.write(monitoring, ruleFiles, scenario + "-" + seed);
       console.err().println("telemetry written to " + file);
     }
+    if (!exports.isEmpty() && !monitoring.scenario().history().isZero()) {
+      console.note("exports contain the run without its history");
+    }
   }
 
   /** Adds the monitoring system's alerts to a finished run. */

@@ -94,7 +94,7 @@ public record Export(Format format, Optional<Path> file) {
   }
 
   private static void writeParquet(TimeSeriesStore series, Path target) {
-    List<Table> tables = List.of(new SampleTable(series));
+    List<Table> tables = List.of(new SampleTable(series.withoutHistory()));
     SqlDatabase database = new SqlDatabase(tables, 0, LIMITS, Optional.of(target));
     try {
       database.export(ALL_SAMPLES, List.of());

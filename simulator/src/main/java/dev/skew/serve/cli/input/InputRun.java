@@ -3,7 +3,7 @@ package dev.skew.serve.cli.input;
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.ReplayComparison;
-import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
@@ -62,10 +62,12 @@ public final class InputRun {
     return recording.map(Recording::ignoredAlerts).orElse(List.of());
   }
 
-  public InputRun withProfile(MonitoringProfile profile) {
+  /** The same run with the monitoring profile and history of another scenario. */
+  public InputRun monitoredLike(Scenario other) {
     return new InputRun(
         name,
-        request.withScenario(request.scenario().withMonitoring(profile)),
+        request.withScenario(
+            request.scenario().withMonitoring(other.monitoring()).withHistory(other.history())),
         expected,
         recording);
   }

@@ -5,7 +5,9 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.Model;
@@ -13,10 +15,14 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.tune.rule.Lookback;
+import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.result.DisplayText;
+import dev.skew.world.fault.Quantities;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +31,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
-/** The {@code --rules}, {@code --routing} and {@code --profile} options. */
+/** The {@code --rules}, {@code --routing}, {@code --profile} and {@code --history} options. */
 public final class MonitoringOptions {
   @Option(
       names = "--rules",
@@ -45,11 +53,40 @@ public final class MonitoringOptions {
 
   @Mixin private ProfileOption profile = new ProfileOption();
 
+  @Option(
+      names = "--history",
+      paramLabel = "DURATION",
+      converter = HistoryConverter.class,
+      description =
+          "Healthy monitoring data before the run, such as 3d; at most 30d (default: the scenario's history key).")
+  private @Nullable Duration history;
+
+  /** Reads the value of {@code --history}. */
+  static final class HistoryConverter implements ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      String problem = "'%s' is not a duration from 0s to 30d, such as 6h or 3d".formatted(text);
+      try {
+        Duration length = Quantities.duration(text);
+        if (length.isNegative() || length.compareTo(Scenario.MAX_HISTORY) > 0) {
+          throw new TypeConversionException(problem);
+        }
+        return length;
+      } catch (ArithmeticException | IllegalArgumentException e) {
+        throw new TypeConversionException(problem);
+      }
+    }
+  }
+
   /** Read once, because the file may be a pipe. */
   private @Nullable SourceText routingFile;
 
   public ProfileOption profile() {
     return profile;
+  }
+
+  public Optional<Duration> history() {
+    return Optional.ofNullable(history);
   }
 
   public List<Path> rulePaths() {
@@ -69,12 +106,27 @@ public final class MonitoringOptions {
               files.groups(), ReferenceSeries.lintContext(files.groups(), scenario.monitoring()))
           .forEach(console::warn);
     }
+    if (!rules.isEmpty()) {
+      List<RuleGroup> builtIn = scenario.builtInRules();
+      Lookback.warning(files.groups(), rule -> !RuleSet.contains(builtIn, rule), scenario)
+          .ifPresent(console::warn);
+    }
     return files;
   }
 
-  /** Applies {@code --profile} to a run. */
+  /** Applies {@code --profile} and {@code --history} to a run. */
   public InputRun apply(InputRun input, Console console) {
-    return input.withProfile(profile.apply(input.request().scenario(), console).monitoring());
+    InputRun applied = input.monitoredLike(apply(input.request().scenario(), console));
+    Calibration.warningsOf(applied.request()).forEach(console::warn);
+    return applied;
+  }
+
+  public ScenarioFile apply(ScenarioFile input, Console console) {
+    return new ScenarioFile(input.file(), input.text(), apply(input.scenario(), console));
+  }
+
+  private Scenario apply(Scenario scenario, Console console) {
+    return profile.apply(history == null ? scenario : scenario.withHistory(history), console);
   }
 
   /** Whether the options or the recording replace the built-in rules or the default routing. */
@@ -125,6 +177,11 @@ public final class MonitoringOptions {
 
   /** The given files as fields of a request that creates a sandbox. */
   public Map<String, Object> requestFields(Console console) {
+    if (history != null) {
+      throw new BadInputException(
+          "--history cannot be sent to a server; add a history key to the scenario");
+    }
+
     Map<String, Object> fields = new TreeMap<>();
     profile.value().source().ifPresent(source -> fields.put("profile", source.text()));
     if (!rules.isEmpty()) {
@@ -222,6 +279,12 @@ public final class MonitoringOptions {
             .map(file -> " --rules " + DisplayText.quoted(file.toString()))
             .collect(Collectors.joining())
         + (routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()))
-        + profile.argument();
+        + scenarioArguments();
+  }
+
+  /** Those of the options that replace keys of the scenario. */
+  public String scenarioArguments() {
+    return profile.argument()
+        + (history == null ? "" : " --history " + Durations.format(history.toMillis()));
   }
 }

@@ -54,10 +54,6 @@ public final class ProfileOption {
     return result;
   }
 
-  public ScenarioFile apply(ScenarioFile input, Console console) {
-    return new ScenarioFile(input.file(), input.text(), apply(input.scenario(), console));
-  }
-
   /** The option with a leading space, for printed commands; empty if it was not given. */
   public String argument() {
     return file == null ? "" : " --profile " + DisplayText.quoted(file.toString());

@@ -49,7 +49,7 @@ final class EarlierRuns {
     List<Trend.Run> results = new ArrayList<>();
     for (Map.Entry<String, InputRun> each :
         requests(run, selection, services, console).entrySet()) {
-      InputRun input = each.getValue().withProfile(run.scenario().monitoring());
+      InputRun input = each.getValue().monitoredLike(run.scenario());
       Monitoring monitoring = new Monitoring(input.request(), List.of());
       long atNanos = RunSelection.observe(input, monitoring, services, console);
       diverged |= input.reportDivergence(services, console);

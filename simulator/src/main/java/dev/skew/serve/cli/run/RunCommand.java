@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.RunListener;
@@ -148,7 +149,7 @@ public final class RunCommand extends CliCommand {
     if (until != null) {
       until.requireWithin(file.scenario().duration(), "--until");
     }
-    return monitoringOptions.options().profile().apply(file, console);
+    return monitoringOptions.options().apply(file, console);
   }
 
   private RunRequest request(ScenarioFile file, long seed) {
@@ -159,6 +160,7 @@ public final class RunCommand extends CliCommand {
   private int runOne(ScenarioFile file) throws IOException {
     RunRequest request = request(file, seeds.single);
     RunListener alerting = monitoringOptions.read(file.scenario(), console);
+    Calibration.warningsOf(request).forEach(console::warn);
     Optional<Monitoring> monitoring = monitoringOptions.createMonitoring(request);
     Optional<AlertWarnings> warnings = monitoring.flatMap(monitoringOptions::warnings);
     boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
@@ -175,7 +177,7 @@ public final class RunCommand extends CliCommand {
           request,
           services.version(),
           monitoringOptions.ruleFiles(),
-          monitoringOptions.options().routingSource(),
+          monitoringOptions.options(),
           monitoringOptions.ignored());
       long durationNanos = request.untilNanos().orElse(file.scenario().duration().toNanos());
       List<RunListener> listeners =
@@ -230,7 +232,7 @@ public final class RunCommand extends CliCommand {
           " --scenario %s%s --seed %d --at %ds"
               .formatted(
                   DisplayText.quoted(scenario.toString()),
-                  model.argument() + monitoringOptions.options().profile().argument(),
+                  model.argument() + monitoringOptions.options().scenarioArguments(),
                   seeds.single,
                   seconds);
       steps.add(services.program() + " dashboard truth-health" + source);
@@ -242,6 +244,7 @@ public final class RunCommand extends CliCommand {
   private int sweep(ScenarioFile file, SeedRange range, int threads)
       throws Sweep.RunFailedException, InterruptedException {
     RunListener alerting = monitoringOptions.read(file.scenario(), console);
+    Calibration.warningsOf(request(file, range.first())).forEach(console::warn);
     SweepSummary summary = new SweepSummary(range.count());
     SweepOutput output =
         new SweepOutput(

@@ -7,6 +7,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.serve.cli.input.ScenarioFile;
 import java.io.Closeable;
@@ -87,7 +88,7 @@ final class RunFiles implements Closeable {
       RunRequest request,
       String version,
       RuleFiles rules,
-      Optional<SourceText> routing,
+      MonitoringOptions options,
       List<String> ignoredAlerts) {
     if (recording != null) {
       recording.begin(
@@ -105,8 +106,10 @@ final class RunFiles implements Closeable {
               rules.sources().stream()
                   .map(each -> SourceText.ofRules(each.name(), each.text()))
                   .toList(),
-              routing,
-              ignoredAlerts));
+              options.routingSource(),
+              ignoredAlerts,
+              false,
+              options.history()));
     }
   }
 

@@ -110,8 +110,7 @@ public final class SearchCommand extends CliCommand {
           "--runs must be between 1 and %,d, got %d".formatted(MAX_RUNS, runs));
     }
     int threads = Threads.count(jobs);
-    ScenarioFile file =
-        monitoring.profile().apply(ScenarioFile.read(scenario, model.value()), console);
+    ScenarioFile file = monitoring.apply(ScenarioFile.read(scenario, model.value()), console);
     SearchRequest request = request(file);
     if (out != null) {
       createDirectory(out);

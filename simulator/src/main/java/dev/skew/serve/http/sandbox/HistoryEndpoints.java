@@ -105,7 +105,8 @@ public record HistoryEndpoints(
                           .toList(),
                       source("routing", plan.monitoring().routing()),
                       plan.monitoring().ignoredAlerts(),
-                      plan.isDrill() && request.scenario().model().scoresOutcomes()));
+                      plan.isDrill() && request.scenario().model().scoresOutcomes(),
+                      Optional.empty()));
               runner.run(request, writer);
               writer.end();
               return text.toString();

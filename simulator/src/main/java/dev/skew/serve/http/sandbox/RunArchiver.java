@@ -141,7 +141,7 @@ public record RunArchiver(Sandboxes sandboxes, Team team, Executor blocking) {
         faults(sandboxRun, score),
         Trend.figures(
             sandboxRun.monitoring().dashboards(),
-            sandboxRun.monitoring().series(),
+            sandboxRun.monitoring().series().withoutHistory(),
             sandboxRun.monitoring().millisAt(sandboxRun.nowNanos())));
   }
 

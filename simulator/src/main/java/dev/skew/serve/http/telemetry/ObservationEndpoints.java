@@ -100,7 +100,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
               json -> {
                 json.putSeconds("virtualSeconds", run.nowNanos());
                 AlertJson.write(json, alerts);
-                run.setup().notes().writeTo(json);
+                run.setup().notes().with(run.monitoring().historyWarnings()).writeTo(json);
                 writeAcknowledgements(json, activity);
                 silences(json, activity);
               });

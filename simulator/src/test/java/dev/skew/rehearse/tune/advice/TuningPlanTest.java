@@ -59,9 +59,17 @@ class TuningPlanTest {
     assertThat(timing.faultMillis()).isBetween(40 * MINUTE, 45 * MINUTE);
   }
 
+  @Test
+  void aLongLookbackIsFilledWithHistory() throws BadFileException {
+    TuningPlan plan = plan(ruleSet("max_over_time(errors:rate5m[1d]) > 0", "0s"));
+
+    assertThat(plan.experiments().get(0).scenario().history()).hasMinutes(24 * 60 + 5);
+    assertThat(plan.scenarios().get(0).timing().warmUpMillis()).isEqualTo(7 * MINUTE);
+  }
+
   @ParameterizedTest
   @CsvSource({
-    "max_over_time(errors:rate5m[6h]) > 0, 0s, lookback of 6h5m",
+    "max_over_time(errors:rate5m[30d]) > 0, 0s, lookback of 30d5m",
     "up == 0, 61m, for: 1h1m",
     "sum(mysql_up) < sum(etcd_server_has_leader), 0s, several systems"
   })

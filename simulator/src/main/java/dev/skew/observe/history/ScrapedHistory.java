@@ -1,0 +1,144 @@
+package dev.skew.observe.history;
+
+import dev.skew.kernel.Seed;
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.ScrapeAnswer;
+import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.observe.telemetry.Scraper;
+import dev.skew.observe.telemetry.Series;
+import dev.skew.observe.telemetry.SeriesSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.LongToDoubleFunction;
+
+/** The scraped series of a run, preceded by healthy history. */
+public final class ScrapedHistory implements SeriesSource {
+
+  private static final int SERIES_BYTES = 250;
+
+  private final SeriesSource store;
+  private final HealthyRun own;
+  private final List<HealthyRun> byLoad;
+  private final Resampling resampling;
+  private final long firstMillis;
+  private final PastIndex index = new PastIndex();
+  private long estimatedBytes;
+
+  /**
+   * @param runs complete runs with distinct loads; the first has the start time and seed of the
+   *     real run, and so equals it until they join
+   * @param load the load at a time since the epoch
+   */
+  public ScrapedHistory(
+      SeriesSource store,
+      List<HealthyRun> runs,
+      long lengthMillis,
+      LongToDoubleFunction load,
+      Seed seed) {
+    this.store = store;
+    this.own = runs.get(0);
+    this.byLoad = runs.stream().sorted(Comparator.comparingDouble(HealthyRun::load)).toList();
+    this.firstMillis = own.startMillis() - lengthMillis;
+
+    long joinMillis = own.millisAt(HealthyRun.JOIN);
+    // Processes are older than history, so that no window sees a counter at zero.
+    long slots = (joinMillis - firstMillis + HealthyRun.WARM_UP_MILLIS) / HealthyRun.SLOT_MILLIS;
+    this.resampling = new Resampling(byLoad, joinMillis, Math.toIntExact(slots), load, seed);
+    this.estimatedBytes =
+        resampling.estimatedBytes() + runs.stream().mapToLong(HealthyRun::estimatedBytes).sum();
+  }
+
+  /**
+   * Adds the past of a target, if it was always up in the healthy run.
+   *
+   * @param clock the time of the current scrape, since the epoch
+   * @return the target to scrape instead, which continues that past
+   */
+  public ScrapeTarget add(
+      ScrapeTarget target, ScheduledMetrics schedule, Scraper scraper, LongSupplier clock) {
+    HealthyRun.Target healthy = own.targets().get(target.identity());
+    if (healthy == null || !healthy.isAlwaysUp()) {
+      return target;
+    }
+
+    List<MetricHistory> metrics = new ArrayList<>();
+    for (Reading reading : healthy.readings().values()) {
+      MetricHistory metric = historyOf(reading, target.identity(), schedule);
+      if (metric.behavior() == Behavior.CUMULATIVE || reading.isUsual()) {
+        metrics.add(metric);
+      }
+    }
+    try {
+      addSeries(target, metrics, healthy.answer(), scraper);
+    } catch (IllegalArgumentException e) {
+      return target; // Relabeling fails every scrape.
+    }
+
+    long joinMillis = own.millisAt(HealthyRun.JOIN);
+    return new ScrapeTarget(
+        target.labels(),
+        new ContinuedExporter(target.exporter(), metrics, own, clock),
+        () -> clock.getAsLong() < joinMillis ? healthy.answer() : target.request().get(),
+        target.config());
+  }
+
+  private MetricHistory historyOf(Reading reading, Labels identity, ScheduledMetrics schedule) {
+    List<Optional<Reading>> readings =
+        byLoad.stream()
+            .map(run -> Optional.ofNullable(run.targets().get(identity)))
+            .map(target -> target.map(each -> each.readings().get(reading.key())))
+            .toList();
+    return new MetricHistory(reading, own, readings, resampling, schedule);
+  }
+
+  private void addSeries(
+      ScrapeTarget target, List<MetricHistory> metrics, ScrapeAnswer answer, Scraper scraper) {
+    long interval = target.config().orElseThrow().intervalNanos() / SimTime.MILLISECOND;
+    long next = scraper.firstScrapeMillis(target);
+    int count = (int) Math.min((next - firstMillis) / interval, Integer.MAX_VALUE / 2);
+    RegularPast.Times times = new RegularPast.Times(next - count * interval, interval, count);
+
+    List<Series> kept = new ArrayList<>();
+    int scraped = 0;
+    for (MetricHistory metric : metrics) {
+      Reading reading = metric.reading();
+      List<Labels> names =
+          scraper.storedAs(target, reading.metric(), reading.labels(), reading.bounds());
+      List<LongToDoubleFunction> values = metric.series();
+      boolean neverFalls = metric.behavior() != Behavior.FLUCTUATING;
+      for (int i = 0; i < names.size(); i++) {
+        if (!names.get(i).isEmpty()) {
+          kept.add(new RegularPast(names.get(i), times, values.get(i), neverFalls));
+        }
+      }
+      scraped += names.size();
+      estimatedBytes += metric.estimatedBytes() + (long) SERIES_BYTES * names.size();
+    }
+
+    kept.forEach(index::add);
+    Scraper.report(target, answer, scraped, kept.size())
+        .forEach((labels, value) -> index.add(new RegularPast(labels, times, at -> value, true)));
+  }
+
+  /** When history begins, since the epoch. */
+  public long firstMillis() {
+    return firstMillis;
+  }
+
+  @Override
+  public List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
+    List<Series> stored = store.select(matchers, fromMillis, toMillis);
+    return fromMillis > own.startMillis() || toMillis < firstMillis
+        ? stored
+        : index.prependTo(stored, matchers);
+  }
+
+  public long estimatedBytes() {
+    return estimatedBytes;
+  }
+}

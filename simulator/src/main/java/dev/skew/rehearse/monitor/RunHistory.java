@@ -1,0 +1,86 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.kernel.Seed;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleSetup;
+import dev.skew.observe.history.RecordedHistory;
+import dev.skew.observe.history.ScrapedHistory;
+import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.observe.telemetry.Scraper;
+import dev.skew.observe.telemetry.SeriesSource;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.RunRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** The healthy history that precedes a run in its monitoring system; empty unless requested. */
+final class RunHistory {
+
+  private final SeriesSource store;
+  private final PromqlOptions options;
+  private final long startMillis;
+  private final List<String> warnings;
+  private final Optional<ScrapedHistory> scraped;
+  private final List<RecordedHistory> recorded = new ArrayList<>();
+
+  RunHistory(RunRequest request, SeriesSource store) {
+    Scenario scenario = request.scenario();
+    Optional<Calibration> calibration =
+        scenario.history().isZero()
+            ? Optional.empty()
+            : Optional.of(Calibration.of(scenario, request.seed()));
+    Seed seed = new Seed(request.seed()).fork("monitoring", "history");
+
+    this.store = store;
+    this.options = scenario.monitoring().promqlOptions();
+    this.startMillis = scenario.start().toEpochMilli();
+    this.warnings = Calibration.warningsOf(request);
+    this.scraped =
+        calibration
+            .filter(each -> !each.runs().isEmpty())
+            .map(
+                each ->
+                    new ScrapedHistory(
+                        store, each.runs(), scenario.history().toMillis(), each::load, seed));
+  }
+
+  /** The series of the store, preceded by the history of those that are scraped. */
+  SeriesSource scraped() {
+    return scraped.isPresent() ? scraped.get() : store;
+  }
+
+  /** A setup whose source also has the history of the recording rules among these. */
+  RuleSetup recording(List<RuleGroup> groups, RuleSetup setup) {
+    if (scraped.isEmpty()) {
+      return setup;
+    }
+    RecordedHistory source =
+        new RecordedHistory(
+            groups,
+            setup.source(),
+            new RecordedHistory.Settings(
+                options, setup.phases(), scraped.get().firstMillis(), startMillis));
+    recorded.add(source);
+    return new RuleSetup(setup.engine(), source, setup.sink(), setup.phases(), setup.server());
+  }
+
+  /** Adds the past of a target, and returns the target that continues it. */
+  ScrapeTarget continuing(
+      TelemetryTargets.Candidate candidate, Scraper scraper, LongSupplier clock) {
+    return scraped
+        .map(each -> each.add(candidate.target(), candidate.schedule(), scraper, clock))
+        .orElse(candidate.target());
+  }
+
+  List<String> warnings() {
+    return warnings;
+  }
+
+  long estimatedBytes() {
+    return scraped.map(ScrapedHistory::estimatedBytes).orElse(0L)
+        + recorded.stream().mapToLong(RecordedHistory::estimatedBytes).sum();
+  }
+}

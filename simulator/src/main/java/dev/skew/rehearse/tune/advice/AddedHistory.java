@@ -1,0 +1,65 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.monitor.Calibration;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.rule.Lookback;
+import dev.skew.rehearse.tune.trial.Experiment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The experiments of a tuning, each with the history that the rules need.
+ *
+ * @param notes what was added, and for which rules
+ */
+record AddedHistory(List<Experiment> experiments, List<String> notes) {
+
+  static AddedHistory to(Tuner.Setup setup) {
+    List<Experiment> experiments = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
+    Predicate<Rule.Alerting> isTested = rule -> setup.untested().apply(rule).isEmpty();
+    for (Experiment each : setup.experiments()) {
+      Scenario scenario = each.scenario();
+      List<Lookback> unfilled =
+          Stream.concat(Stream.of(setup.ruleSet()), setup.old().stream())
+              .flatMap(rules -> Lookback.unfilled(rules.groups(), isTested, scenario).stream())
+              .distinct()
+              .sorted(Comparator.comparingLong(Lookback::millis).reversed())
+              .toList();
+      Scenario filled =
+          unfilled.isEmpty()
+              ? scenario
+              : scenario.withHistory(Lookback.historyFor(unfilled.get(0).millis()));
+      experiments.add(new Experiment(filled, each.faults(), each.rotates()));
+
+      if (!filled.history().isZero()) {
+        notes.add(
+            "%s: runs start with %s of healthy history%s"
+                .formatted(
+                    scenario.name(),
+                    Durations.format(filled.history().toMillis()),
+                    filled.history().equals(scenario.history())
+                        ? ""
+                        : ", added for " + Lookback.describe(unfilled)));
+      }
+      Lookback.warning(setup.ruleSet().groups(), isTested, filled)
+          .ifPresent(warning -> notes.add(scenario.name() + ": " + warning));
+    }
+    return new AddedHistory(List.copyOf(experiments), List.copyOf(notes));
+  }
+
+  /** The notes, and any doubts about the history of a seed. */
+  List<String> notesWithWarnings(long seed) {
+    List<String> all = new ArrayList<>(notes);
+    for (Experiment each : experiments) {
+      Calibration.warningsOf(each.idle(seed, false).request())
+          .forEach(warning -> all.add(each.scenario().name() + ": " + warning));
+    }
+    return all;
+  }
+}
