@@ -25,7 +25,6 @@ import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates one expectation of a scenario during a run and at its end. */
@@ -65,11 +64,7 @@ final class ExpectationEvaluator {
     this.meter = meter;
     this.verdicts = verdicts;
     this.workloads = scenario.workloads();
-    this.target =
-        scenario
-            .workload(expectation.workload())
-            .flatMap(each -> checkedTarget(each, scenario))
-            .orElse(null);
+    this.target = StoreUse.checkedTarget(expectation.workload(), scenario).orElse(null);
     this.clients = WorkloadScope.of(scenario, expectation.workload());
     long endOfRunNanos = scenario.duration().toNanos();
     this.startNanos = expectation.span().start().toNanos();
@@ -77,19 +72,6 @@ final class ExpectationEvaluator {
         expectation.span().end() == null
             ? endOfRunNanos
             : Math.min(endOfRunNanos, expectation.span().end().toNanos());
-  }
-
-  /** The target whose checkers see a workload's data; empty if there are several. */
-  private static Optional<String> checkedTarget(Workload workload, Scenario scenario) {
-    List<String> stores =
-        StoreUse.behind(workload, scenario).stream()
-            .map(use -> use.target().name())
-            .distinct()
-            .toList();
-    if (stores.isEmpty()) {
-      return Optional.of(workload.targetName());
-    }
-    return stores.size() == 1 ? Optional.of(stores.get(0)) : Optional.empty();
   }
 
   /** Sets a meter for the time before the span, for a measure that compares the two. */

@@ -16,7 +16,7 @@ import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.RetentionSettings;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
@@ -42,11 +42,13 @@ import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.NodeActor;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a scenario, from the first boot to the report. The caller advances it and may issue
@@ -74,6 +76,8 @@ public final class Run implements AutoCloseable {
   private final TimelineWriter timeline = new TimelineWriter();
   private final Set<Invariant> tolerated = EnumSet.noneOf(Invariant.class);
   private final List<ViolationReport> violations = new ArrayList<>();
+  private final Map<@Nullable String, Optional<String>> checkedByWorkload =
+      new HashMap<>(); // never iterated
   private final List<CheckedTarget> checkedTargets = new ArrayList<>();
 
   /** The targets whose replicas are eventually consistent. */
@@ -363,15 +367,18 @@ public final class Run implements AutoCloseable {
   /** Whether an expectation names an invariant for a target. */
   private boolean isNamed(Invariant invariant, String target) {
     for (Expectation expectation : scenario.expect()) {
-      Optional<String> expectedTarget =
-          scenario.workload(expectation.workload()).map(Workload::targetName);
       if (expectation.probe() instanceof Probe.OfInvariant probe
           && probe.invariant() == invariant
-          && expectedTarget.orElse(target).equals(target)) {
+          && checkedTargetOf(expectation).orElse(target).equals(target)) {
         return true;
       }
     }
     return false;
+  }
+
+  private Optional<String> checkedTargetOf(Expectation expectation) {
+    return checkedByWorkload.computeIfAbsent(
+        expectation.workload(), name -> StoreUse.checkedTarget(name, scenario));
   }
 
   private static Invariant invariant(Violation violation) {

@@ -151,7 +151,7 @@ final class ExpectationTable {
           Shapes.optional(Scalars.name("a workload name")),
           Parts::workload,
           "Limit an operation measure to this workload, or an invariant to the workload's"
-              + " whole target.");
+              + " whole target; for services, to the data stores that they use.");
 
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of(

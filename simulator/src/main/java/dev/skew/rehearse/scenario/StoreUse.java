@@ -2,6 +2,8 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server's use of a data store as a client.
@@ -26,6 +28,24 @@ public record StoreUse(NodeId client, String store, String keyPrefix) {
   /** The uses through which the requests of a workload can reach a store. */
   public static List<StoreUse> behind(Workload workload, Scenario scenario) {
     return SystemSchema.of(WorkloadTarget.named(workload.targetName()).role()).storeUses(scenario);
+  }
+
+  /**
+   * The target whose checkers see the data of a workload. Empty means all targets: for the null
+   * name, and for a workload that reaches several stores.
+   */
+  public static Optional<String> checkedTarget(@Nullable String workloadName, Scenario scenario) {
+    Optional<Workload> workload = scenario.workload(workloadName);
+    List<String> stores =
+        workload.stream()
+            .flatMap(each -> behind(each, scenario).stream())
+            .map(use -> use.target().name())
+            .distinct()
+            .toList();
+    if (stores.isEmpty()) {
+      return workload.map(Workload::targetName);
+    }
+    return stores.size() == 1 ? Optional.of(stores.get(0)) : Optional.empty();
   }
 
   /** The roles of the stores that receive only a sample of their real load. */

@@ -7,6 +7,7 @@ import static dev.skew.rehearse.simulation.Footprint.distinct;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
@@ -49,7 +50,9 @@ public final class MemoryEstimate {
       double servers = scenario.topology().withRole(system.name()).size();
       double allRequests = 0;
       for (Workload workload : scenario.workloads()) {
-        if (WorkloadTarget.named(workload.targetName()).role().equals(system.name())) {
+        if (WorkloadTarget.named(workload.targetName()).role().equals(system.name())
+            || StoreUse.behind(workload, scenario).stream()
+                .anyMatch(use -> use.store().equals(system.name()))) {
           bytes += workloadBytes(scenario, workload, system.footprint(), servers);
           allRequests += requests(scenario, workload);
           series += 50.0 * clients(scenario, workload);

@@ -1,0 +1,60 @@
+package dev.skew.serve.cli.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.TuneFixture;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A data store behind a sampled workload does not get its real load. */
+class SampledStoreTest {
+
+  private final TuneFixture skew;
+
+  SampledStoreTest(@TempDir Path directory) throws IOException {
+    skew = new TuneFixture(directory);
+    skew.write(
+        "sampled.yaml",
+        """
+        name: sampled
+        duration: 1m
+        topology:
+          nodes: [{ role: service, service: web }, { role: mysql }, { role: client }]
+        services:
+          graph: [{ name: web }]
+          edges: [{ from: web, to: mysql }]
+        workloads: [{ name: users, target: services, open: { rate: 100/s, sample: 1/s } }]
+        timeline: [{ at: 20s, fault: chaos node crash --nodes mysql-0 }]
+        """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"check", "run"})
+  void aCommandWarnsOnce(String command) throws IOException {
+    Answer answer = skew.run(command + " sampled.yaml");
+
+    assertThat(answer.out() + answer.err())
+        .containsOnlyOnce("only the sampled requests reach mysql");
+  }
+
+  @Test
+  void tuneDoesNotJudgeARuleOnTheLoadOfTheStore() throws IOException {
+    skew.rules(
+        "rules.yml",
+        "alert: Down, expr: mysql_up == 0",
+        "record: 'instance:queries:rate1m', expr: 'rate(mysql_global_status_queries[1m])'",
+        "alert: Busy, expr: 'instance:queries:rate1m > 50'");
+
+    var untested = skew.json("tune rules.yml --scenario sampled.yaml --seeds 1..2").get("untested");
+
+    assertThat(untested)
+        .singleElement()
+        .asString()
+        .contains("Busy", "mysql_global_status_queries depends on the load of mysql");
+  }
+}
