@@ -85,6 +85,29 @@ class LockSystemTest {
   }
 
   @Test
+  void aServiceCanCallIt() throws Exception {
+    String scenario =
+        """
+        name: caller
+        duration: 10s
+        topology:
+          nodes: [{ role: service, service: web }, { role: lock }, { role: client }]
+        services:
+          graph: [{ name: web }]
+          edges: [{ from: web, to: lock }]
+        workloads:
+          - { name: users, target: services, open: { rate: 2/s }, mix: { write: 1 }, start: 2s }
+        """;
+
+    Report report =
+        new Simulation()
+            .run(RunRequest.of(ScenarioReader.read("caller.yaml", scenario), 1), RunListener.NONE);
+
+    assertThat(report.measures().getOrDefault("request-success", 0).doubleValue())
+        .isGreaterThan(0.5);
+  }
+
+  @Test
   void sharedFaultsApplyToItsNodes() throws Exception {
     RunRequest request = RunRequest.of(ScenarioReader.read(SCENARIO), 1);
     try (SingleUserShell desk =
