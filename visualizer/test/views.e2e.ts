@@ -191,3 +191,17 @@ test("panel help, which is matched by position, belongs to the server's panels",
   expect(await titles("standup")).toEqual(about("skew", "retry", "writes"));
   expect(await titles("pillars")).toEqual(about("Clock", "Message", "Order", "Timeout"));
 });
+
+test("the service graph and the SLO dashboard show a retry storm", async ({ open }) => {
+  const { id, tokens } = await sandboxAt("retry-storm", 100, true);
+  const page = await open(`/sandboxes/${id}/cluster`, { token: tokens.onCall });
+
+  await page.getByText(/calls database: .*100 %/).waitFor();
+  await page.getByRole("button", { name: /^database/ }).click();
+  expect(await page.getByLabel("Selected node").inputValue()).toBe("database-0");
+  expect(await a11yViolations(page)).toEqual([]);
+
+  await page.getByRole("navigation", { name: "Views" }).getByText("Services").click();
+  await page.getByText("SLO", { exact: true }).click();
+  await page.getByText("longer than the data: 5m, 1h, 6h").first().waitFor();
+});

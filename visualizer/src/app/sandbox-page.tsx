@@ -49,7 +49,7 @@ export function SandboxPage(props: { id: string; view: string }) {
         navigation={
           <>
             <PagerSignal title={title} />
-            <span className={styles.scenario} title={`Sandbox ${id}`}>
+            <span className={styles.scenario} title={`${title}, sandbox ${id}`}>
               {title}
             </span>
             <Navigation id={id} current={props.view} />

@@ -50,4 +50,9 @@ export const VIEWS: readonly [View, ...View[]] = [
     title: "Dashboards",
     component: lazy(() => import("../views/dashboards/dashboards-view")),
   },
+  {
+    name: "services",
+    title: "Services",
+    component: lazy(() => import("../views/services/services-view")),
+  },
 ];

@@ -41,3 +41,8 @@ export function pollMillis(reading: ClockReading, maxAge: Seconds): number {
 function isAdvancing(reading: ClockReading): boolean {
   return reading.state === "running" || reading.state === "rushing";
 }
+
+/** The simulated date at which the sandbox started. */
+export function startMillis(clock: ClockReading): number {
+  return Math.round(Date.parse(clock.date) - clock.virtualSeconds * 1000);
+}

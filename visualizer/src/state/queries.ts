@@ -4,7 +4,7 @@ import type { Problem } from "../api/problem";
 import { MAX_STEPS, queryRange, type SeriesTable } from "../api/range-query";
 import type { Seconds } from "../base/time";
 import type { Span } from "../base/time-scale";
-import { pollMillis } from "./clock";
+import { pollMillis, startMillis } from "./clock";
 import { useSelectedTime, useWindowLength } from "./selected-time";
 import { useClock, useSandbox } from "./sandbox";
 
@@ -105,10 +105,9 @@ export function useSeries(
   const clock = useClock();
   const [from, to] = useWindow();
   const length = customLength ?? to - from;
-  const startMillis = Math.round(Date.parse(clock.date) - clock.virtualSeconds * 1000);
   return useAtTime(
     ["series", query, Math.round(length), maxSteps],
-    (details) => queryRange(details, query, startMillis, to - length, to, maxSteps),
+    (details) => queryRange(details, query, startMillis(clock), to - length, to, maxSteps),
     SCRAPE_SECONDS,
   );
 }

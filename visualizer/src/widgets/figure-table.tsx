@@ -41,8 +41,8 @@ export function FigureTable(props: {
         </tr>
       </thead>
       <tbody>
-        {panel.rows.map((row) => (
-          <tr key={row.label}>
+        {panel.rows.map((row, index) => (
+          <tr key={`${row.label} ${index}`}>
             <th scope="row">{nameOf(row)}</th>
             {row.figures.map((reading, i) => (
               <td key={panel.columns[i]} className={styles.number}>

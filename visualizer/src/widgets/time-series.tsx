@@ -15,6 +15,12 @@ export interface Line {
   readonly values: readonly (number | null)[];
 }
 
+/** An instant that a chart marks with a vertical line. */
+export interface Marker {
+  readonly at: Seconds;
+  readonly label: string;
+}
+
 const LABEL_WIDTH = 64;
 
 /** A chart over virtual time that fills its container. All charts share one cursor. */
@@ -24,9 +30,10 @@ export function TimeSeries(props: {
   lines: readonly Line[];
   window: Span;
   unit: string;
+  markers?: readonly Marker[];
   onChoose?: (at: Seconds) => void;
 }) {
-  const { at, lines, unit } = props;
+  const { at, lines, unit, markers } = props;
   // There is no data before the sandbox started.
   const from = Math.max(props.window[0], 0);
   const to = props.window[1];
@@ -43,6 +50,9 @@ export function TimeSeries(props: {
       props.onChoose?.(plot.posToVal(left, "x"));
     }
   });
+  const mark = useEffectEvent((plot: uPlot) => {
+    drawMarkers(plot, markers ?? []);
+  });
   const fill = useEffectEvent((plot: uPlot) => {
     plot.batch(() => {
       plot.setData([[...at], ...lines.map((line) => [...line.values])], false);
@@ -57,6 +67,11 @@ export function TimeSeries(props: {
       return undefined;
     }
     const plot = new uPlot(options(target, names.split("\n"), unit, legend.current), [[]], target);
+    plot.hooks.draw = [
+      (drawn) => {
+        mark(drawn);
+      },
+    ];
     const onClick = () => {
       choose(plot);
     };
@@ -78,7 +93,7 @@ export function TimeSeries(props: {
     if (chart.current) {
       fill(chart.current);
     }
-  }, [at, lines, from, to]);
+  }, [at, lines, markers, from, to]);
 
   return (
     <figure className={styles.chart} aria-label={props.label}>
@@ -136,6 +151,37 @@ function options(
       })),
     ],
   };
+}
+
+/** Labels that would overlap go on separate lines. */
+function drawMarkers(plot: uPlot, markers: readonly Marker[]): void {
+  const { ctx, bbox } = plot;
+  const { ink, panel } = readColors(plot.root, ["ink", "panel"]);
+  const line = 13 * uPlot.pxRatio;
+  ctx.save();
+  ctx.font = `${11 * uPlot.pxRatio}px ${getComputedStyle(plot.root).fontFamily}`;
+  ctx.textAlign = "left";
+  ctx.textBaseline = "top";
+  const visible = markers
+    .map(({ at, label }) => ({ label, x: plot.valToPos(at, "x", true) }))
+    .filter(({ x }) => x >= bbox.left && x <= bbox.left + bbox.width);
+  ctx.fillStyle = ink;
+  for (const { x } of visible) {
+    ctx.fillRect(Math.round(x), 0, uPlot.pxRatio, bbox.top + bbox.height);
+  }
+  const ends: number[] = [];
+  for (const { x, label } of visible.toSorted((a, b) => a.x - b.x)) {
+    const { width } = ctx.measureText(label);
+    const left = x + width + 4 > ctx.canvas.width ? x - width - 3 : x + 4;
+    const free = ends.findIndex((end) => end < left);
+    const row = free < 0 ? ends.length : free;
+    ends[row] = left + width + 4;
+    ctx.fillStyle = panel;
+    ctx.fillRect(left, row * line, width, line);
+    ctx.fillStyle = ink;
+    ctx.fillText(label, left, row * line + 1);
+  }
+  ctx.restore();
 }
 
 /** Includes zero and adds 10 % padding. */

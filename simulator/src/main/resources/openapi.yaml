@@ -4122,7 +4122,7 @@ components:
               name: { type: string }
               kind:
                 type: string
-                examples: [users, service, ingress, cache, message-queue, external, prober, data-store]
+                examples: [users, service, ingress, cache, queue, external, prober, data-store]
               nodes: { type: array, items: { type: string }, description: Empty for users and external services. }
         edges:
           type: array

@@ -31,7 +31,7 @@ const ICONS: Readonly<Record<string, string>> = {
   users: "M8 2a3 3 0 1 0 .01 0zM2 15c0-6 12-6 12 0",
   ingress: "M1 8h6M7 8l4-5h4M7 8h8M7 8l4 5h4",
   cache: "M9 1 3 9h4l-1 6 7-8H9z",
-  "message-queue": "M1 4h14v8H1zM5 4v8M8 4v8M11 4v8",
+  queue: "M1 4h14v8H1zM5 4v8M8 4v8M11 4v8",
   external: "M4 13a3 3 0 0 1 0-6 4 4 0 0 1 8 0 3 3 0 0 1 0 6z",
   prober: "M1 8c4-6 10-6 14 0-4 6-10 6-14 0zM8 6a2 2 0 1 0 .01 0z",
   "data-store": "M2 4c0-3 12-3 12 0v8c0 3-12 3-12 0zM2 4c0 3 12 3 12 0",

@@ -1,6 +1,7 @@
 import { useIsFetching, useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Problem } from "../../api/problem";
+import { startMillis } from "../../state/clock";
 import { useSelectedTime, useWindowLength } from "../../state/selected-time";
 import { SCRAPE_SECONDS } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
@@ -31,7 +32,7 @@ export function useTimeRange(): TimeRange | undefined {
   const [length] = useWindowLength();
   const scrapeInterval = useScrapeInterval();
   const isFetching = useIsFetching({ queryKey: [DASHBOARD_QUERY] }) > 0;
-  const [origin] = useState(() => Math.round(Date.parse(clock.date) - clock.virtualSeconds * 1000));
+  const [origin] = useState(() => startMillis(clock));
   const [shown, setShown] = useState(clock);
   const passed = clock.virtualSeconds - shown.virtualSeconds;
   const isMoving = clock.state === "running" || clock.state === "rushing";

@@ -4,6 +4,7 @@ import { useSearchParams } from "wouter";
 import { queryInstant, type Sample } from "../../api/instant-query";
 import { queryRange, type SeriesTable } from "../../api/range-query";
 import { stopwatch } from "../../base/time";
+import { startMillis } from "../../state/clock";
 import { useSelectedTime } from "../../state/selected-time";
 import { useAtTime } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
@@ -96,7 +97,6 @@ function usePromql(isTable: boolean) {
   const clock = useClock();
   const [at] = useSelectedTime();
   const to = Math.min(at ?? Infinity, clock.virtualSeconds);
-  const startMillis = Math.round(Date.parse(clock.date) - clock.virtualSeconds * 1000);
   return useAtTime<PromqlResult>(
     ["explore", query, isTable],
     async (details) => {
@@ -104,9 +104,9 @@ function usePromql(isTable: boolean) {
         return { notes: [] };
       }
       if (isTable) {
-        return queryInstant(details, query, startMillis / 1000 + to);
+        return queryInstant(details, query, startMillis(clock) / 1000 + to);
       }
-      const table = await queryRange(details, query, startMillis, to - WINDOW_SECONDS, to);
+      const table = await queryRange(details, query, startMillis(clock), to - WINDOW_SECONDS, to);
       return { table, notes: table.notes ?? [] };
     },
     SCRAPE_SECONDS,

@@ -18,7 +18,7 @@ export const PILLARS: HelpById = {
     noData: "No data: no node elects a leader or uses a hybrid logical clock.",
   },
   timeouts: {
-    why: "A request that times out has often completed, so its retry duplicates work. A fast error is within the timeout too, so the panel rates the fraction that succeeded in the last minute.",
+    why: "A request that times out has often completed, so its retry duplicates work. A fast error is within the timeout too, so the panel rates the caller and destination with the lowest success ratio.",
     noData: NO_CALLS,
   },
 };
@@ -58,7 +58,7 @@ export const HELP = {
     noData: "No data: no node uses a logical clock.",
   },
   retryRate: {
-    why: "All requests as a multiple of the first attempts, over one minute. At 1.25×, a fifth of the requests are retries; at 2×, half of them.",
+    why: "The requests of the worst layer as a multiple of its first attempts, over one minute. At 1.25×, a fifth of the requests are retries; at 2×, half of them.",
     noData: "No data: no requests in the last minute.",
   },
   layers: {

@@ -12,9 +12,9 @@ export function MessagePanels(props: { dashboard: Dashboard }) {
   const distribution = findPanel(props.dashboard, "latency-distribution");
   return (
     <>
-      {distribution && <Latency panel={distribution} className={styles.six} />}
+      {distribution && <Latency panel={distribution} className={styles.seven} />}
       {calls && (
-        <MeasuredPanel panel={calls} help={HELP.percentiles} flush className={styles.six}>
+        <MeasuredPanel panel={calls} help={HELP.percentiles} flush className={styles.five}>
           <FigureTable
             panel={{
               ...calls,

@@ -1,5 +1,6 @@
 # Skew's own names, for the signals that the other default presets do not export.
 - { name: app_build_info, signal: build_info, labels: { app: "${service}", version: "${version}" } }
+- { name: app_config_revision, signal: config_revision, labels: { app: "${service}" } }
 - { name: app_requests_queued, signal: request_queued }
 - { name: app_workers_busy, signal: worker_busy }
 - { name: app_workers_max, signal: worker_max }

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Runs the queries of a dashboard at one time. */
 final class DashboardQuerier {
@@ -61,6 +62,28 @@ final class DashboardQuerier {
     return new Figure(value(query), unit, limits, shownQuery.apply(query));
   }
 
+  /** Returns an unknown figure that still names its query. */
+  Figure unevaluated(Unit unit, Limits limits, String query) {
+    return new Figure(Double.NaN, unit, limits, shownQuery.apply(query));
+  }
+
+  /** Returns the samples of a range selector. */
+  List<PromqlResult.Points> series(String query) {
+    return source.apply(query) instanceof PromqlResult.Matrix matrix ? matrix.series() : List.of();
+  }
+
+  /** Returns a table with a row for each name that any column has a series for. */
+  Panel table(String id, String title, Function<Labels, String> name, Column... columns) {
+    return Panel.table(
+        id,
+        title,
+        Stream.of(columns).map(Column::title).toList(),
+        join(
+            Stream.of(columns)
+                .map(column -> figures(name, column.unit(), column.limits(), column.query()))
+                .toList()));
+  }
+
   Row row(String label, Unit unit, Limits limits, String query) {
     return new Row(label, figure(unit, limits, query));
   }
@@ -99,7 +122,7 @@ final class DashboardQuerier {
   }
 
   /** Restores exporter labels that collided with target labels. */
-  private static Labels asExported(Labels labels) {
+  static Labels asExported(Labels labels) {
     Labels restored = labels;
     for (String name : labels.names()) {
       if (name.startsWith(EXPORTED)) {

@@ -125,7 +125,10 @@ public final class DashboardText {
     return switch (figure.unit()) {
       // Increases are extrapolated, so round up. Adding zero turns -0.0 into 0.0.
       case COUNT -> format("%,.0f", Math.ceil(value - 1e-6) + 0.0);
-      case SHARE -> format(value < 0.1 ? "%.2f %%" : "%.1f %%", 100 * value);
+      case SHARE ->
+          format(
+              value < 0.1 || (value > 0.995 && value < 0.99995) ? "%.2f %%" : "%.1f %%",
+              100 * value);
       case SECONDS -> seconds(value);
       case OFFSET_SECONDS -> (value < -5e-5 ? "" : "+") + seconds(value);
       case PER_SECOND -> format("%,.1f/s", value);
@@ -135,6 +138,10 @@ public final class DashboardText {
   }
 
   private static String seconds(double value) {
+    double hours = value / 3_600;
+    if (Math.abs(hours) >= 2) {
+      return Math.abs(hours) < 48 ? format("%.1f h", hours) : format("%,.1f d", hours / 24);
+    }
     return Math.abs(value) < 1
         ? format("%.1f ms", Math.rint(1e4 * value) / 10 + 0.0)
         : format("%,.1f s", value);

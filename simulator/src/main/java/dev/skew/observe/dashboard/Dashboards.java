@@ -28,7 +28,9 @@ public final class Dashboards {
           new Dashboard("timeouts", "Timeout Effectiveness Grid", TimeoutsDashboard::panels),
           new Dashboard(
               "logical-clocks", "Logical Clock Inspector", LogicalClocksDashboard::panels),
-          new Dashboard("retry-storm", "Retry Storm Radar", RetryStormDashboard::panels));
+          new Dashboard("retry-storm", "Retry Storm Radar", RetryStormDashboard::panels),
+          new Dashboard("services", "Services", ServicesDashboard::panels),
+          new Dashboard("slo", "SLO", SloDashboard::panels));
 
   private final PromqlEngine engine;
   private final UnaryOperator<String> rewriteQuery;

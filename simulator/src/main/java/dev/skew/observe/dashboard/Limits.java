@@ -36,6 +36,11 @@ public record Limits(Side side, double warn, double alert, double page) {
     return below(warn, Double.NEGATIVE_INFINITY);
   }
 
+  /** Thresholds that never exceed {@code WARN}. */
+  static Limits warnAbove(double warn) {
+    return above(warn, Double.POSITIVE_INFINITY);
+  }
+
   static Limits awayFromZero(double warn, double alert, double page) {
     return new Limits(Side.AWAY_FROM_ZERO, warn, alert, page);
   }

@@ -31,15 +31,12 @@ final class LogicalClocksDashboard {
   static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
         gaps(querier),
-        Panel.table(
+        querier.table(
             "logical-clocks",
             "Logical Clock Health",
-            List.of("max counter jump (1h)", "HLC ahead of wall clock"),
-            DashboardQuerier.join(
-                List.of(
-                    querier.figures(ClockSkewDashboard::machine, Unit.COUNT, JUMP_LIMITS, JUMPS),
-                    querier.figures(
-                        ClockSkewDashboard::machine, Unit.SECONDS, HLC_LIMITS, AHEAD)))));
+            ClockSkewDashboard::machine,
+            new Column("max counter jump (1h)", Unit.COUNT, JUMP_LIMITS, JUMPS),
+            new Column("HLC ahead of wall clock", Unit.SECONDS, HLC_LIMITS, AHEAD)));
   }
 
   private static Panel gaps(DashboardQuerier querier) {

@@ -52,28 +52,17 @@ final class MessageFlowDashboard {
 
   static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
-        Panel.table(
+        querier.table(
             "latency-percentiles",
             "Latency Percentiles",
-            List.of("p50", "p99", "p99.9", "lost", "unsuccessful"),
-            DashboardQuerier.join(
-                List.of(
-                    quantile(querier, "0.5"),
-                    quantile(querier, "0.99"),
-                    quantile(querier, "0.999"),
-                    querier.figures(MessageFlowDashboard::path, Unit.SHARE, LOSS_LIMITS, LOST),
-                    querier.figures(
-                        MessageFlowDashboard::path,
-                        Unit.SHARE,
-                        UNSUCCESSFUL_LIMITS,
-                        UNSUCCESSFUL)))),
+            MessageFlowDashboard::path,
+            new Column("p50", Unit.SECONDS, QUANTILE.formatted("0.5")),
+            new Column("p99", Unit.SECONDS, QUANTILE.formatted("0.99")),
+            new Column("p99.9", Unit.SECONDS, QUANTILE.formatted("0.999")),
+            new Column("lost", Unit.SHARE, LOSS_LIMITS, LOST),
+            new Column("unsuccessful", Unit.SHARE, UNSUCCESSFUL_LIMITS, UNSUCCESSFUL)),
         Panel.bars(
             "latency-distribution", "Message Latency Distribution", "", distribution(querier)));
-  }
-
-  private static Map<String, Figure> quantile(DashboardQuerier querier, String rank) {
-    return querier.figures(
-        MessageFlowDashboard::path, Unit.SECONDS, Limits.NONE, QUANTILE.formatted(rank));
   }
 
   static String path(Labels labels) {

@@ -46,6 +46,10 @@ public record Panel(
     return new Panel(id, title, Form.TABLE, "", columns, rows);
   }
 
+  Panel withTarget(String other) {
+    return new Panel(id, title, form, other, columns, rows);
+  }
+
   public Severity severity() {
     return rows.stream().map(Row::severity).reduce(Severity.NONE, Severity::worse);
   }

@@ -17,7 +17,8 @@ final class PillarsDashboard {
 
   private static final String NOT_SYNCHRONIZED = "count(node_timex_sync_status == 0) or vector(0)";
   private static final String LEADERS = "sum(etcd_server_is_leader)";
-  private static final String SUCCEEDED = TimeoutsDashboard.share("sum", "success", "1m");
+  private static final String SUCCEEDED =
+      "min(" + TimeoutsDashboard.share(TimeoutsDashboard.BY_PATH, "success", "1m") + ")";
   private static final String AHEAD = "max(hlc_ahead_seconds)";
   private static final Limits MUST_BE_ZERO = Limits.above(0, 0);
 
@@ -50,6 +51,6 @@ final class PillarsDashboard {
             querier.row("within timeout", Unit.SHARE, Limits.NONE, OVERALL_IN_TIME),
             querier.row("retry rate multiplier", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER),
             querier.row(
-                "succeeded (1m)", Unit.SHARE, TimeoutsDashboard.SUCCESS_LIMITS, SUCCEEDED)));
+                "lowest success (1m)", Unit.SHARE, TimeoutsDashboard.SUCCESS_LIMITS, SUCCEEDED)));
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.observe.dashboard;
 
-import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,16 +9,17 @@ final class RetryStormDashboard {
 
   static final String MULTIPLIER = multiplier("");
 
-  /** Above this multiplier, more than half of all requests are retries. */
+  /** Above this multiplier, more than half of the requests are retries. */
   static final int STORM_MULTIPLIER = 2;
 
   private static final String RETRIES = "sum by (layer) (rate(requests_total{retry=\"true\"}[1m]))";
 
-  /** Requests per layer for each user request. */
+  /** Requests per layer for each user request. Clients that send a sample export nothing. */
   static final String AMPLIFICATION =
       """
       sum by (layer) (rate(requests_total[1m]))
-        / scalar(sum(rate(requests_total{layer="client", retry="false"}[1m])))""";
+        / scalar(sum(rate(user_requests_total[1m])) > 0
+          or sum(rate(requests_total{layer="client", retry="false"}[1m])))""";
 
   /** A disabled breaker computes no failure rate, so that of the last minute stands in. */
   private static final String FAILURES =
@@ -46,20 +46,13 @@ final class RetryStormDashboard {
             "retry-rate",
             "Retry Rate Multiplier",
             "at most 1.25x the first attempts",
-            querier.row("all layers", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER)),
-        Panel.table(
+            querier.row("worst layer", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER)),
+        querier.table(
             "storm-components",
             "Storm Components",
-            List.of("retries", "amplification"),
-            DashboardQuerier.join(
-                List.of(
-                    querier.figures(
-                        RetryStormDashboard::layer, Unit.PER_SECOND, Limits.NONE, RETRIES),
-                    querier.figures(
-                        RetryStormDashboard::layer,
-                        Unit.FACTOR,
-                        AMPLIFICATION_LIMITS,
-                        AMPLIFICATION)))),
+            labels -> labels.get("layer"),
+            new Column("retries", Unit.PER_SECOND, RETRIES),
+            new Column("amplification", Unit.FACTOR, AMPLIFICATION_LIMITS, AMPLIFICATION)),
         Panel.table(
             "circuit-breakers",
             "Circuit Breaker Status",
@@ -68,17 +61,14 @@ final class RetryStormDashboard {
   }
 
   /**
-   * All requests as a multiple of the first attempts. An earlier rate is no baseline, because a
-   * sustained storm becomes its own.
+   * The requests of the worst layer as a multiple of its first attempts. An earlier rate is no
+   * baseline, because a sustained storm becomes its own.
    */
   static String multiplier(String modifier) {
     return """
-        sum(rate(requests_total[1m]%1$s)) / sum(rate(requests_total{retry="false"}[1m]%1$s))"""
+        max(sum by (layer) (rate(requests_total[1m]%1$s))
+          / (sum by (layer) (rate(requests_total{retry="false"}[1m]%1$s)) > 0))"""
         .formatted(modifier);
-  }
-
-  private static String layer(Labels labels) {
-    return labels.get("layer");
   }
 
   private static String state(Map<String, Figure> states, String breaker) {

@@ -29,13 +29,17 @@ final class TimeoutsDashboard {
   private static final String CONFIGURED =
       "max by (service, destination) (request_timeout_seconds)";
 
-  /** Twice the p99 latency, plus the callee's own downstream timeout, plus 100 ms. */
+  /**
+   * Twice the p99 latency, plus the callee's own downstream timeout, plus 100 ms. A queue answers
+   * before it delivers, and the timeout of an ingress is only a last resort.
+   */
   private static final String RECOMMENDED =
       """
       2 * histogram_quantile(0.99, sum by (le, service, destination)
             (rate(http_request_duration_seconds_bucket[1h])))
         + on (destination) group_left ()
-          (max by (destination) (label_replace(max by (service) (request_timeout_seconds),
+          (max by (destination) (label_replace(max by (service) (request_timeout_seconds
+            unless on (instance) (queue_messages or ingress_server_up)),
             "destination", "$1", "service", "(.+)"))
           or 0 * max by (destination) (request_timeout_seconds))
         + 0.1""";
@@ -53,29 +57,22 @@ final class TimeoutsDashboard {
 
   static List<Panel> panels(DashboardQuerier querier) {
     return List.of(
-        Panel.table(
+        querier.table(
             "timeout-outcomes",
             "Timeout Outcome Matrix",
-            List.of(
-                "sent (1h)", "within timeout", "succeeded (1m)", "timed out (1m)", "failed (1m)"),
-            DashboardQuerier.join(
-                List.of(
-                    querier.figures(MessageFlowDashboard::path, Unit.COUNT, Limits.NONE, SENT),
-                    querier.figures(MessageFlowDashboard::path, Unit.SHARE, Limits.NONE, IN_TIME),
-                    outcomes(querier, "success", SUCCESS_LIMITS),
-                    outcomes(querier, "timeout", TIMEOUT_LIMITS),
-                    outcomes(querier, "failure", Limits.NONE)))),
+            MessageFlowDashboard::path,
+            new Column("sent (1h)", Unit.COUNT, SENT),
+            new Column("within timeout", Unit.SHARE, IN_TIME),
+            new Column(
+                "succeeded (1m)", Unit.SHARE, SUCCESS_LIMITS, share(BY_PATH, "success", "1m")),
+            new Column(
+                "timed out (1m)", Unit.SHARE, TIMEOUT_LIMITS, share(BY_PATH, "timeout", "1m")),
+            new Column("failed (1m)", Unit.SHARE, share(BY_PATH, "failure", "1m"))),
         Panel.table(
             "timeout-ladder",
             "Timeout Ladder",
             List.of("configured", "recommended"),
             ladder(querier)));
-  }
-
-  private static Map<String, Figure> outcomes(
-      DashboardQuerier querier, String outcome, Limits limits) {
-    return querier.figures(
-        MessageFlowDashboard::path, Unit.SHARE, limits, share(BY_PATH, outcome, "1m"));
   }
 
   /** The fraction of the attempts that ended in a window with an outcome, which is a regex. */

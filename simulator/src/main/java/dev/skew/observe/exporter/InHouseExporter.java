@@ -21,6 +21,10 @@ public final class InHouseExporter implements Exporter {
       Metric.counter(
           "requests_total",
           "Total number of requests per layer, split into first attempts and retries.");
+  public static final Metric USER_REQUESTS =
+      Metric.counter(
+          "user_requests_total",
+          "Total number of first attempts that an entry service received from users.");
   public static final Metric DURATION =
       Metric.histogram(
           "http_request_duration_seconds", "Request latency as measured by the caller.");

@@ -174,7 +174,7 @@ final class ServiceDeployment extends Deployment implements SignalSource {
 
   @Override
   public Exporter inHouseExporter(Cluster.Host host, MachineClock clock) {
-    ServiceInHouseMetrics own = new ServiceInHouseMetrics();
+    ServiceInHouseMetrics own = new ServiceInHouseMetrics(services.isEntry(host.id()));
     return InHouseExporter.of(
         host.handle(), ServiceServer.class, (page, server) -> own.collect(page, server.node()));
   }

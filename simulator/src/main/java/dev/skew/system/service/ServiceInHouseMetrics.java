@@ -6,6 +6,7 @@ import static dev.skew.observe.exporter.InHouseExporter.REQUESTS;
 import static dev.skew.observe.exporter.InHouseExporter.SENT;
 import static dev.skew.observe.exporter.InHouseExporter.TIMEOUT;
 import static dev.skew.observe.exporter.InHouseExporter.TIMEOUTS;
+import static dev.skew.observe.exporter.InHouseExporter.USER_REQUESTS;
 
 import dev.skew.observe.exporter.InHouseExporter.Outcomes;
 import dev.skew.observe.exporter.LabelsCache;
@@ -31,7 +32,16 @@ final class ServiceInHouseMetrics {
       new LabelsCache<>(path -> Labels.of("service", path.from(), "destination", path.to()));
   private final Map<Labels, Outcomes> outcomes = new HashMap<>(); // never iterated
 
+  private final boolean isEntry;
+
+  ServiceInHouseMetrics(boolean isEntry) {
+    this.isEntry = isEntry;
+  }
+
   void collect(MetricWriter page, ServiceNode node) {
+    if (isEntry) {
+      page.count(USER_REQUESTS, node.counters().firstUserAttempts());
+    }
     page.count(REQUESTS, firstAttemptLabels.of(node.service()), node.counters().firstAttempts());
     page.count(REQUESTS, retryLabels.of(node.service()), node.counters().retries());
     for (Dependency dependency : node.dependencies()) {

@@ -4,14 +4,11 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scene.TrafficCounters;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.application.Kind;
-import dev.skew.world.meter.Histogram;
 import dev.skew.world.service.CallCounters;
 import dev.skew.world.service.EdgeName;
-import dev.skew.world.service.ServiceCounters;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceNode;
 import dev.skew.world.service.ServiceSettings;
-import dev.skew.world.service.Status;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +65,7 @@ final class ServiceTraffic implements TrafficCounters {
           node.dependencies()
               .forEach(each -> report(sink, edge(each.settings().name()), each.counters()));
           if (services.isEntry(instance)) {
-            report(sink, new Edge(USERS, service.name()), node.counters());
+            report(sink, new Edge(USERS, service.name()), node.counters().users());
           }
         }
       }
@@ -78,13 +75,6 @@ final class ServiceTraffic implements TrafficCounters {
   private static void report(Sink sink, Edge edge, CallCounters counters) {
     long unsent = counters.failures() - counters.get(CallCounters.Counter.FAILED);
     sink.calls(edge, counters.durations(), unsent, counters.failures());
-  }
-
-  private static void report(Sink sink, Edge edge, ServiceCounters counters) {
-    for (Status status : Status.values()) {
-      Histogram durations = counters.durations(status);
-      sink.calls(edge, durations, 0, status == Status.OK ? 0 : durations.count());
-    }
   }
 
   private Stream<String> entries() {
@@ -110,7 +100,7 @@ final class ServiceTraffic implements TrafficCounters {
     } else if (kind instanceof Kind.Cache) {
       return "cache";
     } else if (kind instanceof Kind.MessageQueue) {
-      return "message-queue";
+      return "queue";
     } else if (kind instanceof Kind.External) {
       return "external";
     }

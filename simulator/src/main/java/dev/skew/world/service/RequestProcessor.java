@@ -77,6 +77,9 @@ final class RequestProcessor {
     } else if (job.isRequest()) {
       context.counters.onRequests(job.call.attempt() > 1, job.unanswered);
     }
+    if (job.isFromUser() && job.call.attempt() == 1) {
+      context.counters.onFirstUserAttempts(job.unanswered);
+    }
     behavior.onArrival(job);
     if (job.unanswered == 0) {
       return;
@@ -101,6 +104,10 @@ final class RequestProcessor {
     }
     if (job.isRequest()) {
       context.counters.onCanceled(context.nowNanos() - job.arrivedNanos, job.unanswered);
+    }
+    if (job.isFromUser()) {
+      context.counters.onUserResponse(
+          Result.TIMEOUT, context.nowNanos() - job.arrivedNanos, job.unanswered);
     }
     job.cancelled = true;
     while (!job.outstanding.isEmpty()) {

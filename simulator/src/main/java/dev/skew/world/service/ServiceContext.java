@@ -133,10 +133,13 @@ final class ServiceContext {
     reply(job, count, result);
   }
 
-  /** Sends a response without counting it. */
+  /** Sends a response that the metrics of the server do not count. */
   void reply(Job job, int count, Result result) {
     check(count <= job.unanswered, "%d responses to %d requests", count, job.unanswered);
     job.unanswered -= count;
+    if (job.isFromUser()) {
+      counters.onUserResponse(result, nowNanos - job.arrivedNanos, count);
+    }
     boolean isRepresented =
         job.unanswered <= job.representative && job.representative < job.unanswered + count;
     if (job.caller != null && (isRepresented || !job.isFromUser())) {

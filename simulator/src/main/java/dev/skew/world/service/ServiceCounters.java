@@ -8,7 +8,9 @@ public final class ServiceCounters {
 
   private final Histogram[] durations = new Histogram[Status.values().length];
   private final ProxyCounters proxy = new ProxyCounters();
+  private final CallCounters users = new CallCounters();
   private long firstAttempts;
+  private long firstUserAttempts;
   private long retries;
   private long external;
 
@@ -23,6 +25,11 @@ public final class ServiceCounters {
     return firstAttempts;
   }
 
+  /** The part of {@link #firstAttempts} that came from users. */
+  public long firstUserAttempts() {
+    return firstUserAttempts;
+  }
+
   /** Calls that their callers marked as retries. */
   public long retries() {
     return retries;
@@ -34,6 +41,11 @@ public final class ServiceCounters {
    */
   public Histogram durations(Status status) {
     return durations[status.ordinal()];
+  }
+
+  /** The outcomes of the calls that came from users; one that the user canceled has failed. */
+  public CallCounters users() {
+    return users;
   }
 
   /** The same calls as a proxy in front of the instance counts them. */
@@ -74,6 +86,16 @@ public final class ServiceCounters {
     durations[reported.ordinal()].observeNanos(elapsedNanos, count);
     proxy.countResponses(result.code(), count);
     proxy.time(elapsedNanos, count);
+  }
+
+  void onFirstUserAttempts(int count) {
+    firstUserAttempts += count;
+  }
+
+  void onUserResponse(Result result, long elapsedNanos, int count) {
+    users.add(
+        result.isFailure() ? CallCounters.Counter.FAILED : CallCounters.Counter.SUCCEEDED, count);
+    users.durations().observeNanos(elapsedNanos, count);
   }
 
   void onCanceled(long elapsedNanos, int count) {

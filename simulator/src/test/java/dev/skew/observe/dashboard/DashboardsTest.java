@@ -44,7 +44,8 @@ class DashboardsTest {
     "message-flow, latency-percentiles latency-distribution",
     "timeouts, timeout-outcomes timeout-ladder",
     "logical-clocks, vector-clock-gaps logical-clocks",
-    "retry-storm, retry-rate storm-components circuit-breakers"
+    "retry-storm, retry-rate storm-components circuit-breakers",
+    "slo, indicators burn-rates error-budget"
   })
   void panelIdsAreStable(String name, String ids) {
     assertThat(dashboards.view(name, store, NOW).panels())
@@ -104,6 +105,18 @@ class DashboardsTest {
                 .value())
         .as("storms")
         .isEqualTo(1);
+  }
+
+  @Test
+  void busyLayersDoNotHideTheRetriesOfAnother() {
+    layer("web", 10_000, 0);
+    layer("orders", 100, 150);
+
+    Figure multiplier =
+        figure(
+            dashboards.view("retry-storm", store, NOW), "Retry Rate Multiplier", "worst layer", 0);
+
+    assertThat(multiplier.value()).isCloseTo(2.5, within(1e-6));
   }
 
   @Test

@@ -1,12 +1,15 @@
 package dev.skew.rehearse.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.dashboard.DashboardView;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.dashboard.Figure;
+import dev.skew.observe.dashboard.Panel;
 import dev.skew.observe.dashboard.Row;
 import dev.skew.observe.dashboard.Severity;
 import dev.skew.observe.promql.Mode;
@@ -107,6 +110,36 @@ class RunDashboardsTest {
         .isEqualTo(1);
   }
 
+  @Test
+  void aPausedDatabaseShowsInASampledApplication() throws IOException, ScenarioException {
+    Monitoring run = monitor(Files.readString(Path.of("src/test/resources/application.yaml")));
+
+    for (String name : List.of("services", "slo", "timeouts", "retry-storm")) {
+      assertThat(view(run, name, 95).severity()).as(name).isEqualTo(Severity.OK);
+    }
+    assertThat(view(run, "services", 175).panels())
+        .extracting(Panel::id)
+        .containsExactly(
+            "services",
+            "endpoints",
+            "dependencies",
+            "workers",
+            "pools",
+            "caches",
+            "queues",
+            "consumers",
+            "jobs",
+            "probes",
+            "changes");
+    assertThat(rows(run, "services", 10, 175)).extracting(Row::label).containsExactly("web v3.0.0");
+    assertThat(rows(run, "services", 2, 175))
+        .extracting(Row::label, Row::severity)
+        .contains(tuple("web -> cache", Severity.OK), tuple("web -> mysql", Severity.PAGE));
+    assertThat(rows(run, "slo", 0, 175))
+        .extracting(Row::label, Row::severity)
+        .containsExactly(tuple("ingress", Severity.PAGE));
+  }
+
   private static List<Double> lags(Monitoring run, int seconds) {
     return List.of(
         rows(run, "truth-health", 1, seconds).get(0).figures().get(0).value(),
@@ -114,8 +147,11 @@ class RunDashboardsTest {
   }
 
   private static List<Row> rows(Monitoring run, String dashboard, int panel, int seconds) {
-    long atMillis = run.millisAt(seconds * SimTime.SECOND);
-    return new Dashboards().view(dashboard, run.series(), atMillis).panels().get(panel).rows();
+    return view(run, dashboard, seconds).panels().get(panel).rows();
+  }
+
+  private static DashboardView view(Monitoring run, String dashboard, int seconds) {
+    return new Dashboards().view(dashboard, run.series(), run.millisAt(seconds * SimTime.SECOND));
   }
 
   private static Monitoring monitor(String text) throws ScenarioException {

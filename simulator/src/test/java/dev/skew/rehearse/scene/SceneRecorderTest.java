@@ -13,6 +13,9 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.world.network.TouchedLink;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -132,6 +135,22 @@ class SceneRecorderTest {
                     RunRequest.of(ScenarioReader.read("test.yaml", SERVICES), 1),
                     new RunListener() {})
                 .traceHash());
+    recorded.run.close();
+  }
+
+  @Test
+  void drawsEachKindWithTheRealRateOfSampledTraffic() throws IOException, ScenarioException {
+    RecordedRun recorded =
+        new RecordedRun(Files.readString(Path.of("src/test/resources/application.yaml")));
+    recorded.run.advanceTo(20 * SimTime.SECOND);
+
+    TrafficGraph graph = recorded.scenes().now().traffic();
+
+    assertThat(graph.components())
+        .extracting(TrafficCounters.Component::kind)
+        .containsExactly(
+            "users", "ingress", "service", "service", "cache", "queue", "prober", "data-store");
+    assertThat(graph.flows().get(0).perSecond()).isBetween(150.0, 250.0);
     recorded.run.close();
   }
 

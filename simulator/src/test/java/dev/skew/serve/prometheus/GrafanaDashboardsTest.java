@@ -13,6 +13,8 @@ import dev.skew.observe.dashboard.Figure;
 import dev.skew.observe.dashboard.Panel;
 import dev.skew.observe.dashboard.Row;
 import dev.skew.observe.dashboard.Unit;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -23,6 +25,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,11 +47,18 @@ class GrafanaDashboardsTest {
   private static final int HEIGHT = 8;
 
   /** Together, these give every panel data. */
-  private static final List<String> SCENARIOS = List.of("truth-crisis", "retry-storm");
+  private static final List<String> SCENARIOS =
+      List.of(
+          "../scenarios/truth-crisis.yaml",
+          "../scenarios/retry-storm.yaml",
+          "src/test/resources/application.yaml");
 
   @Test
   void filesMatchTheBuiltInDashboards() throws IOException, ScenarioException {
-    List<Monitoring> runs = List.of(monitor(SCENARIOS.get(0)), monitor(SCENARIOS.get(1)));
+    List<Monitoring> runs = new ArrayList<>();
+    for (String scenario : SCENARIOS) {
+      runs.add(monitor(scenario));
+    }
     for (String name : Dashboards.titles().keySet()) {
       Path file = DIRECTORY.resolve(name + ".json");
       String written =
@@ -83,7 +93,7 @@ class GrafanaDashboardsTest {
   }
 
   private static Monitoring monitor(String scenario) throws IOException, ScenarioException {
-    String text = Files.readString(Path.of("../scenarios/" + scenario + ".yaml"));
+    String text = Files.readString(Path.of(scenario));
     RunRequest request =
         new RunRequest(ScenarioReader.read(scenario, text), 42, List.of(), OptionalLong.of(AT));
     Monitoring monitoring = new Monitoring(request, List.of());
@@ -92,10 +102,9 @@ class GrafanaDashboardsTest {
   }
 
   private static ObjectNode dashboard(String name, List<Monitoring> runs) {
-    List<DashboardView> views =
-        runs.stream()
-            .map(run -> new Dashboards().view(name, run.series(), run.millisAt(AT)))
-            .toList();
+    List<DashboardView> views = new ArrayList<>();
+    runs.forEach(run -> views.add(new Dashboards().view(name, run.series(), run.millisAt(AT))));
+    views.add(new Dashboards().view(name, reconfiguration(), 1));
     ObjectNode dashboard = JSON.createObjectNode();
     dashboard.put("uid", "skew-" + name).put("title", views.get(0).title());
     dashboard.putArray("tags").add("skew");
@@ -104,40 +113,85 @@ class GrafanaDashboardsTest {
     ObjectNode source = dashboard.putObject("templating").putArray("list").addObject();
     source.put("name", "datasource").put("type", "datasource").put("query", "prometheus");
     ArrayNode panels = dashboard.putArray("panels");
-    for (int i = 0; i < views.get(0).panels().size(); i++) {
-      int index = i;
-      Map<String, Target> targets = new LinkedHashMap<>();
-      views.forEach(view -> collect(view.panels().get(index), targets));
-      panels.add(panel(views.get(0).panels().get(i), i, targets));
+    Map<String, Chart> charts = new LinkedHashMap<>();
+    views.stream().flatMap(view -> view.panels().stream()).forEach(panel -> collect(panel, charts));
+    for (Chart chart : charts.values()) {
+      if (chart.of().id().equals("changes")) {
+        chart.targets().keySet().forEach(query -> annotate(dashboard, query));
+      } else {
+        panels.add(panel(chart, panels.size()));
+      }
     }
     return dashboard;
   }
 
+  private static TimeSeriesStore reconfiguration() {
+    TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+    store.add(Labels.of(Labels.NAME, "app_config_revision"), 0, 0);
+    store.add(Labels.of(Labels.NAME, "app_config_revision"), 1, 1);
+    return store;
+  }
+
   private record Target(String legend, Unit unit) {}
 
-  /** Skips past values, which are already points of the series that Grafana draws. */
-  private static void collect(Panel panel, Map<String, Target> targets) {
+  /** A Grafana panel, with its targets by query. */
+  private record Chart(String title, Panel of, Map<String, Target> targets) {}
+
+  /**
+   * Gives each column of a table with several queries its own chart. Skips past values, which are
+   * already points of the series that Grafana draws.
+   */
+  private static void collect(Panel panel, Map<String, Chart> charts) {
+    boolean isSplit =
+        panel.form() == Panel.Form.TABLE
+            && panel.rows().stream()
+                    .flatMap(row -> row.figures().stream())
+                    .map(Figure::query)
+                    .filter(query -> !query.isEmpty())
+                    .distinct()
+                    .count()
+                > 1;
     for (Row row : panel.rows()) {
       for (int i = 0; i < row.figures().size(); i++) {
         Figure figure = row.figures().get(i);
         boolean isPast = panel.form() == Panel.Form.HEATMAP && i < row.figures().size() - 1;
         if (!figure.query().isEmpty() && !isPast) {
-          String legend =
-              panel.form() == Panel.Form.FIGURES
-                  ? row.label()
-                  : panel.title().equals("Node Clock Offsets")
-                      ? "{{instance}} " + panel.columns().get(i)
-                      : "__auto";
-          targets.putIfAbsent(figure.query(), new Target(legend, figure.unit()));
+          String title = panel.title() + (isSplit ? ": " + panel.columns().get(i) : "");
+          charts
+              .computeIfAbsent(title, first -> new Chart(title, panel, new LinkedHashMap<>()))
+              .targets()
+              .putIfAbsent(figure.query(), new Target(legend(panel, row), figure.unit()));
         }
       }
     }
   }
 
-  private static ObjectNode panel(Panel panel, int index, Map<String, Target> targets) {
+  private static String legend(Panel panel, Row row) {
+    return switch (panel.id()) {
+      case "clock-offsets" -> "{{instance}}";
+      case "burn-rates", "error-budget" -> row.label().replaceFirst("\\S+", "{{app}}");
+      default -> panel.form() == Panel.Form.FIGURES ? row.label() : "__auto";
+    };
+  }
+
+  private static void annotate(ObjectNode dashboard, String query) {
+    boolean isRelease = query.contains("version");
+    ObjectNode annotation = dashboard.withObject("/annotations").withArray("list").addObject();
+    annotation.put("name", isRelease ? "Releases" : "Configuration changes").put("enable", true);
+    annotation
+        .put("iconColor", isRelease ? "blue" : "purple")
+        .put("expr", query)
+        .put("step", "15s");
+    annotation.put("titleFormat", isRelease ? "{{app}} {{version}}" : "{{app}} configuration");
+    annotation.putObject("datasource").put("type", "prometheus").put("uid", "${datasource}");
+  }
+
+  private static ObjectNode panel(Chart chart, int index) {
+    Map<String, Target> targets = chart.targets();
+    String goal = chart.of().target();
     ObjectNode node = JSON.createObjectNode();
-    node.put("id", index + 1).put("title", panel.title()).put("type", "timeseries");
-    node.put("description", panel.target().isEmpty() ? "" : "Target: " + panel.target());
+    node.put("id", index + 1).put("title", chart.title()).put("type", "timeseries");
+    node.put("description", goal.isEmpty() ? "" : "Target: " + goal);
     int perLine = COLUMNS / WIDTH;
     node.putObject("gridPos")
         .put("x", index % perLine * WIDTH)
