@@ -18,7 +18,8 @@
   labels: { proxy: "${backend}", code: *code }
 - { name: haproxy_backend_current_sessions, signal: ingress_in_flight, labels: &backend { proxy: "${backend}" } }
 - { name: haproxy_backend_active_servers, signal: ingress_servers_up, labels: *backend }
-- { name: haproxy_backend_retry_warnings_total, signal: ingress_retries, labels: *backend }
+# A retry goes to another server, as with `option redispatch 1`.
+- { name: haproxy_backend_redispatch_warnings_total, signal: ingress_retries, labels: *backend }
 - name: haproxy_backend_status
   signal: ingress_servers_up
   help: State of a backend; 1 for the current state.

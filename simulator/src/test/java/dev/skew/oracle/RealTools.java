@@ -27,7 +27,7 @@ public final class RealTools {
 
   private static boolean isInstalled(String program) throws InterruptedException {
     try {
-      return new ProcessBuilder(program, "--version")
+      return new ProcessBuilder(program, program.equals("haproxy") ? "-v" : "--version")
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start()

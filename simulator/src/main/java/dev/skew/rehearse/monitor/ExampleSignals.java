@@ -1,8 +1,12 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.meter.Signal;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Every signal with typical attributes, for checking rules without a scenario. */
 final class ExampleSignals {
@@ -11,6 +15,12 @@ final class ExampleSignals {
   private static final List<String> STATUSES =
       List.of("200", "302", "400", "401", "403", "404", "429", "500", "502", "503", "504");
   private static final String VERSION = "v2.1.0";
+  private static final Set<String> NAMED = Set.of("route", "pool", "cache", "queue", "name");
+
+  /** An alternative of an anchored expression that matches only itself. */
+  private static final Pattern LITERAL = Pattern.compile("(?<=[:|])([\\w/-]+)(?=[|)])");
+
+  private static final int MAX_NAMES = 10;
   static final String URL = "https://example.com";
 
   private ExampleSignals() {}
@@ -29,17 +39,33 @@ final class ExampleSignals {
     return signals;
   }
 
-  /** The signals of all kinds of components together. */
-  static PossibleSignals ofAll(List<String> peers, List<String> stores) {
+  /** The signals of all kinds of components together, with the names that bindings select. */
+  static PossibleSignals ofAll(List<String> peers, List<String> stores, List<Binding> bindings) {
     PossibleSignals signals = ofCaller(peers);
     signals.addCalls(peers.subList(0, 1), STATUSES);
     signals.addQueries(stores);
     for (Signal signal : Signal.values()) {
       if (!signal.attributes().contains("peer")) {
-        signals.add(signal, attribute -> valuesOf(signal, attribute, peers.get(0), stores));
+        signals.add(
+            signal,
+            attribute ->
+                Stream.concat(
+                        valuesOf(signal, attribute, peers.get(0), stores).stream(),
+                        selectedNames(attribute, bindings))
+                    .toList());
       }
     }
     return signals;
+  }
+
+  private static Stream<String> selectedNames(String attribute, List<Binding> bindings) {
+    return bindings.stream()
+        .filter(each -> NAMED.contains(attribute))
+        .flatMap(each -> Stream.ofNullable(each.where().get(attribute)))
+        .flatMap(regex -> LITERAL.matcher(regex.pattern()).results())
+        .map(match -> match.group(1))
+        .distinct()
+        .limit(MAX_NAMES);
   }
 
   private static List<String> valuesOf(

@@ -201,7 +201,12 @@ public final class ReferenceSeries {
           BoundSeries.of(
               SCENARIO.withMonitoring(profile),
               target,
-              isExample ? ExampleSignals.ofAll(peers, stores()) : ExampleSignals.ofCaller(peers)));
+              isExample
+                  ? ExampleSignals.ofAll(
+                      peers,
+                      stores(),
+                      profile.metrics().bindingsOf(target.service(), SCENARIO.model()))
+                  : ExampleSignals.ofCaller(peers)));
     }
     return series;
   }

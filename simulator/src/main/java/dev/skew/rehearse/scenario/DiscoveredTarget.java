@@ -26,6 +26,9 @@ import java.util.regex.Pattern;
 public record DiscoveredTarget(
     ScrapeJob job, String node, String role, String region, int port, String service, Probe probe) {
 
+  /** The label with the URL that a target probes, which only relabeling sees. */
+  public static final String PROBED_URL = "__param_target";
+
   private static final String ADDRESS = "__address__";
   private static final String INTERVAL = "__scrape_interval__";
   private static final String TIMEOUT = "__scrape_timeout__";
@@ -62,11 +65,10 @@ public record DiscoveredTarget(
     this(job, node, role, region, port, "", Probe.NONE);
   }
 
-  /** The labels that it has without a profile. */
+  /** The labels that identify it under every profile. */
   public Labels defaultLabels() {
-    String instance = probe.url().isEmpty() ? address() : probe.url();
     return Labels.of(
-        "job", job.label(), "instance", instance, "region", region, "prober", probe.prober());
+        "job", job.label(), "instance", address(), "region", region, PROBED_URL, probe.url());
   }
 
   /** Its settings in a profile, before relabeling. */
@@ -155,7 +157,7 @@ public record DiscoveredTarget(
             "__metrics_path__",
             probe.url().isEmpty() ? "/metrics" : "/probe")
         .forEach(labels::putIfAbsent);
-    Labels.of("instance", probe.url(), "__param_target", probe.url(), "prober", probe.prober())
+    Labels.of("instance", probe.url(), PROBED_URL, probe.url(), "prober", probe.prober())
         .forEach(labels::putIfAbsent);
     labels.putIfAbsent(INTERVAL, Durations.format(settings.intervalNanos() / SimTime.MILLISECOND));
     labels.putIfAbsent(TIMEOUT, Durations.format(settings.timeoutNanos() / SimTime.MILLISECOND));

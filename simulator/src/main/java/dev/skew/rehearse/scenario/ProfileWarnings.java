@@ -13,6 +13,9 @@ import java.util.TreeSet;
 
 /** Finds where a monitoring profile or a sample loses the telemetry of a scenario. */
 public final class ProfileWarnings {
+  /** The scenario that stands in when there is none, and so lacks the user's services. */
+  private static final String REFERENCE = "reference-cluster";
+
   private ProfileWarnings() {}
 
   /** At most one message per job and cause. */
@@ -28,7 +31,7 @@ public final class ProfileWarnings {
     }
     List<String> services = scenario.machinery().services().serviceNames();
     for (String name : scenario.monitoring().namedServices()) {
-      if (!services.isEmpty() && !services.contains(name)) {
+      if (!services.isEmpty() && !services.contains(name) && !scenario.name().equals(REFERENCE)) {
         warnings.add(
             "monitoring profile: the scenario has no service "
                 + name

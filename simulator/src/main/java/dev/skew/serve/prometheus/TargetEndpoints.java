@@ -6,6 +6,9 @@ import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.TargetConfig;
 import dev.skew.observe.telemetry.TargetStatus;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -31,11 +34,15 @@ record TargetEndpoints(Monitoring monitoring, ClockMap clock) {
     String interval = Durations.format(settings.intervalNanos() / NANOS_PER_MILLI);
     String timeout = Durations.format(settings.timeoutNanos() / NANOS_PER_MILLI);
     String address = settings.identity().get("instance");
-    String url = "http://" + address + "/metrics";
+    String probed = settings.identity().get(DiscoveredTarget.PROBED_URL);
+    String path = probed.isEmpty() ? "/metrics" : "/probe";
+    String query =
+        probed.isEmpty() ? "" : "?target=" + URLEncoder.encode(probed, StandardCharsets.UTF_8);
+    String url = "http://" + address + path + query;
     Map<String, String> discovered = target.labels().toMap();
     discovered.remove("instance");
     discovered.put("__address__", address);
-    discovered.put("__metrics_path__", "/metrics");
+    discovered.put("__metrics_path__", path);
     discovered.put("__scheme__", "http");
     discovered.put("__scrape_interval__", interval);
     discovered.put("__scrape_timeout__", timeout);

@@ -5,8 +5,8 @@ import static dev.skew.rehearse.simulation.Footprint.START_SECONDS;
 import static dev.skew.rehearse.simulation.Footprint.distinct;
 
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
@@ -74,8 +74,8 @@ public final class MemoryEstimate {
 
   /** An upper estimate of the labels that the profile adds to a series. */
   private static int extraLabels(Scenario scenario) {
-    return ScrapeJob.all().stream()
-        .map(scenario.monitoring()::job)
+    return DiscoveredTarget.of(scenario).stream()
+        .map(target -> target.settings(scenario.monitoring()))
         .mapToInt(job -> job.labels().size() + job.relabeling().size())
         .max()
         .orElse(0);

@@ -4,7 +4,6 @@ import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.application.Application;
 import dev.skew.world.application.Endpoint;
 import dev.skew.world.application.Kind;
-import dev.skew.world.application.ScheduledJob;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.ServiceGraph;
@@ -36,10 +35,12 @@ final class ServiceSignals {
     Kind kind = graph.application().kindOf(service);
     if (kind instanceof Kind.Ingress ingress) {
       ingress.routes().forEach(route -> all.addRoute(ingress, route));
+    } else if (kind instanceof Kind.Cache) {
+      all.signals.add(Signal.CACHE_LOOKUPS, List.of(service), List.of("hit", "miss"));
     } else if (kind instanceof Kind.Plain) {
       all.addRequests(service);
       all.addCalls(service);
-      all.addBackgroundWork(service);
+      all.addMessages(service);
     }
     return all.signals;
   }
@@ -68,7 +69,7 @@ final class ServiceSignals {
     }
   }
 
-  private void addBackgroundWork(String service) {
+  private void addMessages(String service) {
     application
         .components()
         .forEach(
@@ -77,20 +78,14 @@ final class ServiceSignals {
                   && queue.consumer().equals(service)) {
                 signals.add(Signal.MESSAGE_DURATION, List.of(name), RESULTS);
               }
-              if (name.equals(service)) {
-                List<String> jobs = component.jobs().stream().map(ScheduledJob::name).toList();
-                signals.add(Signal.JOB_RUNS, jobs, RESULTS);
-                signals.add(Signal.JOB_LAST_SUCCESS, jobs);
-                signals.add(Signal.JOB_LAST_DURATION, jobs);
-              }
             });
   }
 
   private void addRoute(Kind.Ingress ingress, Kind.Route route) {
     List<String> backend = List.of(route.to());
     List<String> servers = graph.instancesOf(route.to()).stream().map(NodeId::name).toList();
-    List<String> methods =
-        application.endpointsOf(route.to()).stream().map(Endpoint::method).toList();
+    Set<String> methods = new TreeSet<>(List.of("GET", "POST"));
+    application.endpointsOf(route.to()).forEach(each -> methods.add(each.method()));
     Set<String> statuses = statusesOf(route.to());
     signals.add(Signal.INGRESS_SERVER_RESPONSES, backend, servers, statuses);
     statuses.add("502");
@@ -99,7 +94,7 @@ final class ServiceSignals {
         List.of(ingress.host()),
         List.of(route.path()),
         backend,
-        methods.isEmpty() ? List.of("GET", "POST") : methods,
+        methods,
         statuses);
   }
 

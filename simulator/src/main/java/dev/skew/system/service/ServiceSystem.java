@@ -148,6 +148,16 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   }
 
   @Override
+  public List<String> flagMetrics() {
+    return List.of(
+        "probe_success",
+        "probe_http_ssl",
+        "haproxy_backend_status",
+        "haproxy_server_status",
+        "ingress_server_up");
+  }
+
+  @Override
   public List<String> groupingLabels() {
     return List.of("service", "destination", "layer");
   }

@@ -38,7 +38,9 @@ public enum FileKind {
           "labels",
           "relabel_configs",
           "metric_relabel_configs",
-          "jobs");
+          "jobs",
+          "services",
+          "metrics");
 
   /** Defaults to a scenario, whose reader reports the missing keys. */
   public static FileKind of(String text) {

@@ -80,6 +80,23 @@ class CheckRulesTest {
   }
 
   @Test
+  void aProfileWithOnlyServicesAndMetricsIsRecognized() throws IOException {
+    String rules =
+        rules("a.yml", "{ alert: A, expr: 'time() - exported_at{job=\"shop\"} > 7200' }");
+    Path profile =
+        Files.writeString(
+            directory.resolve("profile.yml"),
+            """
+            services: { web: shop }
+            metrics: [{ name: exported_at, signal: job_last_success, where: { name: export } }]
+            """);
+
+    assertThat(check(rules, profile.toString()).out())
+        .contains("1 of 1")
+        .doesNotContain("no service");
+  }
+
+  @Test
   void generatedProfileMatchesExactlyTheReportedAlerts() throws IOException {
     String rules =
         rules(
