@@ -142,6 +142,17 @@ public enum Model {
     };
   }
 
+  /**
+   * Whether the trace has the log lines of an application: those of a release, of a changed
+   * setting, and of the errors of a release that fails requests.
+   */
+  public boolean hasApplicationLogs() {
+    return switch (this) {
+      case V1, V2 -> false;
+      case V3 -> true;
+    };
+  }
+
   /** Whether drills are scored by the state of the cluster, and run until they are resolved. */
   public boolean scoresOutcomes() {
     return switch (this) {

@@ -43,15 +43,6 @@ final class RecoveryFaults {
           List.of("MemberWithoutLeader"),
           "data-loss",
           "data-directory");
-  private static final FaultClass CERTIFICATE =
-      new FaultClass(
-          143,
-          "certificate",
-          "search the members' logs for TLS errors (kubectl logs)",
-          List.of("EtcdCertificateExpired", "MemberWithoutLeader"),
-          "tls",
-          "cert",
-          "expired-certificate");
 
   private static final Flag<String> FILE =
       new Flag<>(
@@ -149,7 +140,7 @@ final class RecoveryFaults {
                   args -> new ExpireCertificate(args.get(DELAY)))
               .apply(RecoveryFaults::expire)
               .undo(active -> active.nodes().forEach(node -> restoreCertificate(active, node)))
-              .drill(CERTIFICATE),
+              .drill(FaultClass.CERTIFICATE),
           action("renew-certificate", RenewCertificate.class)
               .onAllNodes()
               .with(VALIDITY, RenewCertificate::validity)

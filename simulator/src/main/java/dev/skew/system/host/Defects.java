@@ -7,10 +7,12 @@ import dev.skew.world.fault.NodeFault;
 import dev.skew.world.fault.ServiceFault;
 import dev.skew.world.fault.TimeFault;
 import dev.skew.world.fault.TimeSourceFault;
+import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.host.Defect;
 import dev.skew.world.host.HostFault;
 import dev.skew.world.host.Team;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,8 @@ final class Defects {
   private static final Pattern CPU = words("cpu|processor|throttl|load\\b");
   private static final Pattern TIME =
       words("clock|drift|offset|ppm|skew|ntp|chrony|time source|falseticker|stratum");
+  private static final Pattern LOOKUP =
+      words("dns|resolv|resolution|lookup|nxdomain|unknown.?host|no such host");
   private static final Pattern LEAK = words("memory|oom|rss|leak|descriptor|fds|open files|lsof");
   private static final Pattern SERVICE =
       words(
@@ -59,12 +63,16 @@ final class Defects {
     if (fault instanceof TimeFault.Ntp ntp) {
       return when(ntp.state() == TimeFault.NtpState.WRONG, Defect.TIME_SOURCE);
     }
+    List<FaultClass> classes = FaultTypes.classify(fault);
+    if (classes.contains(FaultClass.DNS)) {
+      return Optional.of(Defect.NAME_SERVER);
+    }
     boolean isService =
         fault instanceof ServiceFault.Slow
             || fault instanceof ServiceFault.Fail
             || fault instanceof ServiceFault.Overload
             || (fault instanceof Fault.Workload load && load.factor() > 1)
-            || FaultTypes.of(fault).isByApplication();
+            || (FaultTypes.of(fault).isByApplication() && !classes.isEmpty());
     return when(isService, Defect.SERVICE)
         .or(() -> when(fault instanceof TimeSourceFault, Defect.TIME_SOURCE))
         .or(() -> when(fault instanceof TimeFault.Drift, Defect.CLOCK))
@@ -86,6 +94,7 @@ final class Defects {
           case NIC -> NIC;
           case CPU -> CPU;
           case CLOCK, TIME_SOURCE -> TIME;
+          case NAME_SERVER -> LOOKUP;
           case LEAK -> LEAK;
           case SERVICE -> SERVICE;
         };
@@ -106,6 +115,7 @@ final class Defects {
     return switch (defect) {
       case SWITCH -> "a switch port on that path is faulty";
       case TIME_SOURCE -> "the upstream time server is faulty";
+      case NAME_SERVER -> "the name servers do not resolve that name";
       case MACHINE -> "the machine has no power";
       case DISK -> "the disk is failing";
       case NIC -> "the network cable is damaged";
@@ -120,6 +130,7 @@ final class Defects {
     return switch (defect) {
       case SWITCH -> "Traffic has been moved to a healthy port.";
       case TIME_SOURCE -> "The time server is correct again. Check that your clocks follow it.";
+      case NAME_SERVER -> "The name resolves again.";
       case MACHINE -> "The power supply has been replaced, and the machine is booting.";
       case DISK -> "The failing disk has been swapped out. No data was lost.";
       case NIC -> "The cable has been replaced.";

@@ -1,49 +1,94 @@
 package dev.skew.system.service;
 
+import dev.skew.world.application.Conditions;
+import dev.skew.world.application.Pool;
 import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.ServiceFault;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceSettings;
+import dev.skew.world.topology.NodeId;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** An active command on the call graph. An operator can withdraw it from single targets. */
+/** An active command on the call graph. An operator can withdraw a setting from single targets. */
 final class GraphChange {
-
   private final ActiveFault<? extends Fault> active;
-  private final UnaryOperator<ServiceGraph> change;
+  private final Predicate<NodeId> instances;
+  private final List<Fault> commands;
+  private final UnaryOperator<Conditions> conditions;
   private final Set<String> withdrawn = new HashSet<>(); // never iterated
 
-  GraphChange(ActiveFault<? extends Fault> active, UnaryOperator<ServiceGraph> change) {
+  /**
+   * @param instances those that get the change
+   * @param commands what {@link ServiceControl} applies
+   */
+  GraphChange(
+      ActiveFault<? extends Fault> active,
+      Predicate<NodeId> instances,
+      List<Fault> commands,
+      UnaryOperator<Conditions> conditions) {
     this.active = active;
-    this.change = change;
+    this.instances = instances;
+    this.commands = commands;
+    this.conditions = conditions;
+  }
+
+  /** The change of a command that {@link ServiceControl} applies. */
+  static GraphChange of(ActiveFault<? extends Fault> active) {
+    return new GraphChange(active, node -> true, List.of(active.fault()), same -> same);
+  }
+
+  static GraphChange ofConditions(
+      ActiveFault<? extends Fault> active, UnaryOperator<Conditions> change) {
+    return new GraphChange(active, node -> true, List.of(), change);
+  }
+
+  /** Applies it until its command ends. */
+  void start() {
+    active.onEnd(active.get(ServiceDeployment.class).change(this));
+  }
+
+  boolean reaches(NodeId instance) {
+    return instances.test(instance);
   }
 
   ServiceGraph apply(ServiceGraph before) {
-    ServiceGraph after = change.apply(before);
+    ServiceGraph after = before.withApplication(each -> each.withConditions(conditions));
+    for (Fault command : commands) {
+      after = ServiceControl.apply(after, command);
+    }
     for (EdgeSettings edge : before.edges()) {
-      after =
-          withdrawn.contains(edge.name().toString())
-              ? after.withEdge(edge.name(), changed -> edge)
-              : after;
+      String name = edge.name().toString();
+      if (withdrawn.contains(name)) {
+        Pool pool = before.application().pools().get(name);
+        after =
+            after
+                .withEdge(edge.name(), changed -> edge)
+                .withApplication(each -> pool == null ? each : each.withPool(name, pool));
+      }
     }
     for (ServiceSettings service : before.services()) {
-      after =
-          withdrawn.contains(service.name())
-              ? after.withService(service.name(), changed -> service)
-              : after;
+      if (withdrawn.contains(service.name())) {
+        after = after.withService(service.name(), changed -> service);
+      }
     }
     return after;
   }
 
   /** Withdraws it from a target, if it changes the setting. It ends with its last target. */
   void withdraw(ServiceSetting setting, String target, ServiceGraph graph) {
-    if (active.fault() instanceof ServiceFault fault && setting.isChangedBy(fault)) {
-      withdrawn.addAll(setting.targets(graph, target));
-      if (withdrawn.containsAll(setting.targets(graph, fault.edge() + fault.service()))) {
+    List<String> own =
+        commands.stream()
+            .filter(setting::isChangedBy)
+            .flatMap(each -> setting.scope().targets(graph, ServiceSetting.targetOf(each)).stream())
+            .toList();
+    if (commands.stream().anyMatch(setting::isChangedBy)) {
+      withdrawn.addAll(target.isEmpty() ? own : List.of(target));
+      if (withdrawn.containsAll(own)) {
         active.end();
       }
     }

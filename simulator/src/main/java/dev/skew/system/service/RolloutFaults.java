@@ -1,58 +1,78 @@
 package dev.skew.system.service;
 
-import static dev.skew.system.service.ServiceFaults.ANY_EDGE;
-import static dev.skew.system.service.ServiceFaults.ANY_SERVICE;
 import static dev.skew.system.service.ServiceFaults.SERVICE;
 
 import dev.skew.kernel.Reason;
+import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.ServiceFault;
 import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.Arguments;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.Verb;
 import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** A defective release of a service, its rollback, and the reset of a setting. */
+/** A release of a service, a change of one of its variables, and their rollback. */
 final class RolloutFaults {
+  /** A change of a deployment, which lasts until it is rolled back. */
+  sealed interface Change extends Fault {
+    String service();
 
-  /** A version that is slower, or fails a fraction of its requests, until it is rolled back. */
-  record Release(String service, Version version, double slowdown, double failFraction)
-      implements Fault {
-    Release {
-      if (!(slowdown >= 1 && slowdown <= 100_000) || (slowdown == 1 && failFraction == 0)) {
-        throw new IllegalArgumentException(
-            "specify --slow with a factor from 1 to 100000, or --fail");
-      }
+    Flaws flaws();
+
+    /** How many instances get it; 0 for all. */
+    int canary();
+  }
+
+  record Release(String service, Version version, Flaws flaws, int canary) implements Change {
+    /** Whether it has the same effect as {@code slow} and {@code fail} on its service. */
+    boolean isUniform() {
+      return flaws.isUniform() && canary == 0;
     }
   }
 
-  record Rollback(String service) implements Fault {
+  record Configure(String service, String variable, String value, Flaws flaws, int canary)
+      implements Change {
+    boolean isHarmless() {
+      return flaws.isHarmless() && !ServiceEnvironment.isSettingName(variable);
+    }
+  }
+
+  /**
+   * @param last how many of the latest changes it withdraws; 0 for all
+   * @param releases whether it withdraws only releases
+   * @param variable the only variable whose changes it withdraws; empty for no such limit
+   */
+  record Rollback(String service, int last, boolean releases, String variable) implements Fault {
+    Rollback {
+      if (releases && !variable.isEmpty()) {
+        throw new IllegalArgumentException("specify either --releases or --variable");
+      }
+    }
+
+    boolean covers(Change change) {
+      return change instanceof Configure setting
+          ? !releases && (variable.isEmpty() || variable.equals(setting.variable()))
+          : variable.isEmpty();
+    }
+
     @Override
     public boolean isRemedy() {
       return true;
     }
   }
 
-  record Reset(ServiceSetting setting, String service, String edge) implements Fault {
-    Reset {
-      if ((!edge.isEmpty() && setting.scope() != ServiceSetting.Scope.EDGE)
-          || (!service.isEmpty() && setting.scope() != ServiceSetting.Scope.SERVICE)) {
-        throw new IllegalArgumentException(
-            setting.label() + " is not a setting of " + (edge.isEmpty() ? "a service" : "an edge"));
-      }
-    }
-
-    @Override
-    public boolean isRemedy() {
-      return true;
-    }
-  }
-
+  private static final String NAME = "[A-Za-z_][A-Za-z0-9_]{0,99}";
   private static final Flag<Version> VERSION =
       new Flag<>(
           "version",
@@ -61,108 +81,222 @@ final class RolloutFaults {
           Version::toString,
           null,
           "version of the release, such as v1.1.0");
-  private static final Flag<Double> SLOW = Flag.number("slow", 1.0, "processing time multiplier");
-  private static final Flag<Double> FAIL =
-      Flag.probability("fail", 0.0, "fraction of requests that fail");
-  private static final Flag<ServiceSetting> SETTING =
-      Flag.choice("setting", ServiceSetting.values(), null, "setting to restore");
+  private static final Flag<String> SET =
+      new Flag<>(
+          "set",
+          "NAME=VALUE",
+          text -> matching(text, NAME + "=.+", "a variable and a value such as DB_HOST=db-old"),
+          ServiceFlags::quoted,
+          null,
+          "environment variable and its new value");
+  private static final Flag<Integer> CANARY =
+      ServiceFlags.optionalCount("canary", "number of instances that get it (default: all)");
+  private static final Flag<Integer> LAST =
+      ServiceFlags.optionalCount("last", "number of changes, from the latest back (default: all)");
+  private static final Flag<Boolean> RELEASES = Flag.toggle("releases", "withdraw only releases");
+  private static final Flag<String> VARIABLE =
+      new Flag<>(
+          "variable",
+          "NAME",
+          text -> matching(text, NAME, "the name of a variable such as DB_HOST"),
+          text -> text,
+          "",
+          "withdraw only the changes of this variable");
 
   static final List<FaultType<?>> ALL =
       List.of(
-          FaultType.of("service", "release", Release.class)
-              .withoutNodes()
-              .with(SERVICE, Release::service)
-              .with(VERSION, Release::version)
-              .with(SLOW, Release::slowdown)
-              .with(FAIL, Release::failFraction)
+          change("release", Release.class, verb -> verb.with(VERSION, Release::version))
               .make(
-                  "roll out a version that is slow or fails requests",
+                  "roll out a version, which may have defects",
                   args ->
                       new Release(
-                          args.get(SERVICE), args.get(VERSION), args.get(SLOW), args.get(FAIL)))
-              .validate((release, scope) -> check(release.service(), "", scope))
+                          args.get(SERVICE), args.get(VERSION), Flaws.read(args), args.get(CANARY)))
+              .validate(RolloutFaults::validate)
               .locatedAt(Release::service)
               .apply(RolloutFaults::release)
-              .undo(RolloutFaults::updateVersion)
               .byApplication()
-              .drill(
-                  FaultClass.SLOW_SERVICE,
-                  FaultClass.VERSIONS,
-                  FaultClass.RETRY_STORM,
-                  FaultClass.OVERLOAD)
-              .drillIf(
-                  release -> release.failFraction() > 0,
-                  FaultClass.FAILING_SERVICE,
-                  FaultClass.VERSIONS,
-                  FaultClass.RETRY_STORM),
+              .drill(ServiceFaultClasses.RELEASE, FaultClass.VERSIONS)
+              .drillBy(RolloutFaults::classifyRelease),
+          change(
+                  "configure",
+                  Configure.class,
+                  verb -> verb.with(SET, each -> each.variable() + "=" + each.value()))
+              .make("roll out a variable, which may cause defects", RolloutFaults::readConfigure)
+              .validate(RolloutFaults::validate)
+              .locatedAt(Configure::service)
+              .apply(RolloutFaults::configure)
+              .byApplication()
+              .drill(ServiceFaultClasses.SETTING)
+              .drillBy(RolloutFaults::classifySetting),
           FaultType.of("service", "rollback", Rollback.class)
               .withoutNodes()
               .atOnce()
               .with(SERVICE, Rollback::service)
+              .with(LAST, Rollback::last)
+              .with(RELEASES, Rollback::releases)
+              .with(VARIABLE, Rollback::variable)
               .make(
-                  "withdraw the defective releases of a service",
-                  args -> new Rollback(args.get(SERVICE)))
-              .validate((rollback, scope) -> check(rollback.service(), "", scope))
-              .apply(
-                  active -> releases(active, active.fault().service()).forEach(ActiveFault::end)),
-          FaultType.of("service", "reset", Reset.class)
-              .withoutNodes()
-              .atOnce()
-              .with(SETTING, Reset::setting)
-              .with(ANY_SERVICE, Reset::service)
-              .with(ANY_EDGE, Reset::edge)
-              .make(
-                  "restore the configured value of a setting",
-                  args -> new Reset(args.get(SETTING), args.get(ANY_SERVICE), args.get(ANY_EDGE)))
-              .validate((reset, scope) -> check(reset.service(), reset.edge(), scope))
+                  "withdraw the releases and variables that were rolled out to a service",
+                  args ->
+                      new Rollback(
+                          args.get(SERVICE),
+                          args.get(LAST),
+                          args.get(RELEASES),
+                          args.get(VARIABLE)))
+              .validate(
+                  (rollback, scope) ->
+                      ServiceScope.validate(scope, each -> each.checkOwned(rollback.service())))
               .apply(
                   active ->
-                      active
-                          .get(ServiceDeployment.class)
-                          .reset(
-                              active.fault().setting(),
-                              active.fault().service() + active.fault().edge())));
+                      active.get(ServiceDeployment.class).rollouts().rollBack(active.fault())));
 
   private RolloutFaults() {}
 
-  private static Optional<Reason> check(String service, String edge, FaultScope scope) {
-    return ServiceFaults.checkNames(new ServiceFault.Slow(service, 1), scope)
-        .or(() -> ServiceFaults.checkNames(new ServiceFault.Retries(edge, 0), scope));
+  private static <F extends Change> Verb.Builder<F> change(
+      String name, Class<F> type, UnaryOperator<Verb.Builder<F>> subject) {
+    Verb.Builder<F> verb =
+        FaultType.of("service", name, type).withoutNodes().with(SERVICE, Change::service);
+    return Flaws.declare(subject.apply(verb), Change::flaws).with(CANARY, Change::canary);
   }
 
-  private static List<ActiveFault<Release>> releases(ActiveFault<?> active, String service) {
-    return active.active(Release.class).stream()
-        .filter(each -> each.fault().service().equals(service))
-        .toList();
+  private static String matching(String text, String pattern, String expected) {
+    if (!ServiceFlags.text(text).matches(pattern)) {
+      throw new IllegalArgumentException("must be " + expected + ", got " + text);
+    }
+    return text;
+  }
+
+  private static Configure readConfigure(Arguments args) {
+    String[] parts = args.get(SET).split("=", 2);
+    return new Configure(args.get(SERVICE), parts[0], parts[1], Flaws.read(args), args.get(CANARY));
+  }
+
+  private static Optional<Reason> validate(Change change, FaultScope scope) {
+    return ServiceScope.validate(
+        scope,
+        services ->
+            services
+                .checkOwned(change.service())
+                .or(() -> checkCanary(change, services.graph()))
+                .or(() -> change.flaws().check(change.service(), services))
+                .or(
+                    () ->
+                        change instanceof Configure setting
+                            ? checkVariable(setting, services.graph())
+                            : Optional.empty()));
+  }
+
+  private static Optional<Reason> checkCanary(Change change, ServiceGraph graph) {
+    int instances = graph.instancesOf(change.service()).size();
+    return change.canary() > instances
+        ? Optional.of(ServiceRefusal.CANARY_TOO_LARGE.with(change.service(), instances))
+        : Optional.empty();
+  }
+
+  /** Without a defect, a name such as {@code BILING_TIMEOUT} is taken for a misspelled setting. */
+  private static Optional<Reason> checkVariable(Configure change, ServiceGraph graph) {
+    ServiceEnvironment environment = new ServiceEnvironment(graph, graph, change.service());
+    try {
+      boolean isRead = !environment.settings(change.variable(), change.value()).isEmpty();
+      return isRead || change.isHarmless() || !change.flaws().isHarmless()
+          ? Optional.empty()
+          : Refusal.ifUnknown(
+              "variable", change.variable(), List.copyOf(environment.values().keySet()));
+    } catch (IllegalArgumentException e) {
+      return Optional.of(
+          ServiceRefusal.INVALID_SETTING_VALUE.with(
+              change.variable(), String.valueOf(e.getMessage())));
+    }
+  }
+
+  /** Callers can be made to tolerate a uniform release; any other defect must be withdrawn. */
+  private static List<FaultClass> classifyRelease(Release release) {
+    if (release.flaws().isHarmless()) {
+      return List.of();
+    }
+    if (!release.isUniform()) {
+      return concat(
+          List.of(ServiceFaultClasses.RELEASE, FaultClass.VERSIONS), release.flaws().symptoms());
+    }
+    return concat(
+        release.flaws().failShare() > 0
+            ? List.of(FaultClass.FAILING_SERVICE, FaultClass.VERSIONS, FaultClass.RETRY_STORM)
+            : List.of(
+                FaultClass.SLOW_SERVICE,
+                FaultClass.VERSIONS,
+                FaultClass.RETRY_STORM,
+                FaultClass.OVERLOAD),
+        List.of(ServiceFaultClasses.RELEASE));
+  }
+
+  private static List<FaultClass> classifySetting(Configure change) {
+    return change.isHarmless()
+        ? List.of()
+        : concat(List.of(ServiceFaultClasses.SETTING), change.flaws().symptoms());
+  }
+
+  private static List<FaultClass> concat(List<FaultClass> first, List<FaultClass> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   private static void release(ActiveFault<Release> active) {
-    active.onEnd(
-        active
-            .get(ServiceDeployment.class)
-            .change(new GraphChange(active, graph -> degrade(graph, active.fault()))));
-    updateVersion(active);
+    Release release = active.fault();
+    if (release.isUniform() && !active.get(Cluster.class).scenario().model().hasApplicationLogs()) {
+      rollOut(active, new GraphChange(active, node -> true, asFaults(release), same -> same));
+    } else {
+      rollOut(active, graphChange(active, List.of()));
+    }
   }
 
-  private static ServiceGraph degrade(ServiceGraph graph, Release release) {
-    ServiceGraph slow =
-        ServiceControl.slow(graph, new ServiceFault.Slow(release.service(), release.slowdown()));
-    return release.failFraction() == 0
-        ? slow
-        : ServiceControl.fail(
-            slow,
-            new ServiceFault.Fail(
-                release.service(), release.failFraction(), ServiceFault.FailureKind.ERROR));
+  private static List<Fault> asFaults(Release release) {
+    Fault slow = new ServiceFault.Slow(release.service(), release.flaws().slowdown());
+    double share = release.flaws().failShare();
+    return share == 0
+        ? List.of(slow)
+        : List.of(
+            slow, new ServiceFault.Fail(release.service(), share, ServiceFault.FailureKind.ERROR));
   }
 
-  private static void updateVersion(ActiveFault<Release> active) {
+  private static void configure(ActiveFault<Configure> active) {
+    Configure change = active.fault();
     ServiceDeployment services = active.get(ServiceDeployment.class);
-    String service = active.fault().service();
-    List<ActiveFault<Release>> releases = releases(active, service);
-    services.rollOut(
-        service,
-        releases.isEmpty()
-            ? services.firstVersion(service)
-            : releases.get(releases.size() - 1).fault().version());
+    List<Fault> settings =
+        services.environment(change.service()).settings(change.variable(), change.value());
+    rollOut(active, graphChange(active, settings));
+    // The new value replaces the one that caused a defect, on the instances that get it.
+    for (ActiveFault<Configure> other : active.active(Configure.class)) {
+      if (!other.equals(active) && replaces(change, other.fault())) {
+        other.end();
+      }
+    }
+  }
+
+  private static boolean replaces(Configure change, Configure earlier) {
+    return earlier.service().equals(change.service())
+        && earlier.variable().equals(change.variable())
+        && !earlier.isHarmless()
+        && (change.canary() == 0 || (earlier.canary() > 0 && earlier.canary() <= change.canary()));
+  }
+
+  private static GraphChange graphChange(
+      ActiveFault<? extends Change> active, List<Fault> settings) {
+    Change change = active.fault();
+    List<NodeId> instances = active.get(ServiceDeployment.class).rollouts().instancesOf(change);
+    return new GraphChange(
+        active,
+        node -> change.canary() == 0 || instances.contains(node),
+        settings,
+        conditions -> change.flaws().addTo(conditions, instances));
+  }
+
+  private static void rollOut(ActiveFault<? extends Change> active, GraphChange change) {
+    ServiceDeployment services = active.get(ServiceDeployment.class);
+    services.rollouts().add(active);
+    Runnable revert = services.change(change);
+    active.onEnd(
+        () -> {
+          services.rollouts().remove(active);
+          revert.run();
+        });
   }
 }

@@ -1,5 +1,8 @@
 package dev.skew.system.service;
 
+import dev.skew.world.application.Kind;
+import dev.skew.world.application.Pool;
+import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.ServiceFault;
 import dev.skew.world.service.Backoff;
 import dev.skew.world.service.CircuitBreaker;
@@ -13,45 +16,55 @@ import dev.skew.world.service.Status;
 import dev.skew.world.service.Trouble;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * The control plane, which applies faults and operator actions to a call graph. Each is a pure
  * transformation, so it leaves no state behind when it ends.
  */
-final class ServiceControl {
+record ServiceControl(ServiceGraph graph) implements ServiceFault.Handler<ServiceGraph> {
 
-  private ServiceControl() {}
+  /** The graph after a {@link ServiceFault} or a change of a pool. */
+  static ServiceGraph apply(ServiceGraph graph, Fault command) {
+    ServiceControl control = new ServiceControl(graph);
+    return command instanceof SettingFaults.PoolSize pool
+        ? control.onPoolSize(pool)
+        : ((ServiceFault) command).acceptService(control);
+  }
 
-  private static ServiceGraph onServices(
-      ServiceGraph graph, String name, UnaryOperator<ServiceSettings> change) {
+  private ServiceGraph onPoolSize(SettingFaults.PoolSize action) {
+    Pool old = graph.application().pools().getOrDefault(action.edge(), Pool.DEFAULT);
+    Pool pool =
+        new Pool(action.size(), action.maxWait().isZero() ? old.maxWait() : action.maxWait());
+    return graph.withApplication(application -> application.withPool(action.edge(), pool));
+  }
+
+  private ServiceGraph onServices(String name, UnaryOperator<ServiceSettings> change) {
     ServiceGraph changed = graph;
-    for (ServiceSettings service : graph.services()) {
-      if (name.isEmpty() || service.name().equals(name)) {
-        changed = changed.withService(service.name(), change);
-      }
+    for (String service : ServiceSetting.Scope.SERVICE.targets(graph, name)) {
+      changed = changed.withService(service, change);
     }
     return changed;
   }
 
-  private static ServiceGraph onDegradation(
-      ServiceGraph graph, String name, UnaryOperator<Trouble> change) {
-    return onServices(graph, name, service -> service.withTrouble(change.apply(service.trouble())));
+  private ServiceGraph onDegradation(String name, UnaryOperator<Trouble> change) {
+    return onServices(name, service -> service.withTrouble(change.apply(service.trouble())));
   }
 
-  private static ServiceGraph onEdges(
-      ServiceGraph graph, String name, UnaryOperator<EdgeSettings> change) {
+  private ServiceGraph onEdges(String name, UnaryOperator<EdgeSettings> change) {
     ServiceGraph changed = graph;
+    List<String> selected = ServiceSetting.Scope.EDGE.targets(graph, name);
     for (EdgeSettings edge : graph.edges()) {
-      if (name.isEmpty() || edge.name().toString().equals(name)) {
+      if (selected.contains(edge.name().toString())) {
         changed = changed.withEdge(edge.name(), change);
       }
     }
     return changed;
   }
 
-  static ServiceGraph slow(ServiceGraph graph, ServiceFault.Slow fault) {
+  @Override
+  public ServiceGraph onSlow(ServiceFault.Slow fault) {
     return onDegradation(
-        graph,
         fault.service(),
         old ->
             new Trouble(
@@ -61,17 +74,17 @@ final class ServiceControl {
                 old.extraPerSecond()));
   }
 
-  static ServiceGraph fail(ServiceGraph graph, ServiceFault.Fail fault) {
+  @Override
+  public ServiceGraph onFail(ServiceFault.Fail fault) {
     Status status = fault.as() == ServiceFault.FailureKind.INVALID ? Status.INVALID : Status.ERROR;
     return onDegradation(
-        graph,
         fault.service(),
         old -> new Trouble(old.slowness(), fault.share(), status, old.extraPerSecond()));
   }
 
-  static ServiceGraph overload(ServiceGraph graph, ServiceFault.Overload fault) {
+  @Override
+  public ServiceGraph onOverload(ServiceFault.Overload fault) {
     return onDegradation(
-        graph,
         fault.service(),
         old ->
             new Trouble(
@@ -81,19 +94,20 @@ final class ServiceControl {
                 old.extraPerSecond() + fault.perSecond()));
   }
 
-  static ServiceGraph breaker(ServiceGraph graph, ServiceFault.Breaker action) {
+  @Override
+  public ServiceGraph onBreaker(ServiceFault.Breaker action) {
     CircuitBreaker.Mode mode =
         switch (action.state()) {
           case OPEN -> CircuitBreaker.Mode.FORCED_OPEN;
           case CLOSED -> CircuitBreaker.Mode.DISABLED;
           case AUTO -> CircuitBreaker.Mode.AUTO;
         };
-    return onEdges(graph, action.edge(), edge -> edge.withBreaker(edge.breaker().withMode(mode)));
+    return onEdges(action.edge(), edge -> edge.withBreaker(edge.breaker().withMode(mode)));
   }
 
-  static ServiceGraph retries(ServiceGraph graph, ServiceFault.Retries action) {
+  @Override
+  public ServiceGraph onRetries(ServiceFault.Retries action) {
     return onEdges(
-        graph,
         action.edge(),
         edge -> {
           Backoff old = edge.retry();
@@ -102,9 +116,9 @@ final class ServiceControl {
         });
   }
 
-  static ServiceGraph budget(ServiceGraph graph, ServiceFault.Budget action) {
+  @Override
+  public ServiceGraph onBudget(ServiceFault.Budget action) {
     return onEdges(
-        graph,
         action.edge(),
         edge ->
             edge.withBudget(
@@ -112,29 +126,29 @@ final class ServiceControl {
                     true, action.share(), action.minPerSecond(), edge.budget().ttlNanos())));
   }
 
-  static ServiceGraph timeout(ServiceGraph graph, ServiceFault.Timeout action) {
+  @Override
+  public ServiceGraph onTimeout(ServiceFault.Timeout action) {
     long nanos = action.to().isZero() ? EdgeSettings.NO_TIMEOUT_NANOS : action.to().toNanos();
-    return onEdges(graph, action.edge(), edge -> edge.withTimeout(nanos));
+    return onEdges(action.edge(), edge -> edge.withTimeout(nanos));
   }
 
-  static ServiceGraph scaleTimeout(ServiceGraph graph, ServiceFault.Patience action) {
+  @Override
+  public ServiceGraph onPatience(ServiceFault.Patience action) {
     return onEdges(
-        graph,
-        action.edge(),
-        edge -> edge.withTimeout((long) (edge.timeoutNanos() * action.factor())));
+        action.edge(), edge -> edge.withTimeout((long) (edge.timeoutNanos() * action.factor())));
   }
 
   /** Edges lead to later services, so iterating in reverse sets downstream timeouts first. */
-  static ServiceGraph timeoutBudget(ServiceGraph graph, ServiceFault.TimeoutBudget action) {
+  @Override
+  public ServiceGraph onTimeoutBudget(ServiceFault.TimeoutBudget action) {
     ServiceGraph changed = graph;
+    List<String> selected = ServiceSetting.Scope.EDGE.targets(graph, action.edge());
     List<ServiceSettings> services = graph.services();
     for (int i = services.size() - 1; i >= 0; i--) {
       String callee = services.get(i).name();
-      long downstreamNanos =
-          changed.edgesFrom(callee).stream().mapToLong(EdgeSettings::timeoutNanos).sum();
+      long downstreamNanos = downstreamNanos(changed, callee);
       for (EdgeSettings edge : changed.edges()) {
-        boolean isSelected =
-            action.edge().isEmpty() || edge.name().toString().equals(action.edge());
+        boolean isSelected = selected.contains(edge.name().toString());
         if (isSelected && downstreamNanos > 0 && edge.name().to().equals(callee)) {
           long total = (long) (downstreamNanos * (1 + action.margin()));
           changed = changed.withEdge(edge.name(), each -> each.withTimeout(total));
@@ -144,13 +158,25 @@ final class ServiceControl {
     return changed;
   }
 
-  static ServiceGraph deadlines(ServiceGraph graph, ServiceFault.Deadlines action) {
+  /** An ingress calls one backend for a request, and a queue answers before it delivers. */
+  private static long downstreamNanos(ServiceGraph graph, String service) {
+    LongStream timeouts = graph.edgesFrom(service).stream().mapToLong(EdgeSettings::timeoutNanos);
+    Kind kind = graph.application().kindOf(service);
+    if (kind instanceof Kind.Ingress) {
+      return timeouts.max().orElse(0);
+    }
+    return kind instanceof Kind.Plain ? timeouts.sum() : 0;
+  }
+
+  @Override
+  public ServiceGraph onDeadlines(ServiceFault.Deadlines action) {
     return graph.withPropagation(
         new ServiceGraph.Propagation(
             action.state() == ServiceFault.Switch.ON, graph.propagation().cancellation()));
   }
 
-  static ServiceGraph shed(ServiceGraph graph, ServiceFault.Shed action) {
+  @Override
+  public ServiceGraph onShed(ServiceFault.Shed action) {
     LoadShedding.Policy policy =
         switch (action.by()) {
           case NONE -> LoadShedding.Policy.NONE;
@@ -159,7 +185,6 @@ final class ServiceControl {
           case NON_CRITICAL -> LoadShedding.Policy.NON_CRITICAL;
         };
     return onServices(
-        graph,
         action.service(),
         service ->
             service.withShedding(
@@ -170,11 +195,13 @@ final class ServiceControl {
                     service.shedding().intervalNanos())));
   }
 
-  static ServiceGraph admit(ServiceGraph graph, ServiceFault.Admit action) {
+  @Override
+  public ServiceGraph onAdmit(ServiceFault.Admit action) {
     return graph.withAdmitted(action.share());
   }
 
-  static ServiceGraph cache(ServiceGraph graph, ServiceFault.Cache action) {
+  @Override
+  public ServiceGraph onCache(ServiceFault.Cache action) {
     ReadCache.Mode mode =
         switch (action.mode()) {
           case OFF -> ReadCache.Mode.OFF;
@@ -182,7 +209,6 @@ final class ServiceControl {
           case STALE -> ReadCache.Mode.SERVE_STALE;
         };
     return onEdges(
-        graph,
         action.edge(),
         edge ->
             edge.withCache(
@@ -193,9 +219,9 @@ final class ServiceControl {
                     action.onError() == ServiceFault.OnError.DELETE)));
   }
 
-  static ServiceGraph idempotency(ServiceGraph graph, ServiceFault.Idempotency action) {
+  @Override
+  public ServiceGraph onIdempotency(ServiceFault.Idempotency action) {
     return onServices(
-        graph,
         action.service(),
         service -> service.withIdempotency(action.state() == ServiceFault.Switch.ON));
   }

@@ -28,8 +28,8 @@ import dev.skew.world.network.Latency;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.service.ServiceEvent;
 import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.service.ServiceInput;
 import dev.skew.world.topology.NodeId;
-import dev.skew.world.version.Version;
 import dev.skew.world.workload.History;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,12 +45,15 @@ final class ServiceDeployment extends Deployment implements SignalSource {
   private final ServiceGraph graph;
   private final ServiceObservation services;
   private final List<GraphChange> changes = new ArrayList<>();
-  private final Map<String, List<Version>> versions = new HashMap<>(); // never iterated
+  private final ServiceRollouts rollouts;
+  private final PoisonMessages poison;
 
   ServiceDeployment(ServiceSystem system, Cluster cluster) {
     super(system, cluster);
     graph = ServicePlan.graph(cluster.scenario());
     services = new ServiceObservation(graph, cluster);
+    rollouts = new ServiceRollouts(graph, cluster);
+    poison = new PoisonMessages(cluster);
   }
 
   /** Applies a change on top of earlier ones, and returns an action that reverts it. */
@@ -80,43 +83,52 @@ final class ServiceDeployment extends Deployment implements SignalSource {
         : Optional.of(new ServiceTraffic(services, cluster));
   }
 
+  /** The call graph with all changes, including those that only a canary has. */
   ServiceGraph current() {
+    return changedBy(changes);
+  }
+
+  private ServiceGraph changedBy(List<GraphChange> some) {
     ServiceGraph changed = graph;
-    for (GraphChange change : changes) {
+    for (GraphChange change : some) {
       changed = change.apply(changed);
     }
     return changed;
   }
 
-  /** The first version of a service and that of each rollout; empty before the first rollout. */
-  List<Version> versions(String service) {
-    return List.copyOf(versions.getOrDefault(service, List.of()));
+  ServiceEnvironment environment(String service) {
+    return new ServiceEnvironment(graph, current(), service);
   }
 
-  Version firstVersion(String service) {
-    return cluster
-        .scenario()
-        .topology()
-        .nodes()
-        .get(graph.instancesOf(service).get(0).index())
-        .version();
+  ServiceRollouts rollouts() {
+    return rollouts;
   }
 
-  void rollOut(String service, Version version) {
-    List<Version> history =
-        versions.computeIfAbsent(service, name -> new ArrayList<>(List.of(firstVersion(name))));
-    if (!history.get(history.size() - 1).equals(version)) {
-      history.add(version);
+  PoisonMessages poison() {
+    return poison;
+  }
+
+  /** Acts on the data of all instances of a cache or a queue. */
+  void intervene(String service, ServiceInput.Intervention action) {
+    for (NodeId node : graph.instancesOf(service)) {
+      software(node).intervene(action, cluster.isUp(node));
     }
-    graph
-        .instancesOf(service)
-        .forEach(node -> ((ServiceSoftware) cluster.software(node)).install(version));
   }
 
+  ServiceSoftware software(NodeId node) {
+    return (ServiceSoftware) cluster.software(node);
+  }
+
+  /** Gives each instance its configuration and its version. */
   private void configure() {
-    ServiceGraph changed = current().withCordoned(cluster.cordoned());
+    Map<List<GraphChange>, ServiceGraph> graphs = new HashMap<>(); // never iterated
     for (NodeId node : members()) {
-      ((ServiceSoftware) cluster.software(node)).configure(changed, cluster.isUp(node));
+      ServiceGraph changed =
+          graphs.computeIfAbsent(
+              changes.stream().filter(each -> each.reaches(node)).toList(),
+              own -> changedBy(own).withCordoned(cluster.cordoned()));
+      software(node).configure(changed, cluster.isUp(node));
+      rollouts.onConfigured(node, changed);
     }
   }
 
@@ -152,9 +164,8 @@ final class ServiceDeployment extends Deployment implements SignalSource {
   public void collect(Cluster.Host host, MachineClock clock, SignalSink sink) {
     if (host.handle().process() instanceof ServiceServer server) {
       server.node().collect(clock.virtualNanos(), sink);
-      Version initial = cluster.scenario().topology().nodes().get(host.id().index()).version();
-      sink.value(
-          Signal.BUILD_INFO, List.of(server.deployedVersion().orElse(initial).toString()), 1);
+      sink.value(Signal.BUILD_INFO, List.of(rollouts.versionOf(host.id()).toString()), 1);
+      sink.value(Signal.CONFIG_REVISION, List.of(), rollouts.configRevisionOf(host.id()));
     }
   }
 

@@ -2,9 +2,13 @@ package dev.skew.system.service;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.world.application.Pool;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.ServiceFault;
 import dev.skew.world.fault.grammar.ChaosLine;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.service.EdgeName;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.LoadShedding;
@@ -16,11 +20,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one service as the environment variables of its deployment. */
-record ServiceEnvironment(ServiceDeployment deployment, String service) {
+record ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String service) {
+  private static final Pattern SETTING_NAME =
+      Pattern.compile(
+          "(.*_)?(TIMEOUT|RETRIES|RETRY_BUDGET|CIRCUIT_BREAKER|CACHE|CACHE_ON_ERROR|POOL_SIZE|POOL_WAIT)"
+              + "|LOAD_SHEDDING(_LIMIT)?|IDEMPOTENCY|ADMIT|DEADLINE_PROPAGATION");
 
   /**
    * One variable.
@@ -48,18 +58,48 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
   Map<String, String> values() {
     Map<String, String> values = new LinkedHashMap<>();
     variables()
-        .forEach(
-            each ->
-                values.put(each.prefix() + each.name(), each.read().apply(deployment.current())));
+        .forEach(each -> values.put(each.prefix() + each.name(), each.read().apply(current)));
     return values;
   }
 
-  /** A name without the prefix of a callee sets the variable for all callees. */
+  /** Whether a name has the form of a variable that some service could read. */
+  static boolean isSettingName(String name) {
+    return SETTING_NAME.matcher(name).matches();
+  }
+
+  /**
+   * The commands that give a variable a value; none if the service does not read it.
+   *
+   * @throws IllegalArgumentException if the value is invalid
+   */
+  List<Fault> settings(String name, String value) {
+    List<Fault> settings = new ArrayList<>();
+    for (Variable each : named(name)) {
+      try {
+        FaultGrammar.parse(each.target().addTo(each.command().apply(value)))
+            .steps()
+            .forEach(step -> settings.add(step.command().fault()));
+      } catch (FaultSyntaxException e) {
+        throw new IllegalArgumentException(e.mistakes().get(0).message(), e);
+      }
+    }
+    return settings;
+  }
+
+  boolean reads(String name) {
+    return !named(name).isEmpty();
+  }
+
+  /** A name without the prefix of a callee stands for the variable of all callees. */
+  private List<Variable> named(String name) {
+    return variables().stream()
+        .filter(each -> name.equals(each.name()) || name.equals(each.prefix() + each.name()))
+        .toList();
+  }
+
+  /** The command lines with which kubectl sets a variable, or restores it if the value is null. */
   List<String> commands(String name, @Nullable String value) {
-    List<Variable> matching =
-        variables().stream()
-            .filter(each -> name.equals(each.name()) || name.equals(each.prefix() + each.name()))
-            .toList();
+    List<Variable> matching = named(name);
     if (matching.isEmpty()) {
       throw new IllegalArgumentException(
           "%s does not read %s; it reads %s"
@@ -73,9 +113,9 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
     String reset =
         variable
             .target()
-            .addTo(chaos(RolloutFaults.Reset.class).with("setting", variable.setting()));
-    String configured = variable.read().apply(deployment.configured());
-    String wanted = value == null ? configured : value;
+            .addTo(chaos(SettingFaults.Reset.class).with("setting", variable.setting()));
+    String original = variable.read().apply(configured);
+    String wanted = value == null ? original : value;
     boolean othersAreUnchanged =
         variables().stream()
             .filter(
@@ -83,19 +123,19 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
                     each.setting() == variable.setting()
                         && each.target().equals(variable.target())
                         && !each.name().equals(variable.name()))
-            .allMatch(
-                each ->
-                    each.read()
-                        .apply(deployment.current())
-                        .equals(each.read().apply(deployment.configured())));
-    return wanted.equals(configured) && othersAreUnchanged
+            .allMatch(each -> each.read().apply(current).equals(each.read().apply(configured)));
+    return wanted.equals(original) && (othersAreUnchanged || removesPool(variable, wanted))
         ? List.of(reset)
         : List.of(reset, variable.target().addTo(variable.command().apply(wanted)));
   }
 
+  private static boolean removesPool(Variable variable, String value) {
+    return variable.setting() == ServiceSetting.POOL && value.equals("none");
+  }
+
   private List<Variable> variables() {
     List<Variable> all = new ArrayList<>(serviceVariables());
-    if (deployment.configured().entry().equals(service)) {
+    if (configured.entry().equals(service)) {
       all.add(
           new Variable(
               "",
@@ -113,10 +153,10 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
               graph -> onOff(graph.propagation().deadlines()),
               value -> chaos(ServiceFault.Deadlines.class).with("state", value)));
     }
-    deployment
-        .configured()
-        .edgesFrom(service)
-        .forEach(edge -> all.addAll(edgeVariables(edge.name())));
+    for (EdgeSettings edge : configured.edgesFrom(service)) {
+      all.addAll(edgeVariables(edge.name()));
+      all.addAll(poolVariables(edge.name()));
+    }
     return all;
   }
 
@@ -124,7 +164,7 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
     Target target = new Target("service", service);
     Function<ServiceGraph, ServiceSettings> settings =
         graph -> graph.serviceOf(graph.instancesOf(service).get(0));
-    LoadShedding now = settings.apply(deployment.current()).shedding();
+    LoadShedding now = settings.apply(current).shedding();
     return List.of(
         new Variable(
             "",
@@ -150,7 +190,7 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
   }
 
   private List<Variable> edgeVariables(EdgeName name) {
-    String prefix = name.to().toUpperCase(Locale.ROOT).replace('-', '_') + "_";
+    String prefix = prefix(name);
     Target target = new Target("edge", name.toString());
     Function<ServiceGraph, EdgeSettings> edge =
         graph ->
@@ -158,7 +198,7 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-    EdgeSettings now = edge.apply(deployment.current());
+    EdgeSettings now = edge.apply(current);
     return List.of(
         new Variable(
             prefix,
@@ -208,6 +248,36 @@ record ServiceEnvironment(ServiceDeployment deployment, String service) {
             edge.andThen(ServiceEnvironment::onError),
             value ->
                 chaos(ServiceFault.Cache.class).with("mode", cache(now)).with("on-error", value)));
+  }
+
+  private List<Variable> poolVariables(EdgeName name) {
+    Function<ServiceGraph, Optional<Pool>> pool =
+        graph -> Optional.ofNullable(graph.application().pools().get(name.toString()));
+    Pool now = pool.apply(current).orElse(null);
+    if (now == null) {
+      return List.of();
+    }
+    Target target = new Target("edge", name.toString());
+    ChaosLine command = chaos(SettingFaults.PoolSize.class);
+    return List.of(
+        new Variable(
+            prefix(name),
+            "POOL_SIZE",
+            ServiceSetting.POOL,
+            target,
+            pool.andThen(each -> each.map(own -> String.valueOf(own.size())).orElse("none")),
+            value -> command.with("size", value).with("wait", now.maxWait())),
+        new Variable(
+            prefix(name),
+            "POOL_WAIT",
+            ServiceSetting.POOL,
+            target,
+            pool.andThen(each -> Quantities.duration(each.orElse(Pool.DEFAULT).maxWait())),
+            value -> command.with("size", now.size()).with("wait", value)));
+  }
+
+  private static String prefix(EdgeName edge) {
+    return edge.to().toUpperCase(Locale.ROOT).replace('-', '_') + "_";
   }
 
   private static String onOff(boolean isOn) {

@@ -1,10 +1,9 @@
 package dev.skew.system.service;
 
 import dev.skew.kernel.Reason;
-import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.world.application.Kind;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Quantities;
-import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.ServiceFault;
 import dev.skew.world.fault.ServiceFault.Admit;
 import dev.skew.world.fault.ServiceFault.Breaker;
@@ -31,11 +30,9 @@ import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.SearchEntry;
 import dev.skew.world.fault.spi.Verb;
-import dev.skew.world.service.ServiceGraph;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +106,6 @@ final class ServiceFaults {
   static final List<FaultType<?>> ALL =
       List.of(
           graphChange(
-                  ServiceControl::slow,
                   verb("slow", Slow.class)
                       .with(SERVICE, Slow::service)
                       .with(FACTOR, Slow::factor)
@@ -126,7 +122,6 @@ final class ServiceFaults {
                       "--factor 10",
                       "--factor 50")),
           graphChange(
-                  ServiceControl::fail,
                   verb("fail", Fail.class)
                       .with(SERVICE, Fail::service)
                       .with(FAILURE_RATIO, Fail::share)
@@ -148,7 +143,6 @@ final class ServiceFaults {
                       "--share 30%",
                       "--share 100%")),
           graphChange(
-                  ServiceControl::overload,
                   verb("overload", Overload.class)
                       .with(SERVICE, Overload::service)
                       .with(EXTRA_RATE, Overload::perSecond)
@@ -157,7 +151,6 @@ final class ServiceFaults {
                           args -> new Overload(args.get(SERVICE), args.get(EXTRA_RATE))))
               .drill(FaultClass.OVERLOAD, FaultClass.RETRY_STORM),
           graphChange(
-              ServiceControl::breaker,
               verb("breaker", Breaker.class)
                   .with(BREAKER_STATE, Breaker::state)
                   .with(ANY_EDGE, Breaker::edge)
@@ -165,7 +158,6 @@ final class ServiceFaults {
                       "set the state of circuit breakers",
                       args -> new Breaker(args.get(ANY_EDGE), args.get(BREAKER_STATE)))),
           graphChange(
-              ServiceControl::retries,
               verb("retries", Retries.class)
                   .with(RETRY_COUNT, Retries::count)
                   .with(ANY_EDGE, Retries::edge)
@@ -173,7 +165,6 @@ final class ServiceFaults {
                       "set the number of retries",
                       args -> new Retries(args.get(ANY_EDGE), args.get(RETRY_COUNT)))),
           graphChange(
-              ServiceControl::budget,
               verb("budget", Budget.class)
                   .with(RETRY_RATIO, Budget::share)
                   .with(RETRY_MINIMUM, Budget::minPerSecond)
@@ -184,7 +175,6 @@ final class ServiceFaults {
                           new Budget(
                               args.get(ANY_EDGE), args.get(RETRY_RATIO), args.get(RETRY_MINIMUM)))),
           graphChange(
-              ServiceControl::timeout,
               verb("timeout", Timeout.class)
                   .with(TIMEOUT, Timeout::to)
                   .with(ANY_EDGE, Timeout::edge)
@@ -194,7 +184,6 @@ final class ServiceFaults {
                       args ->
                           new Timeout(args.get(ANY_EDGE), args.get(TIMEOUT), args.get(UNLIMITED)))),
           graphChange(
-              ServiceControl::scaleTimeout,
               verb("patience", Patience.class)
                   .with(TIMEOUT_FACTOR, Patience::factor)
                   .with(ANY_EDGE, Patience::edge)
@@ -202,7 +191,6 @@ final class ServiceFaults {
                       "multiply call timeouts by a factor",
                       args -> new Patience(args.get(ANY_EDGE), args.get(TIMEOUT_FACTOR)))),
           graphChange(
-              ServiceControl::timeoutBudget,
               verb("timeout-budget", TimeoutBudget.class)
                   .with(MARGIN, TimeoutBudget::margin)
                   .with(ANY_EDGE, TimeoutBudget::edge)
@@ -210,14 +198,12 @@ final class ServiceFaults {
                       "set timeouts to the sum of downstream timeouts plus a margin",
                       args -> new TimeoutBudget(args.get(ANY_EDGE), args.get(MARGIN)))),
           graphChange(
-              ServiceControl::deadlines,
               verb("deadlines", Deadlines.class)
                   .with(SWITCH, Deadlines::state)
                   .make(
                       "propagate deadlines so that services drop expired requests",
                       args -> new Deadlines(args.get(SWITCH)))),
           graphChange(
-              ServiceControl::shed,
               verb("shed", Shed.class)
                   .with(POLICY, Shed::by)
                   .with(LIMIT, Shed::limit)
@@ -226,13 +212,11 @@ final class ServiceFaults {
                       "configure load shedding",
                       args -> new Shed(args.get(ANY_SERVICE), args.get(POLICY), args.get(LIMIT)))),
           graphChange(
-              ServiceControl::admit,
               verb("admit", Admit.class)
                   .with(ADMITTED, Admit::share)
                   .make(
                       "admit only a fixed subset of users", args -> new Admit(args.get(ADMITTED)))),
           graphChange(
-              ServiceControl::cache,
               verb("cache", Cache.class)
                   .with(CACHE_MODE, Cache::mode)
                   .with(ON_ERROR, Cache::onError)
@@ -242,7 +226,6 @@ final class ServiceFaults {
                       args ->
                           new Cache(args.get(ANY_EDGE), args.get(CACHE_MODE), args.get(ON_ERROR)))),
           graphChange(
-              ServiceControl::idempotency,
               verb("idempotency", Idempotency.class)
                   .with(SWITCH, Idempotency::state)
                   .with(ANY_SERVICE, Idempotency::service)
@@ -260,7 +243,7 @@ final class ServiceFaults {
     return new Flag<>("service", "NAME", ServiceFaults::name, text -> text, fallback, help);
   }
 
-  private static String name(String text) {
+  static String name(String text) {
     if (!NAME_PATTERN.matcher(text).matches()) {
       throw new IllegalArgumentException("must be the name of a service, got " + text);
     }
@@ -275,41 +258,29 @@ final class ServiceFaults {
     return text;
   }
 
-  private static Flag<Double> frequency(String name, @Nullable Double fallback, String help) {
+  static Flag<Double> frequency(String name, @Nullable Double fallback, String help) {
     return new Flag<>(
         name, "FREQUENCY", Quantities::frequency, Quantities::frequency, fallback, help);
   }
 
   /** Declares a command that changes the call graph while it is active. */
-  private static <F extends ServiceFault> FaultType<F> graphChange(
-      BiFunction<ServiceGraph, F, ServiceGraph> change, FaultType<F> type) {
+  private static <F extends ServiceFault> FaultType<F> graphChange(FaultType<F> type) {
     return type.validate(ServiceFaults::checkNames)
         .locatedAt(ServiceFault::service)
-        .apply(
-            active ->
-                active.onEnd(
-                    active
-                        .get(ServiceDeployment.class)
-                        .change(
-                            new GraphChange(
-                                active, graph -> change.apply(graph, active.fault())))));
+        .apply(active -> GraphChange.of(active).start());
   }
 
-  static Optional<Reason> checkNames(ServiceFault fault, FaultScope scope) {
-    if (scope.isTopologyValid() && scope.withRole(ServiceSystem.ROLE).isEmpty()) {
-      return Optional.of(Refusal.NO_SERVICES.with());
-    }
-    return scope
-        .find(CallGraph.class)
-        .flatMap(
-            graph ->
-                Refusal.ifUnknown("service", fault.service(), graph.serviceNames())
-                    .or(() -> Refusal.ifUnknown("edge", fault.edge(), graph.edgeNames())));
+  /** A prober receives no requests, so a command on its requests would have no effect. */
+  private static Optional<Reason> checkNames(ServiceFault fault, FaultScope scope) {
+    return ServiceScope.validate(
+        scope,
+        services ->
+            services
+                .checkEdge(fault.edge())
+                .or(() -> services.checkReceivesRequests(fault.service())));
   }
 
   private static List<String> searchTargets(FaultScope scope) {
-    return scope.withRole(ServiceSystem.ROLE).isEmpty()
-        ? List.of()
-        : scope.find(CallGraph.class).orElseThrow().serviceNames();
+    return ServiceScope.services(scope, kind -> !(kind instanceof Kind.Prober));
   }
 }

@@ -3,9 +3,9 @@ package dev.skew.system.service;
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.application.Conditions;
+import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.service.Backoff;
 import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.EdgeName;
@@ -32,12 +32,19 @@ final class ServicePlan {
 
   /** The graph of a scenario whose topology has instances of services. */
   static ServiceGraph graph(Scenario scenario) {
-    CallGraph graph = scenario.machinery().services();
+    return graph(scenario.machinery().services(), scenario.topology().members())
+        .withApplication(application -> application.withConditions(none -> conditions(scenario)));
+  }
+
+  /** The graph without the conditions of a run. */
+  static ServiceGraph graph(CallGraph graph, List<FaultTargets.Member> members) {
     Map<String, List<NodeId>> instances = new LinkedHashMap<>();
     graph.serviceNames().forEach(name -> instances.put(name, new ArrayList<>()));
-    for (Topology.Node node : scenario.topology().withRole(ServiceSystem.ROLE)) {
-      String service = serviceOf(node.id().name());
-      instances.computeIfAbsent(service, absent -> new ArrayList<>()).add(node.id());
+    for (FaultTargets.Member member : members) {
+      if (member.role().equals(ServiceSystem.ROLE)) {
+        String service = serviceOf(member.id().name());
+        instances.computeIfAbsent(service, absent -> new ArrayList<>()).add(member.id());
+      }
     }
     return new ServiceGraph(
         graph.services().stream().map(ServicePlan::service).toList(),
@@ -46,7 +53,7 @@ final class ServicePlan {
         new ServiceGraph.Propagation(graph.deadlines(), graph.cancellation()),
         1,
         Set.of(),
-        graph.application().withConditions(none -> conditions(scenario)));
+        graph.application());
   }
 
   private static Conditions conditions(Scenario scenario) {

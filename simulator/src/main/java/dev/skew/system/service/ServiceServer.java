@@ -15,6 +15,7 @@ import dev.skew.world.service.ServiceNode;
 import dev.skew.world.service.ServiceTimer;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -40,14 +41,17 @@ final class ServiceServer implements NodeProcess {
   private final StoreQueries queries;
   private final long startedNanos;
   private final Supplier<Optional<Version>> version;
+  private final Deque<ServiceInput.Intervention> interventions;
 
   ServiceServer(
       NodeContext context,
       ServiceNode node,
       WalDisk<Long> disk,
       StoreQueries queries,
-      Supplier<Optional<Version>> version) {
+      Supplier<Optional<Version>> version,
+      Deque<ServiceInput.Intervention> interventions) {
     this.version = version;
+    this.interventions = interventions;
     this.context = context;
     this.node = node;
     this.disk = disk;
@@ -77,9 +81,21 @@ final class ServiceServer implements NodeProcess {
     step(new ServiceInput.Configured(graph));
   }
 
+  /** A timer delays them while the process is paused. */
+  void scheduleInterventions() {
+    context.setTimer(0, interventions.getLast());
+  }
+
+  private void runInterventions() {
+    while (!interventions.isEmpty()) {
+      step(interventions.removeFirst());
+    }
+  }
+
   @Override
   public void onStart() {
     step(new ServiceInput.Started());
+    runInterventions();
   }
 
   @Override
@@ -103,6 +119,8 @@ final class ServiceServer implements NodeProcess {
   public void onTimer(Object token) {
     if (token instanceof ServiceTimer timer) {
       step(new ServiceInput.TimerFired(timer));
+    } else if (token instanceof ServiceInput.Intervention) {
+      runInterventions();
     }
   }
 
@@ -158,6 +176,7 @@ final class ServiceServer implements NodeProcess {
   @Override
   public ProcessUsage usage() {
     long bytes = IDLE_BYTES + node.inHand() * WORKER_BYTES + node.queueLength() * QUEUED_BYTES;
+    bytes += node.leakedBytes();
     for (Dependency dependency : node.dependencies()) {
       bytes += dependency.cachedEntries() * CACHED_BYTES;
     }

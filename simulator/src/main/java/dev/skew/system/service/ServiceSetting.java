@@ -19,6 +19,7 @@ enum ServiceSetting implements Keyword {
   RETRY_BUDGET(Scope.EDGE, ServiceFault.Budget.class),
   CIRCUIT_BREAKER(Scope.EDGE, ServiceFault.Breaker.class),
   CACHE(Scope.EDGE, ServiceFault.Cache.class),
+  POOL(Scope.EDGE, SettingFaults.PoolSize.class),
   LOAD_SHEDDING(Scope.SERVICE, ServiceFault.Shed.class),
   IDEMPOTENCY(Scope.SERVICE, ServiceFault.Idempotency.class),
   ADMIT(Scope.GRAPH, ServiceFault.Admit.class),
@@ -28,7 +29,27 @@ enum ServiceSetting implements Keyword {
   enum Scope {
     EDGE,
     SERVICE,
-    GRAPH
+    GRAPH;
+
+    /**
+     * The names of the edges or services that a command changes; one empty name for the graph.
+     *
+     * @param only empty for all, which leaves out caches, queues, probers and external services
+     */
+    List<String> targets(ServiceGraph graph, String only) {
+      if (this == GRAPH || !only.isEmpty()) {
+        return List.of(only);
+      }
+      return graph.services().stream()
+          .map(ServiceSettings::name)
+          .filter(service -> ServiceScope.servesRequests(graph.application().kindOf(service)))
+          .flatMap(
+              service ->
+                  this == SERVICE
+                      ? Stream.of(service)
+                      : graph.edgesFrom(service).stream().map(edge -> edge.name().toString()))
+          .toList();
+    }
   }
 
   private final Scope scope;
@@ -49,14 +70,10 @@ enum ServiceSetting implements Keyword {
     return commands.contains(fault.getClass());
   }
 
-  /** The names of the edges or services that a command changes; one empty name for the graph. */
-  List<String> targets(ServiceGraph graph, String only) {
-    Stream<String> all =
-        switch (scope) {
-          case EDGE -> graph.edges().stream().map(each -> each.name().toString());
-          case SERVICE -> graph.services().stream().map(ServiceSettings::name);
-          case GRAPH -> Stream.of("");
-        };
-    return all.filter(each -> only.isEmpty() || each.equals(only)).toList();
+  /** The edge or service that a command names; empty for all. */
+  static String targetOf(Fault command) {
+    return command instanceof ServiceFault fault
+        ? fault.edge() + fault.service()
+        : ((SettingFaults.PoolSize) command).edge();
   }
 }

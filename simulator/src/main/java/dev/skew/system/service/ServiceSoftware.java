@@ -6,11 +6,14 @@ import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.ProcessLibrary;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.node.WalDisk;
+import dev.skew.world.service.DurableState;
 import dev.skew.world.service.EffectLedger;
 import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.service.ServiceInput;
 import dev.skew.world.service.ServiceNode;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
+import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,11 @@ final class ServiceSoftware implements ServerSoftware {
   private final WalDisk<Long> disk;
   private final StorePorts ports;
   private final EffectLedger ledger = new EffectLedger();
+  private final DurableState durable = new DurableState();
+
+  /** The interventions that wait for a running process. */
+  private final ArrayDeque<ServiceInput.Intervention> pending = new ArrayDeque<>();
+
   private ServiceGraph graph;
   private @Nullable Version version;
   private @Nullable ServiceServer current;
@@ -51,6 +59,7 @@ final class ServiceSoftware implements ServerSoftware {
             self,
             graph,
             ledger,
+            durable,
             context.clock(),
             seed.fork("life", Integer.toString(incarnation)).random());
     ServiceServer server =
@@ -59,7 +68,8 @@ final class ServiceSoftware implements ServerSoftware {
             node,
             disk,
             new StoreQueries(self, ports, () -> graph),
-            () -> Optional.ofNullable(version));
+            () -> Optional.ofNullable(version),
+            pending);
     current = server;
     return server;
   }
@@ -98,8 +108,26 @@ final class ServiceSoftware implements ServerSoftware {
     }
   }
 
+  /** Takes effect once the process runs, even if it is down or paused now. */
+  void intervene(ServiceInput.Intervention action, boolean isUp) {
+    pending.addLast(action);
+    ServiceServer server = current;
+    if (isUp && server != null) {
+      server.scheduleInterventions();
+    }
+  }
+
+  /** Whether a poison message is in its queue, or on its way there. */
+  boolean holdsPoison() {
+    return durable.holdsPoison() || pending.contains(ServiceInput.Intervention.PUBLISH_POISON);
+  }
+
+  DurableState durable() {
+    return durable;
+  }
+
   @Override
   public long estimatedBytes() {
-    return ledger.estimatedBytes() + ports.estimatedBytes();
+    return ledger.estimatedBytes() + durable.estimatedBytes() + ports.estimatedBytes();
   }
 }

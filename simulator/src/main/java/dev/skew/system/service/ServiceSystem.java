@@ -1,7 +1,5 @@
 package dev.skew.system.service;
 
-import static dev.skew.world.fault.grammar.ChaosLine.chaos;
-
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.text.BundledText;
@@ -19,6 +17,7 @@ import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
 import dev.skew.rehearse.scene.TrafficCounters;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.kubectl.PodTemplate;
 import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -99,7 +98,9 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
 
   @Override
   public List<FaultType<?>> faults() {
-    return Stream.concat(ServiceFaults.ALL.stream(), RolloutFaults.ALL.stream()).toList();
+    return Stream.of(ServiceFaults.ALL, RolloutFaults.ALL, SettingFaults.ALL, ComponentFaults.ALL)
+        .flatMap(List::stream)
+        .toList();
   }
 
   @Override
@@ -188,26 +189,34 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
 
   @Override
   public Map<String, String> environment(Hosts hosts, String workload) {
-    return new ServiceEnvironment(deployment(hosts), workload).values();
+    Map<String, String> values = deployment(hosts).environment(workload).values();
+    values.putAll(deployment(hosts).rollouts().freeVariables(workload));
+    return values;
   }
 
   @Override
   public List<String> setVariable(
       Hosts hosts, String workload, String name, @Nullable String value) {
-    return new ServiceEnvironment(deployment(hosts), workload).commands(name, value);
+    ServiceRollouts rollouts = deployment(hosts).rollouts();
+    return rollouts.freeVariables(workload).containsKey(name)
+        ? rollouts.restoreCommand(workload, name, value).stream().toList()
+        : deployment(hosts).environment(workload).commands(name, value);
   }
 
   @Override
-  public List<Version> rollouts(Hosts hosts, String workload) {
-    return deployment(hosts).versions(workload);
+  public List<PodTemplate> templates(Hosts hosts, String workload) {
+    return deployment(hosts).rollouts().history(workload);
+  }
+
+  @Override
+  public Optional<String> undoCommand(Hosts hosts, String workload, PodTemplate template) {
+    return deployment(hosts).rollouts().undoCommand(workload, template);
   }
 
   /** Supports only a rollback, because only the scenario defines how another version behaves. */
   @Override
   public Optional<String> deployCommand(Hosts hosts, String workload, Version version) {
-    return version.equals(deployment(hosts).firstVersion(workload))
-        ? Optional.of(chaos(new RolloutFaults.Rollback(workload)).toString())
-        : Optional.empty();
+    return deployment(hosts).rollouts().downgradeCommand(workload, version);
   }
 
   private static ServiceDeployment deployment(Hosts hosts) {

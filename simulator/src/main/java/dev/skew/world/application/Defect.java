@@ -1,5 +1,6 @@
 package dev.skew.world.application;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.topology.NodeId;
 import java.util.Set;
 
@@ -40,7 +41,7 @@ public record Defect(Set<NodeId> instances, String endpoint, Effect effect) {
   public record Misconfiguration(String dependency, Mistake mistake) implements Effect {}
 
   /** The setting that is wrong. */
-  public enum Mistake {
+  public enum Mistake implements Keyword {
     /** Nothing listens there, so the connection is refused. */
     ADDRESS,
     /** The callee has no such path, and answers 404. A data store has no such table. */

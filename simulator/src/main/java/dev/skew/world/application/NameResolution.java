@@ -1,5 +1,6 @@
 package dev.skew.world.application;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 
 /**
@@ -14,7 +15,7 @@ public record NameResolution(Duration ttl, Duration timeout) {
       new NameResolution(Duration.ofSeconds(30), Duration.ofSeconds(5));
 
   /** The way in which a lookup fails. */
-  public enum Failure {
+  public enum Failure implements Keyword {
     /** The name server answers at once that the name does not exist. */
     NXDOMAIN,
     TIMEOUT

@@ -12,7 +12,8 @@ public enum Defect implements Keyword {
   CPU(Team.DATACENTER),
   CLOCK(Team.DATACENTER),
   LEAK(Team.APPLICATION),
-  SERVICE(Team.APPLICATION);
+  SERVICE(Team.APPLICATION),
+  NAME_SERVER(Team.NETWORK);
 
   private final Team team;
 

@@ -15,6 +15,16 @@ public final class DurableState {
   /** By job name, when its last successful run ended on the machine's clock; never iterated. */
   final Map<String, Long> lastSuccessNanos = new HashMap<>();
 
+  /** Whether its queue holds a message that no consumer can process. */
+  public boolean holdsPoison() {
+    return partitions.stream().anyMatch(Partition::holdsPoison);
+  }
+
+  /** The age of the oldest message in its queue; 0 if there is none. */
+  public long backlogNanos(long nowNanos) {
+    return partitions.stream().mapToLong(each -> each.ageNanos(nowNanos)).max().orElse(0);
+  }
+
   /** Estimated heap of the queued messages. */
   public long estimatedBytes() {
     return partitions.stream().mapToLong(Partition::estimatedBytes).sum();

@@ -39,6 +39,10 @@ final class Partition {
     return depth > 0 && batches.getFirst().isPoison;
   }
 
+  boolean holdsPoison() {
+    return batches.stream().anyMatch(batch -> batch.isPoison);
+  }
+
   /** How many messages at the head can be delivered together. */
   long headCount() {
     return depth == 0 ? 0 : batches.getFirst().count;

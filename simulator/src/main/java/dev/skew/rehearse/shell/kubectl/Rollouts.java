@@ -10,6 +10,7 @@ import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.rehearse.shell.kubectl.Workload.Revision;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.UnitAct;
 import dev.skew.world.fault.grammar.FaultGrammar;
@@ -136,26 +137,32 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
     Workload workload = workload(target);
     Optional<String> revision = request.args().value("--revision");
     if (revision.isPresent()) {
+      Revision shown = revision(workload, revision.get());
+      StringBuilder variables = new StringBuilder();
+      shown
+          .variables()
+          .forEach((name, value) -> variables.append("\n      " + name + ":\t" + value));
       return Turn.print(
-          "%s with revision #%s\nPod Template:\n  Containers:\n   %s:\n    Image:\t%s"
+          "%s with revision #%s\nPod Template:\n  Containers:\n   %s:\n    Image:\t%s%s"
               .formatted(
                   target.reference(),
                   revision.get(),
                   workload.container(),
-                  imageOf(workload, revision.get())));
+                  shown.image(),
+                  variables.isEmpty() ? "" : "\n    Environment:" + variables));
     }
     Columns table = new Columns("REVISION", "CHANGE-CAUSE");
-    workload.revisions().forEach((number, image) -> table.add(number.toString(), "image " + image));
+    workload.revisions().forEach((number, each) -> table.add(number.toString(), each.cause()));
     return Turn.print(target.reference() + "\n" + table.render(2));
   }
 
-  private static String imageOf(Workload workload, String revision) {
-    String image =
+  private static Revision revision(Workload workload, String revision) {
+    Revision found =
         revision.matches("\\d{1,9}") ? workload.revisions().get(Integer.valueOf(revision)) : null;
-    if (image == null) {
+    if (found == null) {
       throw KubectlException.error("unable to find specified revision " + revision + " in history");
     }
-    return image;
+    return found;
   }
 
   private Turn undo(Resource target) {
@@ -163,7 +170,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
     String success = target.reference() + " rolled back";
     String revision = request.args().value("--to-revision", "0");
     if (!revision.equals("0")) {
-      return deploy(workload, imageOf(workload, revision), success);
+      return restore(workload, revision(workload, revision), success);
     }
     Optional<String> own =
         workload.pods().stream()
@@ -172,12 +179,27 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
     if (own.isPresent()) {
       return Changes.change(own.get(), success);
     }
-    Map.Entry<Integer, String> previous =
+    Map.Entry<Integer, Revision> previous =
         workload.revisions().lowerEntry(workload.revisions().lastKey());
     if (previous == null) {
       throw KubectlException.error("no rollout history found for " + target.reference());
     }
-    return deploy(workload, previous.getValue(), success);
+    return restore(workload, previous.getValue(), success);
+  }
+
+  private Turn restore(Workload workload, Revision revision, String success) {
+    Optional<String> line =
+        revision
+            .template()
+            .flatMap(
+                each -> workload.provider().undoCommand(request.hosts(), workload.name(), each));
+    if (line.isPresent()) {
+      return Changes.change(line.get(), success);
+    }
+    if (!revision.variables().equals(workload.revisions().lastEntry().getValue().variables())) {
+      throw KubectlException.unsupported("rolling out a withdrawn revision");
+    }
+    return deploy(workload, revision.image(), success);
   }
 
   private Turn deploy(Workload workload, String image, String success) {
@@ -277,7 +299,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
   private List<String> commands(Workload workload, String change) {
     String[] parts = change.split("=", 2);
     String value = parts.length > 1 ? parts[1] : null;
-    if (value != null && !value.matches("\\w[\\w.%-]*")) {
+    if (value != null && !value.matches("[\\w/][\\w.%:/@,=-]*")) {
       throw KubectlException.error("invalid value in " + change + "; man kubectl lists the values");
     }
     try {

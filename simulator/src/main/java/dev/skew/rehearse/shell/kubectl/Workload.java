@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.world.version.Version;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -72,26 +73,56 @@ record Workload(
     return provider().environment(hosts, name());
   }
 
-  /** The images by revision. A return to an earlier image renumbers its revision. */
-  NavigableMap<Integer, String> revisions() {
-    List<String> images = provider().rollouts(hosts, name()).stream().map(this::image).toList();
-    if (images.isEmpty()) {
-      images =
-          pods.isEmpty()
-              ? List.of("registry.example/" + name() + ":latest")
-              : pods.stream()
-                  .map(pod -> hosts.machine(pod.id()).version())
-                  .distinct()
-                  .sorted()
-                  .map(this::image)
-                  .toList();
+  /**
+   * One entry of the rollout history.
+   *
+   * @param template empty if the pods are not simulated
+   * @param cause the change that first produced it
+   */
+  record Revision(String image, Optional<PodTemplate> template, String cause) {
+    Map<String, String> variables() {
+      return template.map(PodTemplate::variables).orElse(Map.of());
     }
-    NavigableMap<Integer, String> revisions = new TreeMap<>();
-    for (int i = 0; i < images.size(); i++) {
-      revisions.values().remove(images.get(i));
-      revisions.put(i + 1, images.get(i));
+  }
+
+  /** The revisions by number. A return to an earlier template renumbers its revision. */
+  NavigableMap<Integer, Revision> revisions() {
+    NavigableMap<Integer, Revision> revisions = new TreeMap<>();
+    Map<PodTemplate, Revision> known = new HashMap<>(); // never iterated
+    List<PodTemplate> templates = templates();
+    for (int i = 0; i < templates.size(); i++) {
+      PodTemplate before = templates.get(Math.max(0, i - 1));
+      Revision revision = known.computeIfAbsent(templates.get(i), each -> revision(before, each));
+      revisions.values().remove(revision);
+      revisions.put(i + 1, revision);
+    }
+    if (revisions.isEmpty()) {
+      String image = "registry.example/" + name() + ":latest";
+      revisions.put(1, new Revision(image, Optional.empty(), "image " + image));
     }
     return revisions;
+  }
+
+  private List<PodTemplate> templates() {
+    List<PodTemplate> rolledOut = provider().templates(hosts, name());
+    return !rolledOut.isEmpty()
+        ? rolledOut
+        : pods.stream()
+            .map(pod -> hosts.machine(pod.id()).version())
+            .distinct()
+            .sorted()
+            .map(version -> new PodTemplate(version, Map.of()))
+            .toList();
+  }
+
+  private Revision revision(PodTemplate before, PodTemplate template) {
+    String image = image(template.version());
+    List<String> changed = PodTemplate.differences(before.variables(), template.variables());
+    String cause =
+        changed.isEmpty() || !before.version().equals(template.version())
+            ? "image " + image
+            : "env " + String.join(" ", changed);
+    return new Revision(image, Optional.of(template), cause);
   }
 
   private String image(Version version) {
@@ -100,7 +131,7 @@ record Workload(
 
   /** The image of its pod template. */
   String image() {
-    return revisions().lastEntry().getValue();
+    return revisions().lastEntry().getValue().image();
   }
 
   /** The command that stops it, if it is a client program. */

@@ -67,12 +67,21 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
   Stream<Resource> replicaSets() {
     return Workload.all(hosts).stream()
         .filter(each -> each.kind() == Kind.DEPLOYMENT)
-        .flatMap(each -> each.revisions().values().stream().map(image -> replicaSet(each, image)));
+        .flatMap(each -> each.revisions().values().stream().map(own -> replicaSet(each, own)));
   }
 
-  private Resource replicaSet(Workload owner, String image) {
-    String name = owner.name() + "-" + Integer.toHexString(image.hashCode());
-    List<KubePod> pods = owner.pods().stream().filter(pod -> pod.image().equals(image)).toList();
+  /** A pod belongs to the latest revision with its image. */
+  private Resource replicaSet(Workload owner, Workload.Revision revision) {
+    String image = revision.image();
+    int hash = image.hashCode() + revision.variables().hashCode();
+    String name = owner.name() + "-" + Integer.toHexString(hash);
+    boolean isLatest =
+        owner.revisions().descendingMap().values().stream()
+            .filter(each -> each.image().equals(image))
+            .limit(1)
+            .anyMatch(revision::equals);
+    List<KubePod> pods =
+        owner.pods().stream().filter(pod -> isLatest && pod.image().equals(image)).toList();
     long replicas = owner.pods().isEmpty() ? owner.status().replicas() : pods.size();
     long ready =
         owner.pods().isEmpty()

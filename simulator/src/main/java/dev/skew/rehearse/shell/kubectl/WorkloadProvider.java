@@ -38,6 +38,16 @@ public interface WorkloadProvider extends Plugin {
     return List.of();
   }
 
+  /** The templates that were rolled out, oldest first; empty if there never was a rollout. */
+  default List<PodTemplate> templates(Hosts hosts, String workload) {
+    return rollouts(hosts, workload).stream().map(each -> new PodTemplate(each, Map.of())).toList();
+  }
+
+  /** The command that returns to an earlier template; empty if only its version can be deployed. */
+  default Optional<String> undoCommand(Hosts hosts, String workload, PodTemplate template) {
+    return Optional.empty();
+  }
+
   /** The command that rolls a version out; empty if that is not simulated. */
   default Optional<String> deployCommand(Hosts hosts, String workload, Version version) {
     return Optional.empty();

@@ -142,6 +142,15 @@ public record FaultClass(
               "full-disk",
               "disk-full")
           .describedAs("a disk is slow or full");
+  public static final FaultClass CERTIFICATE =
+      new FaultClass(
+          143,
+          "certificate",
+          "search the logs for TLS errors (kubectl logs)",
+          List.of("EtcdCertificateExpired", "MemberWithoutLeader"),
+          "tls",
+          "cert",
+          "expired-certificate");
   public static final FaultClass OVERLOAD =
       new FaultClass(
               150,
@@ -174,6 +183,14 @@ public record FaultClass(
               "storm",
               "retries")
           .describedAs("retries amplify the load");
+  public static final FaultClass DNS =
+      new FaultClass(
+              190,
+              "dns",
+              "search the logs of the callers for failed lookups (kubectl logs)",
+              List.of(),
+              "name-resolution")
+          .describedAs("a name cannot be resolved");
 
   public FaultClass(
       int order, String label, String whereToLook, List<String> alerts, String... aliases) {

@@ -1,5 +1,6 @@
 package dev.skew.world.fault.spi;
 
+
 import dev.skew.kernel.Reason;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
@@ -124,6 +125,12 @@ public final class FaultType<F extends Fault> {
   /** Other classes for the forms of the fault that meet a condition; none if they are harmless. */
   public FaultType<F> drillIf(Predicate<F> condition, FaultClass... accepted) {
     classification = fault -> condition.test(fault) ? List.of(accepted) : classes;
+    return this;
+  }
+
+  /** Classes that depend on the form of the fault; {@link #drill} lists all that can occur. */
+  public FaultType<F> drillBy(Function<F, List<FaultClass>> classifier) {
+    classification = classifier;
     return this;
   }
 

@@ -1,0 +1,286 @@
+package dev.skew.system.service;
+
+import static dev.skew.system.service.ServiceFaults.SERVICE;
+import static dev.skew.system.service.ServiceFlags.DEPENDENCY;
+
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.application.Kind;
+import dev.skew.world.application.NameResolution;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.service.EdgeName;
+import dev.skew.world.service.EdgeSettings;
+import dev.skew.world.service.ServiceInput.Intervention;
+import dev.skew.world.topology.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/** The faults of pools, caches, queues, names, certificates and external services. */
+final class ComponentFaults {
+  /** Expiry alerts commonly fire from 30 days before. */
+  private static final Duration SOUND_LIFETIME = Duration.ofDays(30);
+
+  private static final Duration MAX_LIFETIME = Duration.ofDays(3_650);
+
+  /** A command on one service. */
+  private interface OnService extends Fault {
+    String service();
+  }
+
+  record PoolLeak(String service, String dependency, double share) implements OnService {
+    PoolLeak {
+      if (share == 0) {
+        throw new IllegalArgumentException("share must be in (0, 1], got 0");
+      }
+    }
+
+    Flaws flaws() {
+      return Flaws.leakingConnections(dependency, share);
+    }
+  }
+
+  record Flush(String service) implements OnService {}
+
+  record Poison(String service) implements OnService {}
+
+  record Skip(String service) implements OnService {
+    @Override
+    public boolean isRemedy() {
+      return true;
+    }
+  }
+
+  record Dns(String name, NameResolution.Failure as) implements Fault {}
+
+  record Certificate(String service, Duration expiresIn) implements OnService {
+    Certificate {
+      if (expiresIn.compareTo(MAX_LIFETIME) > 0) {
+        throw new IllegalArgumentException("--expires-in must be at most 3650d");
+      }
+    }
+
+    @Override
+    public boolean isRemedy() {
+      return expiresIn.compareTo(SOUND_LIFETIME) >= 0;
+    }
+  }
+
+  record RateLimit(String service, double perSecond) implements OnService {
+    RateLimit {
+      if (perSecond == 0) {
+        throw new IllegalArgumentException(
+            "--to must be positive; use chaos service fail for an outage");
+      }
+    }
+  }
+
+  private static final Flag<Double> SHARE =
+      Flag.probability("share", 0.1, "fraction of calls that do not return their connection");
+  private static final Flag<String> NAME =
+      Flag.name("name", "service, host of an ingress, or role of a data store").withDefault(null);
+  private static final Flag<NameResolution.Failure> FAILURE =
+      Flag.choice(
+          "as",
+          NameResolution.Failure.values(),
+          NameResolution.Failure.NXDOMAIN,
+          "failure mode: the name does not exist, or the name server does not respond");
+  private static final Flag<Duration> EXPIRES_IN =
+      Flag.duration("expires-in", null, "remaining validity; 30d or more is a renewal");
+  private static final Flag<Double> LIMIT =
+      ServiceFaults.frequency("to", null, "request rate that it accepts");
+
+  static final List<FaultType<?>> ALL =
+      List.of(poolLeak(), flush(), poison(), skip(), dns(), certificate(), rateLimit());
+
+  private ComponentFaults() {}
+
+  private static FaultType<PoolLeak> poolLeak() {
+    return verb("pool-leak", PoolLeak.class)
+        .with(DEPENDENCY, PoolLeak::dependency)
+        .with(SHARE, PoolLeak::share)
+        .make(
+            "leak connections from the pools of a service",
+            args -> new PoolLeak(args.get(SERVICE), args.get(DEPENDENCY), args.get(SHARE)))
+        .validate(
+            (leak, scope) ->
+                ServiceScope.validate(
+                    scope,
+                    services ->
+                        services
+                            .checkService(leak.service())
+                            .or(() -> leak.flaws().check(leak.service(), services))))
+        .locatedAt(PoolLeak::service)
+        .apply(ComponentFaults::leak)
+        .byApplication()
+        .drill(ServiceFaultClasses.POOL, FaultClass.FAILING_SERVICE)
+        .search(
+            SearchEntry.at(
+                "connection leak",
+                "--service",
+                ComponentFaults::poolOwners,
+                "--share 1%",
+                "--share 10%",
+                "--share 100%"));
+  }
+
+  private static FaultType<Flush> flush() {
+    return ofKind(
+            Kind.Cache.class::isInstance,
+            "a cache",
+            verb("flush", Flush.class)
+                .atOnce()
+                .make("empty a shared cache", args -> new Flush(args.get(SERVICE))))
+        .apply(active -> intervene(active, Intervention.FLUSH_CACHE))
+        .drill(ServiceFaultClasses.COLD_CACHE, FaultClass.OVERLOAD);
+  }
+
+  private static FaultType<Poison> poison() {
+    return ofKind(
+            Kind.MessageQueue.class::isInstance,
+            "a message queue",
+            verb("poison", Poison.class)
+                .make(
+                    "publish a message that no consumer can process",
+                    args -> new Poison(args.get(SERVICE))))
+        .apply(active -> active.get(ServiceDeployment.class).poison().publish(active))
+        .byApplication()
+        .drill(ServiceFaultClasses.POISON);
+  }
+
+  private static FaultType<Skip> skip() {
+    return ofKind(
+            Kind.MessageQueue.class::isInstance,
+            "a message queue",
+            verb("skip", Skip.class)
+                .atOnce()
+                .make(
+                    "dead-letter the failing messages that block a queue",
+                    args -> new Skip(args.get(SERVICE))))
+        .apply(active -> intervene(active, Intervention.SKIP_FAILING));
+  }
+
+  private static FaultType<Dns> dns() {
+    return FaultType.of("service", "dns", Dns.class)
+        .withoutNodes()
+        .with(NAME, Dns::name)
+        .with(FAILURE, Dns::as)
+        .make("fail the lookups of a name", args -> new Dns(args.get(NAME), args.get(FAILURE)))
+        .validate(
+            (dns, scope) ->
+                ServiceScope.validate(
+                    scope,
+                    services ->
+                        Refusal.ifUnknown(
+                            "name", dns.name(), List.copyOf(services.hosts().keySet()))))
+        .apply(ComponentFaults::failLookups)
+        .drill(FaultClass.DNS);
+  }
+
+  private static FaultType<Certificate> certificate() {
+    return ofKind(
+            ServiceScope::hasTls,
+            "an ingress with certificateExpiresIn",
+            verb("certificate", Certificate.class)
+                .with(EXPIRES_IN, Certificate::expiresIn)
+                .make(
+                    "replace the certificate of an ingress",
+                    args -> new Certificate(args.get(SERVICE), args.get(EXPIRES_IN))))
+        .apply(ComponentFaults::replaceCertificate)
+        .byApplication()
+        .drill(FaultClass.CERTIFICATE);
+  }
+
+  private static FaultType<RateLimit> rateLimit() {
+    return ofKind(
+            Kind.External.class::isInstance,
+            "an external service",
+            verb("rate-limit", RateLimit.class)
+                .with(LIMIT, RateLimit::perSecond)
+                .make(
+                    "change the rate limit of an external service",
+                    args -> new RateLimit(args.get(SERVICE), args.get(LIMIT))))
+        .apply(
+            active ->
+                GraphChange.ofConditions(
+                        active,
+                        each ->
+                            each.withRateLimit(
+                                active.fault().service(), active.fault().perSecond()))
+                    .start())
+        .byApplication()
+        .drill(ServiceFaultClasses.RATE_LIMIT, FaultClass.FAILING_SERVICE)
+        .search(
+            SearchEntry.at(
+                "rate limit",
+                "--service",
+                scope -> ServiceScope.services(scope, Kind.External.class::isInstance),
+                "--to 100/s",
+                "--to 10/s",
+                "--to 1/s"));
+  }
+
+  private static <F extends OnService> Verb.Builder<F> verb(String name, Class<F> type) {
+    return FaultType.of("service", name, type).withoutNodes().with(SERVICE, OnService::service);
+  }
+
+  /** Limits a command to one kind of service. */
+  private static <F extends OnService> FaultType<F> ofKind(
+      Predicate<Kind> kind, String noun, FaultType<F> type) {
+    return type.locatedAt(OnService::service)
+        .validate(
+            (fault, scope) ->
+                ServiceScope.validate(scope, each -> each.checkKind(fault.service(), kind, noun)));
+  }
+
+  private static List<String> poolOwners(FaultScope scope) {
+    return ServiceScope.of(scope).stream()
+        .flatMap(
+            services ->
+                services.graph().edges().stream()
+                    .map(EdgeSettings::name)
+                    .filter(edge -> services.hasPool(edge.from(), edge.to())))
+        .map(EdgeName::from)
+        .distinct()
+        .toList();
+  }
+
+  private static void intervene(ActiveFault<? extends OnService> active, Intervention action) {
+    active.get(ServiceDeployment.class).intervene(active.fault().service(), action);
+  }
+
+  private static void leak(ActiveFault<PoolLeak> active) {
+    PoolLeak leak = active.fault();
+    List<NodeId> instances =
+        active.get(ServiceDeployment.class).configured().instancesOf(leak.service());
+    GraphChange.ofConditions(active, each -> leak.flaws().addTo(each, instances)).start();
+  }
+
+  private static void failLookups(ActiveFault<Dns> active) {
+    ServiceScope services = new ServiceScope(active.get(ServiceDeployment.class).configured());
+    String target = Objects.requireNonNull(services.hosts().get(active.fault().name()));
+    GraphChange.ofConditions(active, each -> each.withLookupFailure(target, active.fault().as()))
+        .start();
+  }
+
+  private static void replaceCertificate(ActiveFault<Certificate> active) {
+    String ingress = active.fault().service();
+    long expiryNanos =
+        active.get(Cluster.class).queue().nowNanos() + active.fault().expiresIn().toNanos();
+    GraphChange.ofConditions(active, each -> each.withCertificateExpiry(ingress, expiryNanos))
+        .start();
+    for (ActiveFault<Certificate> other : active.active(Certificate.class)) {
+      if (!other.equals(active) && other.fault().service().equals(ingress)) {
+        other.end();
+      }
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package dev.skew.system.service;
+
+import dev.skew.kernel.Reason;
+import dev.skew.world.application.Conditions;
+import dev.skew.world.application.Defect;
+import dev.skew.world.application.Kind;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.Arguments;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * The ways in which a release or a setting is bad, as the flags of its command state them.
+ *
+ * @param leakedBytes per request
+ * @param connectionLeak the fraction of the calls that do not return their connection
+ * @param calls how often each call is made
+ * @param endpoint the only endpoint, job or route that is affected; empty for all
+ * @param dependency the only callee that is affected; empty for all
+ */
+record Flaws(
+    double slowdown,
+    double failShare,
+    long leakedBytes,
+    double connectionLeak,
+    int calls,
+    Optional<Defect.Mistake> wrong,
+    String endpoint,
+    String dependency) {
+  private static final long MAX_LEAKED_BYTES = 1L << 30;
+  private static final Flag<Double> SLOW = Flag.number("slow", 1.0, "processing time multiplier");
+  private static final Flag<Double> FAIL =
+      Flag.probability("fail", 0.0, "fraction of requests that fail");
+  private static final Flag<Long> LEAK_MEMORY =
+      new Flag<>(
+          "leak-memory",
+          "SIZE",
+          Quantities::size,
+          bytes -> bytes == 0 ? "0B" : Quantities.size(bytes),
+          0L,
+          "memory that each request leaks");
+  private static final Flag<Double> LEAK_CONNECTIONS =
+      Flag.probability(
+          "leak-connections", 0.0, "fraction of calls that do not return their connection");
+  private static final Flag<Integer> CALLS = Flag.count("calls", 1, "times that each call is made");
+  private static final Flag<Optional<Defect.Mistake>> WRONG =
+      ServiceFlags.optionalChoice(
+          "wrong", Defect.Mistake.values(), "setting of the calls that is wrong");
+  private static final Flag<String> ENDPOINT =
+      new Flag<>(
+          "endpoint",
+          "NAME",
+          ServiceFlags::text,
+          ServiceFlags::quoted,
+          "",
+          "affected endpoint, job or route, such as 'POST /orders' (default: all)");
+
+  Flaws {
+    require(slowdown >= 1 && slowdown <= 100_000, "--slow must be in [1, 100000]");
+    require(calls >= 1 && calls <= 1_000, "--calls must be in [1, 1000]");
+    require(leakedBytes <= MAX_LEAKED_BYTES, "--leak-memory must be at most 1GiB");
+    boolean affectsCalls = connectionLeak > 0 || calls > 1 || wrong.isPresent();
+    require(
+        dependency.isEmpty() || affectsCalls,
+        "--dependency requires --leak-connections, --calls or --wrong");
+    require(
+        endpoint.isEmpty() || affectsCalls || slowdown > 1 || failShare > 0 || leakedBytes > 0,
+        "--endpoint requires a defect, such as --fail");
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+
+  static Flaws leakingConnections(String dependency, double share) {
+    return new Flaws(1, 0, 0, share, 1, Optional.empty(), "", dependency);
+  }
+
+  /** Adds the flags to a command. */
+  static <F extends Fault> Verb.Builder<F> declare(Verb.Builder<F> verb, Function<F, Flaws> flaws) {
+    return verb.with(SLOW, flaws.andThen(Flaws::slowdown))
+        .with(FAIL, flaws.andThen(Flaws::failShare))
+        .with(LEAK_MEMORY, flaws.andThen(Flaws::leakedBytes))
+        .with(LEAK_CONNECTIONS, flaws.andThen(Flaws::connectionLeak))
+        .with(CALLS, flaws.andThen(Flaws::calls))
+        .with(WRONG, flaws.andThen(Flaws::wrong))
+        .with(ENDPOINT, flaws.andThen(Flaws::endpoint))
+        .with(ServiceFlags.DEPENDENCY, flaws.andThen(Flaws::dependency));
+  }
+
+  static Flaws read(Arguments args) {
+    return new Flaws(
+        args.get(SLOW),
+        args.get(FAIL),
+        args.get(LEAK_MEMORY),
+        args.get(LEAK_CONNECTIONS),
+        args.get(CALLS),
+        args.get(WRONG),
+        args.get(ENDPOINT),
+        args.get(ServiceFlags.DEPENDENCY));
+  }
+
+  boolean isHarmless() {
+    return !affectsWork() && !affectsCalls();
+  }
+
+  /** Whether it only slows or fails the whole service, as {@code slow} and {@code fail} do. */
+  boolean isUniform() {
+    return !isHarmless() && leakedBytes == 0 && !affectsCalls() && endpoint.isEmpty();
+  }
+
+  private boolean affectsWork() {
+    return slowdown > 1 || failShare > 0 || leakedBytes > 0;
+  }
+
+  private boolean affectsCalls() {
+    return connectionLeak > 0 || calls > 1 || wrong.isPresent();
+  }
+
+  /** The conditions in which some instances have these flaws. */
+  Conditions addTo(Conditions conditions, List<NodeId> instances) {
+    Conditions changed = conditions;
+    for (Defect.Effect effect : effects()) {
+      changed = changed.withDefect(new Defect(Set.copyOf(instances), endpoint, effect));
+    }
+    return changed;
+  }
+
+  private List<Defect.Effect> effects() {
+    List<Defect.Effect> effects = new ArrayList<>();
+    if (slowdown > 1) {
+      effects.add(new Defect.Slowdown(slowdown));
+    }
+    if (failShare > 0) {
+      effects.add(new Defect.Errors(failShare));
+    }
+    if (leakedBytes > 0) {
+      effects.add(new Defect.MemoryLeak(leakedBytes));
+    }
+    if (connectionLeak > 0) {
+      effects.add(new Defect.ConnectionLeak(dependency, connectionLeak));
+    }
+    if (calls > 1) {
+      effects.add(new Defect.RepeatedCalls(dependency, calls));
+    }
+    wrong.ifPresent(mistake -> effects.add(new Defect.Misconfiguration(dependency, mistake)));
+    return effects;
+  }
+
+  /** The drill classes of its symptoms. */
+  List<FaultClass> symptoms() {
+    List<FaultClass> classes = new ArrayList<>();
+    if (connectionLeak > 0) {
+      classes.add(ServiceFaultClasses.POOL);
+    }
+    if (leakedBytes > 0) {
+      classes.add(FaultClass.CRASH);
+    }
+    if (failShare > 0 || connectionLeak > 0 || wrong.isPresent()) {
+      classes.add(FaultClass.FAILING_SERVICE);
+    }
+    if (slowdown > 1 || calls > 1) {
+      classes.add(FaultClass.SLOW_SERVICE);
+    }
+    return classes;
+  }
+
+  /** Rejects the flaws that would have no effect on a service. */
+  Optional<Reason> check(String service, ServiceScope scope) {
+    List<String> handlers = scope.handlers(service);
+    if (!endpoint.isEmpty() && handlers.isEmpty()) {
+      return Optional.of(ServiceRefusal.SERVICE_HAS_NO_HANDLERS.with(service));
+    }
+    return Refusal.ifUnknown("endpoint", endpoint, handlers)
+        .or(() -> affectsWork() ? scope.checkReceivesRequests(service) : Optional.empty())
+        .or(() -> affectsCalls() ? checkCalls(service, scope) : Optional.empty());
+  }
+
+  private Optional<Reason> checkCalls(String service, ServiceScope scope) {
+    List<String> callees = scope.callees(service, endpoint);
+    String caller = endpoint.isEmpty() ? service : endpoint;
+    if (callees.isEmpty()) {
+      return Optional.of(ServiceRefusal.SERVICE_MAKES_NO_CALLS.with(caller));
+    }
+    if (calls > 1 && !(scope.kindOf(service) instanceof Kind.Plain)) {
+      return Optional.of(ServiceRefusal.SERVICE_CANNOT_REPEAT_CALLS.with(service));
+    }
+    List<String> affected = dependency.isEmpty() ? callees : List.of(dependency);
+    boolean lacksPool =
+        connectionLeak > 0 && affected.stream().noneMatch(each -> scope.hasPool(service, each));
+    Reason to =
+        dependency.isEmpty() ? Reason.NONE : ServiceRefusal.POOL_DEPENDENCY.with(dependency);
+    return Refusal.ifUnknown("dependency", dependency, callees)
+        .or(
+            () ->
+                lacksPool
+                    ? Optional.of(ServiceRefusal.SERVICE_HAS_NO_POOL.with(caller, to))
+                    : Optional.empty());
+  }
+}

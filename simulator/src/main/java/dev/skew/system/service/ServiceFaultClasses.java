@@ -1,0 +1,60 @@
+package dev.skew.system.service;
+
+import dev.skew.world.fault.spi.FaultClass;
+import java.util.List;
+
+/** The drill classes of the faults of an application. */
+final class ServiceFaultClasses {
+  static final FaultClass RELEASE =
+      new FaultClass(
+              181,
+              "bad-release",
+              "compare the start of the symptoms with the last rollouts (kubectl rollout history)",
+              List.of(),
+              "release")
+          .describedAs("a new version of a service has a defect");
+  static final FaultClass SETTING =
+      new FaultClass(
+              182,
+              "bad-setting",
+              "look for a recent change of a variable (kubectl rollout history, kubectl set env --list)",
+              List.of(),
+              "bad-config",
+              "misconfiguration")
+          .describedAs("a changed setting of a service is wrong");
+  static final FaultClass POOL =
+      new FaultClass(
+              183,
+              "pool-exhaustion",
+              "compare the active connections of each pool with its size and its traffic",
+              List.of(),
+              "pool-leak")
+          .describedAs("a connection pool has no free connection");
+  static final FaultClass COLD_CACHE =
+      new FaultClass(
+              184,
+              "cold-cache",
+              "compare the hit ratio of the cache with its earlier level",
+              List.of(),
+              "stampede")
+          .describedAs("cache misses overload the origin");
+  static final FaultClass POISON =
+      new FaultClass(
+              185,
+              "poison-message",
+              "compare the depth of the partitions, and read the log of the consumer",
+              List.of(),
+              "poison",
+              "blocked-queue")
+          .describedAs("a message that always fails blocks a queue");
+  static final FaultClass RATE_LIMIT =
+      new FaultClass(
+              186,
+              "rate-limit",
+              "search the logs of the callers for status 429 (kubectl logs)",
+              List.of(),
+              "throttled")
+          .describedAs("an external service rejects calls over its limit");
+
+  private ServiceFaultClasses() {}
+}

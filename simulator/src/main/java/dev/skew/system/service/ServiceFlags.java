@@ -1,0 +1,80 @@
+package dev.skew.system.service;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.spi.Flag;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The kinds of flag that several {@code chaos service} commands share. */
+final class ServiceFlags {
+  static final Flag<String> DEPENDENCY =
+      new Flag<>(
+          "dependency",
+          "NAME",
+          ServiceFaults::name,
+          text -> text,
+          "",
+          "affected service or data store that it calls (default: all)");
+
+  private static final Pattern TEXT = Pattern.compile("[ -&(-~]{1,300}");
+  private static final Pattern WORD = Pattern.compile("[\\w./:=@%,-]*");
+
+  private ServiceFlags() {}
+
+  /** Reads text that can be quoted and printed as it is. */
+  static String text(String text) {
+    if (!TEXT.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "must have 1 to 300 printable ASCII characters, and no single quote");
+    }
+    return text;
+  }
+
+  static String quoted(String text) {
+    return WORD.matcher(text).matches() ? text : "'" + text + "'";
+  }
+
+  /** A positive count, which is 0 if the flag is absent. */
+  static Flag<Integer> optionalCount(String name, String help) {
+    Flag<Integer> count = Flag.count(name, 0, help);
+    return new Flag<>(
+        name,
+        count.value(),
+        text -> positive(count.read().apply(text), 0, text),
+        value -> value == 0 ? "" : value.toString(),
+        0,
+        help);
+  }
+
+  /** A positive duration, which is zero if the flag is absent. */
+  static Flag<Duration> optionalDuration(String name, String help) {
+    return new Flag<>(
+        name,
+        "DURATION",
+        text -> positive(Quantities.duration(text), Duration.ZERO, text),
+        value -> value.isZero() ? "" : Quantities.duration(value),
+        Duration.ZERO,
+        help);
+  }
+
+  private static <T> T positive(T value, T zero, String text) {
+    if (value.equals(zero)) {
+      throw new IllegalArgumentException("must be positive, got " + text);
+    }
+    return value;
+  }
+
+  static <E extends Keyword> Flag<Optional<E>> optionalChoice(
+      String name, E[] values, String help) {
+    Flag<E> choice = Flag.choice(name, values, null, help);
+    return new Flag<>(
+        name,
+        choice.value(),
+        choice.read().andThen(Optional::of),
+        value -> value.map(Keyword::label).orElse(""),
+        Optional.empty(),
+        help);
+  }
+}

@@ -1,0 +1,30 @@
+package dev.skew.system.service;
+
+import dev.skew.kernel.ReasonCode;
+
+/** The reasons for rejecting a command on a service. */
+enum ServiceRefusal implements ReasonCode {
+  SERVICE_OF_OTHER_KIND("{0} is not {1}{2}"),
+  NO_SERVICE_OF_KIND("; the scenario has none"),
+  SERVICE_IS_PROBER("{0} is a prober and receives no requests; name another service"),
+  SERVICE_IS_EXTERNAL(
+      "{0} is external, so it has no releases or settings; use chaos service fail, slow or rate-limit"),
+  SERVICE_HAS_NO_HANDLERS("{0} declares no endpoints, jobs or routes; remove --endpoint"),
+  SERVICE_MAKES_NO_CALLS("{0} makes no calls; name a caller"),
+  SERVICE_CANNOT_REPEAT_CALLS("{0} is not an application service; remove --calls"),
+  SERVICE_HAS_NO_POOL("{0} has no connection pool{1}; give the edge a pool in services.edges"),
+  POOL_DEPENDENCY(" to {0}"),
+  CANARY_TOO_LARGE("--canary must be at most {1}, the number of instances of {0}"),
+  INVALID_SETTING_VALUE("invalid value for {0}: {1}");
+
+  private final String template;
+
+  ServiceRefusal(String template) {
+    this.template = template;
+  }
+
+  @Override
+  public String template() {
+    return template;
+  }
+}

@@ -1,0 +1,153 @@
+package dev.skew.system.service;
+
+import dev.skew.kernel.Reason;
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.world.application.Component;
+import dev.skew.world.application.Kind;
+import dev.skew.world.application.Step;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.FaultTargets;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.service.EdgeName;
+import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.service.ServiceSettings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Checks the names in a command against the services of a scenario. An empty name passes. */
+record ServiceScope(ServiceGraph graph) {
+  /** Runs a check, unless errors in the scenario hide its services. */
+  static Optional<Reason> validate(
+      FaultScope scope, Function<ServiceScope, Optional<Reason>> check) {
+    if (scope.isTopologyValid() && scope.withRole(ServiceSystem.ROLE).isEmpty()) {
+      return Optional.of(Refusal.NO_SERVICES.with());
+    }
+    return of(scope).flatMap(check);
+  }
+
+  /** The services of some kinds. */
+  static List<String> services(FaultScope scope, Predicate<Kind> kinds) {
+    return of(scope).map(services -> services.names(kinds)).orElse(List.of());
+  }
+
+  static Optional<ServiceScope> of(FaultScope scope) {
+    List<FaultTargets.Member> instances = scope.withRole(ServiceSystem.ROLE);
+    List<String> deployed =
+        instances.stream().map(each -> ServicePlan.serviceOf(each.id().name())).toList();
+    return scope
+        .find(CallGraph.class)
+        .filter(calls -> !deployed.isEmpty() && deployed.containsAll(calls.serviceNames()))
+        .map(calls -> new ServiceScope(ServicePlan.graph(calls, instances)));
+  }
+
+  /** Whether it is one of the team's own servers, which call others to answer a request. */
+  static boolean servesRequests(Kind kind) {
+    return kind instanceof Kind.Plain || kind instanceof Kind.Ingress;
+  }
+
+  static boolean hasTls(Kind kind) {
+    return kind instanceof Kind.Ingress ingress && ingress.certificateLifetime().isPresent();
+  }
+
+  List<String> names(Predicate<Kind> kinds) {
+    return graph.services().stream()
+        .map(ServiceSettings::name)
+        .filter(name -> kinds.test(kindOf(name)))
+        .toList();
+  }
+
+  Kind kindOf(String service) {
+    return graph.application().kindOf(service);
+  }
+
+  /** By each name that can be looked up, the service or data store behind it. */
+  Map<String, String> hosts() {
+    Map<String, String> hosts = new LinkedHashMap<>();
+    for (String service : names(kind -> !(kind instanceof Kind.Prober))) {
+      hosts.put(service, service);
+      if (kindOf(service) instanceof Kind.Ingress ingress && !ingress.host().isEmpty()) {
+        hosts.putIfAbsent(ingress.host(), service);
+      }
+    }
+    graph.edges().forEach(edge -> hosts.put(edge.name().to(), edge.name().to()));
+    return hosts;
+  }
+
+  /** The endpoints and jobs of a service, or the paths of an ingress. */
+  List<String> handlers(String service) {
+    return List.copyOf(calleesByHandler(service).keySet());
+  }
+
+  /** The dependencies that a handler calls; those of the whole service if it is empty. */
+  List<String> callees(String service, String handler) {
+    return calleesByHandler(service)
+        .getOrDefault(
+            handler, graph.edgesFrom(service).stream().map(edge -> edge.name().to()).toList());
+  }
+
+  private Map<String, List<String>> calleesByHandler(String service) {
+    Map<String, List<String>> callees = new LinkedHashMap<>();
+    Component component = graph.application().components().get(service);
+    if (component != null) {
+      component.endpoints().forEach(each -> callees.put(each.name(), calledBy(each.calls())));
+      component.jobs().forEach(each -> callees.put(each.name(), calledBy(each.calls())));
+    }
+    if (kindOf(service) instanceof Kind.Ingress ingress) {
+      ingress.routes().forEach(route -> callees.put(route.path(), List.of(route.to())));
+    }
+    return callees;
+  }
+
+  private static List<String> calledBy(List<Step> steps) {
+    return steps.stream()
+        .flatMap(step -> Stream.of(step.to(), step.cachedIn()))
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  boolean hasPool(String service, String callee) {
+    return graph.application().pools().containsKey(new EdgeName(service, callee).toString());
+  }
+
+  Optional<Reason> checkService(String service) {
+    return Refusal.ifUnknown("service", service, names(kind -> true));
+  }
+
+  Optional<Reason> checkEdge(String edge) {
+    List<String> known = graph.edges().stream().map(each -> each.name().toString()).toList();
+    return Refusal.ifUnknown("edge", edge, known);
+  }
+
+  Optional<Reason> checkReceivesRequests(String service) {
+    return kindOf(service) instanceof Kind.Prober
+        ? Optional.of(ServiceRefusal.SERVICE_IS_PROBER.with(service))
+        : checkService(service);
+  }
+
+  Optional<Reason> checkOwned(String service) {
+    return kindOf(service) instanceof Kind.External
+        ? Optional.of(ServiceRefusal.SERVICE_IS_EXTERNAL.with(service))
+        : checkService(service);
+  }
+
+  /**
+   * @param noun such as "a cache"
+   */
+  Optional<Reason> checkKind(String service, Predicate<Kind> kind, String noun) {
+    if (kind.test(kindOf(service))) {
+      return Optional.empty();
+    }
+    Reason hint =
+        names(kind).isEmpty()
+            ? ServiceRefusal.NO_SERVICE_OF_KIND.with()
+            : Suggestions.listing(names(kind)).map(Refusal.KNOWN_NAMES::with).orElse(Reason.NONE);
+    return Optional.of(ServiceRefusal.SERVICE_OF_OTHER_KIND.with(service, noun, hint));
+  }
+}

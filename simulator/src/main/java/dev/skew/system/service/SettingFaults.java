@@ -1,0 +1,107 @@
+package dev.skew.system.service;
+
+import static dev.skew.kernel.Checks.check;
+import static dev.skew.system.service.ServiceFaults.ANY_EDGE;
+import static dev.skew.system.service.ServiceFaults.ANY_SERVICE;
+
+import dev.skew.kernel.Reason;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Quantities;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The size of a connection pool, and the reset of any setting. */
+final class SettingFaults {
+  private static final int MAX_POOL_SIZE = 100_000;
+  private static final Duration MAX_POOL_WAIT = Duration.ofDays(1);
+
+  /**
+   * @param maxWait zero to keep the current one
+   */
+  record PoolSize(String edge, int size, Duration maxWait) implements Fault {
+    PoolSize {
+      if (size < 1 || size > MAX_POOL_SIZE) {
+        throw new IllegalArgumentException("size must be in [1, 100000], got " + size);
+      }
+      if (maxWait.compareTo(MAX_POOL_WAIT) > 0) {
+        throw new IllegalArgumentException(
+            "wait must be at most 1d, got " + Quantities.duration(maxWait));
+      }
+    }
+
+    @Override
+    public boolean isRemedy() {
+      return true;
+    }
+  }
+
+  record Reset(ServiceSetting setting, String service, String edge) implements Fault {
+    Reset {
+      if ((!edge.isEmpty() && setting.scope() != ServiceSetting.Scope.EDGE)
+          || (!service.isEmpty() && setting.scope() != ServiceSetting.Scope.SERVICE)) {
+        throw new IllegalArgumentException(
+            setting.label() + " is not a setting of " + (edge.isEmpty() ? "a service" : "an edge"));
+      }
+    }
+
+    @Override
+    public boolean isRemedy() {
+      return true;
+    }
+  }
+
+  private static final Flag<String> EDGE =
+      new Flag<>(
+          "edge",
+          ANY_EDGE.value(),
+          ANY_EDGE.read(),
+          ANY_EDGE.write(),
+          null,
+          "call edge, such as orders:mysql");
+  private static final Flag<Integer> SIZE = Flag.count("size", null, "connections per instance");
+  private static final Flag<Duration> WAIT =
+      ServiceFlags.optionalDuration("wait", "longest wait for a connection (default: unchanged)");
+  private static final Flag<ServiceSetting> SETTING =
+      Flag.choice("setting", ServiceSetting.values(), null, "setting to restore");
+
+  static final List<FaultType<?>> ALL =
+      List.of(
+          FaultType.of("service", "pool", PoolSize.class)
+              .withoutNodes()
+              .with(EDGE, PoolSize::edge)
+              .with(SIZE, PoolSize::size)
+              .with(WAIT, PoolSize::maxWait)
+              .make(
+                  "set the size of a connection pool",
+                  args -> new PoolSize(args.get(EDGE), args.get(SIZE), args.get(WAIT)))
+              .validate((pool, scope) -> check("", pool.edge(), scope))
+              .apply(active -> GraphChange.of(active).start()),
+          FaultType.of("service", "reset", Reset.class)
+              .withoutNodes()
+              .atOnce()
+              .with(SETTING, Reset::setting)
+              .with(ANY_SERVICE, Reset::service)
+              .with(ANY_EDGE, Reset::edge)
+              .make(
+                  "restore the configured value of a setting",
+                  args -> new Reset(args.get(SETTING), args.get(ANY_SERVICE), args.get(ANY_EDGE)))
+              .validate((reset, scope) -> check(reset.service(), reset.edge(), scope))
+              .apply(
+                  active ->
+                      active
+                          .get(ServiceDeployment.class)
+                          .reset(
+                              active.fault().setting(),
+                              active.fault().service() + active.fault().edge())));
+
+  private SettingFaults() {}
+
+  private static Optional<Reason> check(String service, String edge, FaultScope scope) {
+    return ServiceScope.validate(
+        scope, services -> services.checkService(service).or(() -> services.checkEdge(edge)));
+  }
+}
