@@ -1,6 +1,7 @@
 # An availability objective of 99.9%, with recorded error ratios and two pairs of windows.
 groups:
   - name: ratios
+    interval: 15s
     rules:
       - record: api:errors:ratio_rate5m
         expr: |
@@ -21,6 +22,7 @@ groups:
       - record: api:errors:ratio_rate30d
         expr: avg_over_time(api:errors:ratio_rate5m[30d])
   - name: budget
+    interval: 15s
     rules:
       - alert: BudgetBurn
         expr: |

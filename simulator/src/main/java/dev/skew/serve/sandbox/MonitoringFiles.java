@@ -4,9 +4,11 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.scenario.Scenario;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,16 +22,18 @@ import org.jspecify.annotations.Nullable;
  * @param profile empty for the profile of the scenario
  * @param missedScrape set only to reproduce a routine event
  * @param ignoredAlerts alerts that do not count as pages, from an uploaded recording
+ * @param historyMillis replaces the history of the scenario, from an uploaded recording
  */
 public record MonitoringFiles(
     List<SandboxDefinition.RuleText> rules,
     String routing,
     String profile,
     @Nullable MissedScrape missedScrape,
-    List<String> ignoredAlerts) {
+    List<String> ignoredAlerts,
+    @Nullable Long historyMillis) {
 
   public static final MonitoringFiles NONE =
-      new MonitoringFiles(List.of(), "", "", null, List.of());
+      new MonitoringFiles(List.of(), "", "", null, List.of(), null);
 
   /** The name of a rule file that was sent without one. */
   public static final String UNNAMED = "rules";
@@ -40,22 +44,34 @@ public record MonitoringFiles(
   }
 
   public MonitoringFiles withRules(List<SandboxDefinition.RuleText> other) {
-    return new MonitoringFiles(other, routing, profile, missedScrape, ignoredAlerts);
+    return new MonitoringFiles(other, routing, profile, missedScrape, ignoredAlerts, historyMillis);
   }
 
   public MonitoringFiles withMissedScrape(@Nullable MissedScrape other) {
-    return new MonitoringFiles(rules, routing, profile, other, ignoredAlerts);
+    return new MonitoringFiles(rules, routing, profile, other, ignoredAlerts, historyMillis);
   }
 
-  public MonitoringFiles withIgnoredAlerts(List<String> other) {
-    return new MonitoringFiles(rules, routing, profile, missedScrape, other);
+  /** A copy with the settings that only a recording can have. */
+  public MonitoringFiles withSettingsOf(Recording recording) {
+    return new MonitoringFiles(
+        rules,
+        routing,
+        profile,
+        missedScrape,
+        recording.ignoredAlerts(),
+        recording.history().map(Duration::toMillis).orElse(null));
   }
 
-  /** The scenario under this profile. */
+  public Optional<Duration> history() {
+    return Optional.ofNullable(historyMillis).map(Duration::ofMillis);
+  }
+
+  /** The scenario with this profile and history. */
   public Scenario applyTo(Scenario scenario) throws BadFileException {
+    Scenario filled = history().map(scenario::withHistory).orElse(scenario);
     return profile.isEmpty()
-        ? scenario
-        : scenario.withMonitoring(MonitoringProfile.read("profile", profile));
+        ? filled
+        : filled.withMonitoring(MonitoringProfile.read("profile", profile));
   }
 
   /** Parses the rules and routing for a scenario to which the profile has been applied. */

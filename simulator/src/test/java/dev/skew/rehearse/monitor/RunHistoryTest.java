@@ -4,6 +4,7 @@ import static dev.skew.rehearse.monitor.HistoryFixture.API;
 import static dev.skew.rehearse.monitor.HistoryFixture.REQUESTS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.skew.observe.promql.PromqlResult;
@@ -151,6 +152,44 @@ class RunHistoryTest {
                 + "timeline: [{ at: 1m, fault: chaos time jump --nodes api-1 --by +5m }]");
 
     assertThat(run.at(180, "min(time() - process_start_time_seconds)")).isGreaterThan(2.9 * DAY);
+  }
+
+  @Test
+  void aJobSucceedsAtEachIntervalAndACertificateKeepsItsExpiry() {
+    HistoryFixture run =
+        HistoryFixture.run(
+            """
+            name: jobs
+            duration: 3m
+            start: 2026-01-01T11:59:00Z
+            history: 3d
+            topology:
+              nodes: [{ role: service, service: edge }, { role: service, service: api }, { role: client }]
+            services:
+              graph:
+                - name: edge
+                  ingress: { host: a.example, certificateExpiresIn: 60d, routes: [{ path: /, to: api }] }
+                - { name: api, jobs: [{ name: export, every: 6h, work: 20s }] }
+            workloads:
+              - { name: web, target: services, open: { rate: 1/s, daily: { peak: "18:00", trough: 30% } } }
+            """);
+    String age = "(time() - job_last_success_timestamp_seconds)";
+
+    assertThat(run.at(0, "max_over_time(" + age + "[2d:1m])")).isCloseTo(6 * 3600, within(60.0));
+    assertThat(run.at(0, "min_over_time(" + age + "[2d:1m])")).isBetween(0.0, 60.0);
+    assertThat(run.at(180, age)).isCloseTo(100, within(1.0));
+    assertThat(run.at(180, "sum(increase(job_runs_total[25h]))")).isCloseTo(5, within(0.1));
+    assertThat(run.at(180, "changes({__name__=~\".*ssl_expire.*\"}[2d])")).isZero();
+  }
+
+  @Test
+  void aRareErrorOfThePastIsNotMissingAtTheStart() {
+    HistoryFixture run = HistoryFixture.run(API.replace("work: 7ms", "errors: 0.1%") + HISTORY);
+    String errors = REQUESTS + "{http_response_status_code=~\"5..\"}";
+
+    assertThat(run.over(-60, 180, "count(" + errors + ")")).hasSize(49).containsOnly(2.0);
+    assertThat(run.at(180, "sum(resets(" + errors + "[1h]))")).isZero();
+    assertThat(run.at(180, "sum(rate(" + errors + "[1d])) / 20")).isBetween(0.0005, 0.0015);
   }
 
   @Test

@@ -159,6 +159,23 @@ class MonitoringApiTest {
   }
 
   @Test
+  void historyReachesThePrometheusApiOfForksAndUploadedRecordings() {
+    String sandbox = sandbox(Map.of("scenario", SCENARIO + "history: 1h", "speed", 0), 20);
+    String recording = server.send("GET", sandbox + "/recording", "", "").body();
+    String longer =
+        recording.replace("\"scenario-file\"", "\"history\":7200000000000,\"scenario-file\"");
+    String query =
+        "/prometheus-virtual/api/v1/query?query=min(count_over_time(member:up%5B90m%5D))";
+
+    String fork = runTo(server, server.post(sandbox + "/forks", "{\"at\": \"10s\"}"), 30);
+    String upload = runTo(server, server.post("/api/recordings?speed=0", longer), 30);
+
+    assertThat(server.get(fork + query).at("/data/result/0/value/1").asInt()).isBetween(239, 243);
+    assertThat(server.get(upload + query).at("/data/result/0/value/1").asInt()).isEqualTo(360);
+    assertThat(server.send("GET", upload + "/recording", "", "").body()).contains("7200000000000");
+  }
+
+  @Test
   void theJournalKeepsTheFilesWithoutCredentials(@TempDir Path directory) throws IOException {
     String sandbox;
     JsonNode pages;

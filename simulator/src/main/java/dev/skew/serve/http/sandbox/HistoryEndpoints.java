@@ -106,7 +106,7 @@ public record HistoryEndpoints(
                       source("routing", plan.monitoring().routing()),
                       plan.monitoring().ignoredAlerts(),
                       plan.isDrill() && request.scenario().model().scoresOutcomes(),
-                      Optional.empty()));
+                      plan.monitoring().history()));
               runner.run(request, writer);
               writer.end();
               return text.toString();
@@ -158,7 +158,7 @@ public record HistoryEndpoints(
             recording.scenarioFile().replaceFirst("\\.ya?ml$", ""),
             recording.scenarioText(),
             recording.seed(),
-            setup.files().withIgnoredAlerts(recording.ignoredAlerts()),
+            setup.files().withSettingsOf(recording),
             SandboxDefinition.Omission.NONE,
             recording.isDrill(),
             DrillLog.ALL_HINTS,

@@ -87,7 +87,8 @@ public record MonitoringRequest(
         routingWithoutCredentials(),
         readProfile().flatMap(MonitoringProfile::source).map(SourceText::text).orElse(""),
         null,
-        List.of());
+        List.of(),
+        null);
   }
 
   /** Empty if no routing was given. */
