@@ -106,6 +106,9 @@ public final class YamlTree {
     if (problem.contains("TAB")) {
       return "; indent with spaces";
     }
+    if (problem.contains("but got {")) {
+      return "; inside braces or brackets, quote a value such as \"${name}\"";
+    }
     return problem.contains("chomping") || problem.contains("cannot start any token")
         ? "; quote values that start with a special character"
         : "";

@@ -43,7 +43,7 @@ public final class InHouseExporter implements Exporter {
           "Total number of attempts that ended, by outcome: success, timeout or failure.");
 
   public static final List<Metric> METRICS =
-      List.of(REQUESTS, DURATION, TIMEOUT, TIMEOUTS, SENT, RECEIVED);
+      List.of(REQUESTS, DURATION, TIMEOUT, TIMEOUTS, SENT, RECEIVED, OUTCOMES);
 
   private static final double NANOS_PER_SECOND = 1e9;
 

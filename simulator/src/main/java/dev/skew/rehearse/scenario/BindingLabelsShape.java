@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * The labels of a binding: a list of attributes that keep their names, or a rule for each label.
@@ -54,7 +54,7 @@ final class BindingLabelsShape implements Shape<Map<String, LabelRule>> {
   @Override
   public @Nullable Map<String, LabelRule> read(
       Node node, Place place, @Nullable Map<String, LabelRule> base) {
-    if (!(node instanceof SequenceNode)) {
+    if (node instanceof MappingNode) {
       return RULES.read(node, place, null);
     }
     List<String> names = ATTRIBUTES.read(node, place, null);

@@ -196,7 +196,8 @@ final class BindingTable {
 
     @Override
     public Shape<List<Double>> syntax() {
-      return Shapes.list(Scalars.number(0.00001, 100_000_000), 1, 100);
+      return Shapes.list(
+          new ParsedShape<>("a number", BoundsShape::bound, String::valueOf), 1, 100);
     }
 
     @Override
@@ -206,6 +207,21 @@ final class BindingTable {
         place.problem(node, "must be in ascending order, without duplicates");
       }
       return bounds;
+    }
+
+    /**
+     * Accepts the spellings that are copied from source code, such as {@code .005} and {@code
+     * 1e-3}.
+     */
+    private static Double bound(String text) {
+      double value =
+          text.matches("(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?") ? Double.parseDouble(text) : 0;
+      if (value < 1e-5 || value > 1e8) {
+        throw new IllegalArgumentException(
+            "must be a number from 0.00001 to 100000000, without +Inf, got "
+                + YamlNodes.shorten(text));
+      }
+      return value;
     }
   }
 }

@@ -54,7 +54,7 @@ class MetricBindingTest {
 
     assertThat(
             page(
-                "{name: ms, signal: request_duration, unit: milliseconds, buckets: [100, 250]}",
+                "{name: ms, signal: request_duration, unit: milliseconds, buckets: [1e2, .25e3]}",
                 "ms"))
         .containsExactly(
             "ms_bucket{le=\"100\"} 0",

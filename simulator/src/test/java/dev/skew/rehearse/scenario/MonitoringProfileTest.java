@@ -50,6 +50,8 @@ class MonitoringProfileTest {
       metrics: [{name: a, signal: pool_max}, {name: a, signal: pool_max}] | same signal twice
       metrics: [{name: a, signal: pool_max}, {name: a, signal: pool_idle, labels: [pool]}] | already bound
       metrics: [{name: http_server_request_duration_seconds_sum, signal: pool_max}] | already has the series
+      metrics: [{name: a, signal: pool_max, labels: {p: ${pool}}}] | quote a value
+      metrics: [{name: a, signal: request_duration, buckets: [1, +Inf]}] | without +Inf
       scrape_configs: [] | put each job under jobs
       relabel_configs: [{action: kep}] | did you mean keep
       relabel_configs: [{replacement: x}] | target_label is required
