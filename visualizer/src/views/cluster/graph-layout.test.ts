@@ -26,6 +26,11 @@ it("overlaps no boxes and no labels", () => {
   }
 });
 
+it("moves a shared callee to the side of its long edge", () => {
+  const { boxes } = layOut("web>orders web>db web>cache orders>payments orders>db orders>emails");
+  expect(boxes.get("db")?.x).toBeGreaterThan(boxes.get("emails")?.x ?? Infinity);
+});
+
 it("draws the edge that closes a cycle upward", () => {
   const { points = [] } = layOut("users>web web>queue queue>web").routes[2] ?? {};
   expect(points[0]?.y).toBeGreaterThan(points.at(-1)?.y ?? Infinity);

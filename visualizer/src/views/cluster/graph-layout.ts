@@ -22,6 +22,8 @@ const BOX = { width: 168, height: 40 };
 const LABEL = { width: 176, height: 18 };
 /** The width that an edge takes in a row that it only passes. */
 const LANE = 8;
+/** Long edges pull harder, which keeps them straight and from crossing short ones. */
+const LANE_WEIGHT = 4;
 const GAP = { x: 16, y: 20 };
 const MARGIN = 12;
 const SWEEPS = 4;
@@ -125,7 +127,9 @@ function arrange(rows: readonly Cell[][]): void {
     const isDown = sweep % 2 === 0;
     for (const row of isDown ? rows : rows.toReversed()) {
       for (const cell of row) {
-        const near = isDown ? cell.above : cell.below;
+        const near = (isDown ? cell.above : cell.below).flatMap((each) =>
+          new Array<Cell>(each.width === LANE ? LANE_WEIGHT : 1).fill(each),
+        );
         cell.x = near.length === 0 ? cell.x : mean(near.map(({ x }) => x));
       }
       separate(row.sort((a, b) => a.x - b.x));

@@ -1,4 +1,4 @@
-import { useId, useMemo } from "react";
+import { useEffect, useId, useMemo, useRef } from "react";
 import { quantity } from "../../base/quantity";
 import { isUnhealthy } from "../../widgets/dashboard";
 import { Severity } from "../../widgets/severity";
@@ -26,9 +26,16 @@ export function ServiceGraph(props: {
       ),
     [components, edges],
   );
+  // A graph that is wider than its panel opens at its first component.
+  const scroll = useRef<HTMLElement>(null);
+  const [first] = layout.boxes.values();
+  const center = first ? first.x + first.width / 2 : 0;
+  useEffect(() => {
+    scroll.current?.scrollTo({ left: center - scroll.current.clientWidth / 2 });
+  }, [center]);
   return (
     <div className={styles.graph}>
-      <section className={styles.scroll} aria-label="Service graph" tabIndex={0}>
+      <section ref={scroll} className={styles.scroll} aria-label="Service graph" tabIndex={0}>
         <ul className={styles.sheet} style={{ width: layout.width, height: layout.height }}>
           <Arrows layout={layout} edges={edges} />
           {components.map((component) => (
