@@ -27,5 +27,6 @@ services:
   edges: [{ from: web, to: mysql, pool: 10 }]
 workloads: [{ name: users, target: services, open: { rate: 200/s, sample: 20/s } }]
 timeline:
+  - { at: 60s, fault: chaos service configure --service mailer --set BATCH=2 }
   - { at: 100s, fault: chaos service release --service web --version 3.0.0 --slow 2 }
   - { at: 100s, for: 80s, fault: chaos node pause --nodes mysql-0 }

@@ -131,7 +131,9 @@ class RunDashboardsTest {
             "jobs",
             "probes",
             "changes");
-    assertThat(rows(run, "services", 10, 175)).extracting(Row::label).containsExactly("web v3.0.0");
+    assertThat(rows(run, "services", 10, 175))
+        .extracting(Row::label)
+        .containsExactly("web v3.0.0", "mailer configuration");
     assertThat(rows(run, "services", 2, 175))
         .extracting(Row::label, Row::severity)
         .contains(tuple("web -> cache", Severity.OK), tuple("web -> mysql", Severity.PAGE));

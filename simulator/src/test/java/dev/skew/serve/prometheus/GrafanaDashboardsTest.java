@@ -13,8 +13,6 @@ import dev.skew.observe.dashboard.Figure;
 import dev.skew.observe.dashboard.Panel;
 import dev.skew.observe.dashboard.Row;
 import dev.skew.observe.dashboard.Unit;
-import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -102,9 +100,10 @@ class GrafanaDashboardsTest {
   }
 
   private static ObjectNode dashboard(String name, List<Monitoring> runs) {
-    List<DashboardView> views = new ArrayList<>();
-    runs.forEach(run -> views.add(new Dashboards().view(name, run.series(), run.millisAt(AT))));
-    views.add(new Dashboards().view(name, reconfiguration(), 1));
+    List<DashboardView> views =
+        runs.stream()
+            .map(run -> new Dashboards().view(name, run.series(), run.millisAt(AT)))
+            .toList();
     ObjectNode dashboard = JSON.createObjectNode();
     dashboard.put("uid", "skew-" + name).put("title", views.get(0).title());
     dashboard.putArray("tags").add("skew");
@@ -123,13 +122,6 @@ class GrafanaDashboardsTest {
       }
     }
     return dashboard;
-  }
-
-  private static TimeSeriesStore reconfiguration() {
-    TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
-    store.add(Labels.of(Labels.NAME, "app_config_revision"), 0, 0);
-    store.add(Labels.of(Labels.NAME, "app_config_revision"), 1, 1);
-    return store;
   }
 
   private record Target(String legend, Unit unit) {}
