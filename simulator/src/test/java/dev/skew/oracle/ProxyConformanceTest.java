@@ -63,19 +63,11 @@ class ProxyConformanceTest {
 
   /** The accepted lists of Skew's values where they differ, as docs/fidelity.md explains. */
   private static List<List<String>> differences(ProxySituation situation) {
-    String errors = "haproxy_server_connection_errors_total{proxy=\"web\",server=\"web-%d\"} %d";
     return switch (situation) {
       // The number depends on which server is next in turn when the fault begins.
       case ONE_REFUSES ->
-          List.of(
-              List.of(errors.formatted(0, 4)),
-              List.of(
-                  "haproxy_backend_redispatch_warnings_total{proxy=\"web\"} 3",
-                  errors.formatted(0, 3)));
-      case ALL_REFUSE ->
-          List.of(
-              List.of(
-                  errors.formatted(0, 6), errors.formatted(1, 6), "probe_http_status_code{} 502"));
+          List.of(List.of(), List.of("haproxy_backend_redispatch_warnings_total{proxy=\"web\"} 3"));
+      case ALL_REFUSE -> List.of(List.of("probe_http_status_code{} 502"));
       default -> List.of(List.of());
     };
   }

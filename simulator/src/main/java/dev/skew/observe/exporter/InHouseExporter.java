@@ -95,6 +95,26 @@ public final class InHouseExporter implements Exporter {
         });
   }
 
+  /** An exporter without {@link #OUTCOMES} and {@link #USER_REQUESTS}, which frozen models lack. */
+  public static Exporter withoutOutcomes(Exporter exporter) {
+    return sink ->
+        exporter.collect(
+            new MetricSink() {
+              @Override
+              public void sample(Metric metric, Labels labels, double value) {
+                if (!metric.equals(OUTCOMES) && !metric.equals(USER_REQUESTS)) {
+                  sink.sample(metric, labels, value);
+                }
+              }
+
+              @Override
+              public void histogram(
+                  Metric metric, Labels labels, double[] upperBounds, long[] counts, double sum) {
+                sink.histogram(metric, labels, upperBounds, counts, sum);
+              }
+            });
+  }
+
   /** The series of {@link #OUTCOMES} for one caller and destination. */
   public static final class Outcomes {
     private final Labels success;

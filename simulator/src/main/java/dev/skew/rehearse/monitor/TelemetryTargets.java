@@ -178,7 +178,11 @@ public final class TelemetryTargets {
   }
 
   /** Combines a standard exporter with a custom one, if custom metrics are enabled. */
-  private Exporter join(Exporter standard, Exporter custom) {
+  private Exporter join(Exporter standard, Exporter inHouse) {
+    Exporter custom =
+        cluster.scenario().model().hasApplicationMetrics()
+            ? inHouse
+            : InHouseExporter.withoutOutcomes(inHouse);
     Map<String, String> names = profile.metrics().displacedNames();
     return includeCustom
         ? sink -> {

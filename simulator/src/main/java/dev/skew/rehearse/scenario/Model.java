@@ -134,7 +134,7 @@ public enum Model {
     };
   }
 
-  /** Whether services export all default presets, or only the HTTP server metrics. */
+  /** Whether services export all default presets, and callers the outcomes of their requests. */
   public boolean hasApplicationMetrics() {
     return switch (this) {
       case V1, V2 -> false;

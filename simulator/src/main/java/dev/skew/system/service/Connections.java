@@ -43,8 +43,10 @@ final class Connections {
   private final Pool downstream = new Pool();
   private final Map<String, Pool> upstream = new HashMap<>(); // never iterated
 
-  /** A call graph has no cycles, so no peer is both caller and callee. Never iterated. */
-  private final Map<NodeId, Connection> open = new HashMap<>();
+  /** A queue can be both caller and callee of a service. Neither map is iterated. */
+  private final Map<NodeId, Connection> callers = new HashMap<>();
+
+  private final Map<NodeId, Connection> callees = new HashMap<>();
 
   Connections(Function<NodeId, String> serviceOf) {
     this.serviceOf = serviceOf;
@@ -59,27 +61,25 @@ final class Connections {
   }
 
   int active() {
-    return open.size();
+    return callers.size() + callees.size();
   }
 
   void onRequestSent(NodeId callee, int bytes, long nowNanos) {
-    Connection connection = open.get(callee);
-    if (connection == null) {
-      connection = open(callee, upstream(serviceOf.apply(callee)), nowNanos);
-    }
+    Connection connection =
+        callees.computeIfAbsent(callee, peer -> open(upstream(serviceOf.apply(peer)), nowNanos));
     connection.pool().sentBytes += bytes;
   }
 
   void onReplyReceived(NodeId callee, int bytes) {
-    Connection connection = open.get(callee);
+    Connection connection = callees.get(callee);
     if (connection != null) {
       connection.pool().receivedBytes += bytes;
     }
   }
 
   void onRequestReceived(NodeId caller, int bytes, long nowNanos) {
-    if (!open.containsKey(caller)) {
-      open(caller, downstream, nowNanos);
+    if (!callers.containsKey(caller)) {
+      callers.put(caller, open(downstream, nowNanos));
     }
     downstream.receivedBytes += bytes;
   }
@@ -89,7 +89,10 @@ final class Connections {
   }
 
   void onClosed(NodeId peer, boolean hadRequests) {
-    Connection connection = close(peer);
+    if (close(callers, peer) != null) {
+      downstream.closedByPeer++;
+    }
+    Connection connection = close(callees, peer);
     if (connection != null) {
       connection.pool().closedByPeer++;
       connection.pool().closedWithRequests += hadRequests ? 1 : 0;
@@ -98,7 +101,7 @@ final class Connections {
 
   /** Every request that waited for the dial reports it, but only the first one counts. */
   void onDialFailed(NodeId callee, long nowNanos) {
-    Connection connection = close(callee);
+    Connection connection = close(callees, callee);
     if (connection != null) {
       connection.pool().dialsFailed++;
       if (nowNanos - connection.openedNanos() >= DIAL_TIMEOUT_NANOS) {
@@ -107,7 +110,7 @@ final class Connections {
     }
   }
 
-  private @Nullable Connection close(NodeId peer) {
+  private static @Nullable Connection close(Map<NodeId, Connection> open, NodeId peer) {
     Connection connection = open.remove(peer);
     if (connection != null) {
       Pool pool = connection.pool();
@@ -120,14 +123,12 @@ final class Connections {
     return connection;
   }
 
-  private Connection open(NodeId peer, Pool pool, long nowNanos) {
-    Connection connection = new Connection(pool, nowNanos);
+  private static Connection open(Pool pool, long nowNanos) {
     pool.opened++;
-    open.put(peer, connection);
-    return connection;
+    return new Connection(pool, nowNanos);
   }
 
   long estimatedBytes() {
-    return open.size() * 64L + upstream.size() * 120L;
+    return active() * 64L + upstream.size() * 120L;
   }
 }

@@ -97,7 +97,9 @@ final class HandlerTable {
   private static final Field<EndpointParts, Map<Integer, Double>> STATUSES =
       Field.of(
           "statuses",
-          new MapShape<>(Scalars.count(200, 599), Scalars.SHARE),
+          new MapShape<>(
+              new ParsedShape<>("an HTTP status", HandlerTable::status, Object::toString),
+              Scalars.SHARE),
           EndpointParts::statuses,
           "Percentage of the requests that end with each HTTP status, without any call.");
 
@@ -159,6 +161,14 @@ final class HandlerTable {
               + YamlNodes.shorten(text));
     }
     return Objects.requireNonNullElse(matcher.group(1), "GET") + " " + matcher.group(2);
+  }
+
+  private static int status(String text) {
+    if (!text.matches("[2-5][0-9][0-9]")) {
+      throw new IllegalArgumentException(
+          "must be an HTTP status from 200 to 599, got " + YamlNodes.shorten(text));
+    }
+    return Integer.parseInt(text);
   }
 
   private static void checkStatuses(Values values) {

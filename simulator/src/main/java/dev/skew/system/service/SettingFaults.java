@@ -61,7 +61,7 @@ final class SettingFaults {
           ANY_EDGE.read(),
           ANY_EDGE.write(),
           null,
-          "call edge, such as orders:mysql");
+          "call edge, such as web:orders");
   private static final Flag<Integer> SIZE = Flag.count("size", null, "connections per instance");
   private static final Flag<Duration> WAIT =
       ServiceFlags.optionalDuration("wait", "longest wait for a connection (default: unchanged)");

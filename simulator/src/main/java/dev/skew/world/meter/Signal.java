@@ -55,7 +55,7 @@ public enum Signal {
   INGRESS_SERVER_CONNECTION_ERRORS(
       Type.COUNTER,
       List.of("backend", "server"),
-      "Attempts that failed because the connection was refused or lost."),
+      "Requests that failed because the connection of their last attempt was refused or lost."),
   INGRESS_SERVER_UP(
       Type.GAUGE,
       List.of("backend", "server"),

@@ -46,8 +46,10 @@ final class Balancer {
 
   /**
    * Picks an instance for some requests, if {@link #hasInstances}; empty if the selection panics.
+   *
+   * @param previous the instance of their last attempt, if any
    */
-  Optional<NodeId> pick(ServiceRequest request, int count) {
+  Optional<NodeId> pick(ServiceRequest request, int count, @Nullable NodeId previous) {
     List<NodeId> all = context.graph().instancesOf(service);
     if (routesByKey) { // only the owner has the key's state, even if cordoned
       return Optional.of(all.get(Digests.slot(request.key(), all.size())));
@@ -56,11 +58,20 @@ final class Balancer {
     if (context.service().latencyClock() != LatencyClock.NONE) {
       return scores.choose(instances);
     }
+    NodeId chosen = next(instances, count);
+    // A proxy retries elsewhere. So does round robin mostly, but not its form for sampled traffic.
+    if (chosen.equals(previous) && (health != null || context.isSampled())) {
+      chosen = instances.get((instances.indexOf(chosen) + 1) % instances.size());
+    }
+    return Optional.of(chosen);
+  }
+
+  private NodeId next(List<NodeId> instances, int count) {
     if (context.isSampled()) {
-      return Optional.of(assign(instances, count));
+      return assign(instances, count);
     }
     roundRobinIndex = (roundRobinIndex + 1) % instances.size();
-    return Optional.of(instances.get(roundRobinIndex));
+    return instances.get(roundRobinIndex);
   }
 
   /** Records the latency of an attempt, if the service prefers fast instances. */

@@ -33,8 +33,6 @@ final class CallSignals {
       if (result.isResponse()) {
         signals.add(
             Signal.INGRESS_SERVER_RESPONSES, count, peer, instance.name(), result.codeText());
-      } else if (result.equals(Result.UNREACHABLE)) {
-        signals.add(Signal.INGRESS_SERVER_CONNECTION_ERRORS, count, peer, instance.name());
       }
     } else if (caller instanceof Kind.Plain) {
       // A cache miss is an answer like any other.
@@ -44,6 +42,15 @@ final class CallSignals {
       signals
           .durations(Signal.CALL_DURATION, peer, status, error(shown))
           .observe(elapsedNanos, count);
+    }
+  }
+
+  /** Records calls that have failed for good, with their last attempt at an instance. */
+  static void recordFailure(
+      ServiceContext context, String peer, NodeId instance, Result result, int count) {
+    if (result.equals(Result.UNREACHABLE)
+        && context.application().kindOf(context.service().name()) instanceof Kind.Ingress) {
+      context.signals.add(Signal.INGRESS_SERVER_CONNECTION_ERRORS, count, peer, instance.name());
     }
   }
 

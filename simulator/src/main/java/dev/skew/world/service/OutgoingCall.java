@@ -29,6 +29,9 @@ final class OutgoingCall {
   private long startNanos;
   private boolean isSent;
 
+  /** The instance of the last attempt. */
+  private @Nullable NodeId instance;
+
   /** The proxy's response if no further attempt is made; null until the first has ended. */
   private @Nullable Result response;
 
@@ -64,6 +67,7 @@ final class OutgoingCall {
     part.number = number;
     part.startNanos = startNanos;
     part.isSent = isSent;
+    part.instance = instance;
     part.response = response;
     envelope = envelope.withCount(count() - count);
     return part;
@@ -124,7 +128,7 @@ final class OutgoingCall {
     NodeId to = null;
     if (!dependency.isDataStore()) {
       boolean hasInstances = dependency.balancer.hasInstances();
-      to = hasInstances ? dependency.balancer.pick(request, count()).orElse(null) : null;
+      to = hasInstances ? dependency.balancer.pick(request, count(), instance).orElse(null) : null;
       if (to == null) { // a panic is recovered, and the request fails
         dependency.releasePermits(count());
         if (pool != null) {
@@ -141,6 +145,7 @@ final class OutgoingCall {
       supersede(null);
     }
     isSent = true;
+    instance = to;
     Attempt attempt = new Attempt(dependency, this, to, pool);
     stop = attempt::abandon;
     attempt.send();
@@ -205,6 +210,9 @@ final class OutgoingCall {
   private void complete(Result result) {
     if (response != null) {
       countResponse(response);
+    }
+    if (instance != null && result.isFailure()) {
+      CallSignals.recordFailure(context, dependency.peer(), instance, result, count());
     }
     if (isSent) { // an unsent call does not affect the cache
       dependency.cache.onResult(context.nowNanos(), request, result.status() == Status.OK);

@@ -18,10 +18,19 @@ final class SampledOccupancy implements Occupancy {
   /** The averages follow about this many samples, and at least {@link #MIN_WINDOW_NANOS}. */
   private static final int WINDOW_SAMPLES = 8;
 
+  /** The time between samples is averaged over this many, so that a short stall changes little. */
+  private static final int GAP_SAMPLES = 64;
+
   private static final double MIN_WINDOW_NANOS = 500 * SimTime.MILLISECOND;
 
   /** Erlang's formulas magnify noise near saturation, so their load has a longer window. */
   private static final int LOAD_WINDOWS = 10;
+
+  /**
+   * The permits of this many samples can be saved up. With fewer, the noise of their holding times
+   * causes backlogs just below saturation; with more, a real backlog starts late.
+   */
+  private static final int CREDIT_SAMPLES = 24;
 
   private static final double MAX_UTILIZATION = 0.98;
 
@@ -30,6 +39,7 @@ final class SampledOccupancy implements Occupancy {
   private long decayedNanos;
   private long arrivedNanos = -1;
   private double gapNanos = 10 * SimTime.MILLISECOND;
+  private int gaps;
   private int held;
 
   // Sums that decay exponentially over the window.
@@ -55,7 +65,8 @@ final class SampledOccupancy implements Occupancy {
   public long onArrival(int count, int limit) {
     advance(limit);
     if (arrivedNanos >= 0) {
-      gapNanos += (context.nowNanos() - arrivedNanos - gapNanos) / WINDOW_SAMPLES;
+      gaps = Math.min(gaps + 1, GAP_SAMPLES);
+      gapNanos += (context.nowNanos() - arrivedNanos - gapNanos) / gaps;
     }
     arrivedNanos = context.nowNanos();
     arrivals += count;
@@ -89,7 +100,8 @@ final class SampledOccupancy implements Occupancy {
 
   @Override
   public int lost(int count, int limit) {
-    double offered = arrivals / windowNanos() * meanHoldNanos();
+    // The sum peaks at an arrival, half a sample above its mean.
+    double offered = (arrivals - count / 2.0) / windowNanos() * meanHoldNanos();
     return context.draw(count, erlangB(limit, offered));
   }
 
@@ -135,17 +147,20 @@ final class SampledOccupancy implements Occupancy {
     return Math.max(MIN_WINDOW_NANOS, WINDOW_SAMPLES * gapNanos);
   }
 
-  /** It includes the time of unfinished requests, so it rises as soon as they get stuck. */
+  /**
+   * It includes unfinished requests with their time so far, so it rises as soon as they get stuck.
+   */
   private double meanHoldNanos() {
-    return Math.max(1, busyNanos / Math.max(1, completions));
+    return Math.max(1, busyNanos / Math.max(1, Math.max(completions, held)));
   }
 
-  /** Adds the permits since the last update. Those of one window can be saved up. */
+  /** Adds the permits since the last update. */
   private void advance(int limit) {
     decay();
     double perNano = limit / meanHoldNanos();
     double earned = permits + (context.nowNanos() - updatedNanos) * perNano;
-    permits = Math.max(-limit, Math.min(earned, Math.max(1, windowNanos() * perNano)));
+    double credit = Math.max(MIN_WINDOW_NANOS, CREDIT_SAMPLES * gapNanos) * perNano;
+    permits = Math.max(-limit, Math.min(earned, Math.max(1, credit)));
     updatedNanos = context.nowNanos();
   }
 

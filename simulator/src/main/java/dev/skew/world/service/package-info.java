@@ -12,10 +12,15 @@
  * dev.skew.world.service.Backoff}, {@link dev.skew.world.service.LoadShedding}, {@link
  * dev.skew.world.service.AdmissionGate}.
  *
+ * <p>Each kind of component in {@link dev.skew.world.application} is one {@link
+ * dev.skew.world.service.Behavior}. With sampled traffic, a call stands for several requests, and
+ * each step passes its results to a {@link dev.skew.world.service.Continuation} in parts.
+ *
  * <p>The failure model is from Bronson et al., "Metastable Failures in Distributed Systems", HotOS
  * 2021: work for callers that have given up keeps a system overloaded after the trigger is gone.
  *
- * <p>Imports kernel, topology and network. Uses no Pekko, I/O or system clock.
+ * <p>Imports kernel, meter, topology, clock, network and application. Uses no Pekko, I/O or system
+ * clock.
  */
 @NullMarked
 package dev.skew.world.service;

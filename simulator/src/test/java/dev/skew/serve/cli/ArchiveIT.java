@@ -82,7 +82,14 @@ class ArchiveIT {
 
   @Tag("soak")
   @ParameterizedTest
-  @ValueSource(strings = {"train-on-call", "validate-alerts", "replay-incident", "http-control"})
+  @ValueSource(
+      strings = {
+        "describe-your-system",
+        "train-on-call",
+        "validate-alerts",
+        "replay-incident",
+        "http-control"
+      })
   void guideWorksAsPasted(String guide) throws Exception {
     String text = Files.readString(installation.home().resolve("docs/guides/" + guide + ".md"));
     String script =
