@@ -33,6 +33,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
 
   /** Returns the meter of a service measure that needs no watch, or null for any other measure. */
   @Nullable Meter of(Measure measure) {
+    boolean isSampled = services.graph().application().conditions().sampled();
     return switch (measure) {
       case REQUEST_SUCCESS ->
           OperationMeters.availability((invocation, end) -> services.isEntry(invocation.node()));
@@ -48,11 +49,26 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
       case GOODPUT -> goodput();
       case RETRY_AMPLIFICATION -> amplification(scope.get());
       case ATTEMPT_SUCCESS -> attemptSuccess();
-      case WASTED_WORK -> wastedWork(scope.get());
+      case WASTED_WORK -> isSampled ? unknownForASample() : wastedWork(scope.get());
       case BREAKER_OPEN_TIME -> breakerOpenTime();
       case QUEUE_LENGTH -> atNanos -> services.longestQueue();
-      case DUPLICATE_EFFECTS -> duplicateEffects();
+      case DUPLICATE_EFFECTS -> isSampled ? unknownForASample() : duplicateEffects();
       default -> null;
+    };
+  }
+
+  /** For a measure that follows single requests. */
+  private static Meter unknownForASample() {
+    return new Meter() {
+      @Override
+      public double value(long atNanos) {
+        return Double.NaN;
+      }
+
+      @Override
+      public String excuse() {
+        return "sampled requests cannot be told apart; remove sample from the workload";
+      }
     };
   }
 
@@ -152,9 +168,9 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
             && isInScope.test(work.request())) {
           Long previousNanos = open.get(work.request());
           if (previousNanos == null) {
-            wastedNanos += work.count() * work.workNanos();
+            wastedNanos += work.workNanos();
           } else {
-            open.put(work.request(), previousNanos + work.count() * work.workNanos());
+            open.put(work.request(), previousNanos + work.workNanos());
           }
         }
       }
@@ -237,7 +253,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
     return node.name() + " " + edge;
   }
 
-  private Meter duplicateEffects() {
+  private static Meter duplicateEffects() {
     return new Meter.OfRecords(ServiceEvent.EffectApplied.class) {
       private final Map<String, EffectLedger> ledgers = new HashMap<>();
       private long duplicates;
@@ -254,12 +270,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
 
       @Override
       public double value(long atNanos) {
-        return services.graph().application().conditions().sampled() ? Double.NaN : duplicates;
-      }
-
-      @Override
-      public String excuse() {
-        return "sampled writes cannot be told apart; remove sample from the workload";
+        return duplicates;
       }
     };
   }
