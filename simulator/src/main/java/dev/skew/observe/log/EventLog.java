@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The log of a sandbox. Each kind of line has its own bounded buffer, so that a retry storm does
@@ -29,7 +30,7 @@ public final class EventLog implements TraceListener, HistoryObserver {
 
   private record SequencedRecord(long sequence, LogRecord line) {}
 
-  private final List<LogSource> sources = Plugins.of(LogSource.class);
+  private final List<Function<TraceEvent, Optional<LogLine>>> sources = new ArrayList<>();
   private final SiteClocks clocks;
   private final int linesPerKind;
   private final SortedMap<String, ArrayDeque<SequencedRecord>> kinds = new TreeMap<>();
@@ -46,6 +47,12 @@ public final class EventLog implements TraceListener, HistoryObserver {
   EventLog(SiteClocks clocks, int linesPerKind) {
     this.clocks = clocks;
     this.linesPerKind = linesPerKind;
+    Plugins.of(LogSource.class).forEach(each -> sources.add(each::logLine));
+  }
+
+  /** Adds a source of lines that belongs to one run. */
+  public void addSource(Function<TraceEvent, Optional<LogLine>> source) {
+    sources.add(source);
   }
 
   @Override
@@ -55,7 +62,7 @@ public final class EventLog implements TraceListener, HistoryObserver {
     }
     Optional<LogLine> line = Optional.empty();
     for (int i = 0; i < sources.size() && line.isEmpty(); i++) {
-      line = sources.get(i).logLine(event);
+      line = sources.get(i).apply(event);
     }
     if (line.isEmpty() && event instanceof FaultEvent faultEvent) {
       line = OperatorLines.of(faultEvent);

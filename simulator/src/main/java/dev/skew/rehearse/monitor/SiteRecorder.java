@@ -46,6 +46,7 @@ public final class SiteRecorder implements RunListener, Onlooker {
     SiteTables recorded = new SiteTables(clocks, machines);
     tables = recorded;
     premises = new Premises(observed, clocks, machines, recorded);
+    observed.deployments().forEach(each -> recorded.events().addSource(each::logLine));
     recorded.listenTo(observed.trace());
     Map<NodeId, String> destinations = new HashMap<>(); // never iterated
     for (ClientProcess each : observed.clientProcesses()) {

@@ -54,7 +54,7 @@ public final class Acts {
 
   /** The {@code chaos} tool, with the same syntax as in scenarios. */
   static Turn chaos(Call call) {
-    String line = ("chaos " + String.join(" ", call.words())).strip();
+    String line = ChaosLine.ofArguments(call.words());
     if (call.words().isEmpty()) {
       return Turn.print(FaultGrammar.help(""));
     }

@@ -1,7 +1,9 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.log.LogLine;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.meter.HealthCheck;
@@ -134,6 +136,11 @@ public abstract class Deployment {
 
   /** Subscribes to the trace events that belong in a report's timeline. */
   public void narrate(TimelineSink timeline) {}
+
+  /** The log line of a trace event, if it depends on the scenario; see also {@code LogSource}. */
+  public Optional<LogLine> logLine(TraceEvent event) {
+    return Optional.empty();
+  }
 
   /** The active mitigations have changed. */
   public void onMitigations(List<Mitigation.InForce> active) {}

@@ -24,9 +24,7 @@ sealed interface RolloutEvent extends TraceEvent {
     }
   }
 
-  /**
-   * @param variables the names of those that have changed
-   */
+  /** An instance has read the new values of some variables. */
   record ConfigReloaded(NodeId node, String service, int revision, List<String> variables)
       implements RolloutEvent {
     @Override

@@ -1,9 +1,11 @@
 package dev.skew.system.service;
 
 import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.log.LogLine;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.meter.Meter;
@@ -47,6 +49,7 @@ final class ServiceDeployment extends Deployment implements SignalSource {
   private final List<GraphChange> changes = new ArrayList<>();
   private final ServiceRollouts rollouts;
   private final PoisonMessages poison;
+  private final ServiceLogLines logs;
 
   ServiceDeployment(ServiceSystem system, Cluster cluster) {
     super(system, cluster);
@@ -54,6 +57,8 @@ final class ServiceDeployment extends Deployment implements SignalSource {
     services = new ServiceObservation(graph, cluster);
     rollouts = new ServiceRollouts(graph, cluster);
     poison = new PoisonMessages(cluster);
+    logs =
+        new ServiceLogLines(graph.application(), cluster.scenario().model().hasApplicationLogs());
   }
 
   /** Applies a change on top of earlier ones, and returns an action that reverts it. */
@@ -229,6 +234,11 @@ final class ServiceDeployment extends Deployment implements SignalSource {
         Measure.BREAKER_OPEN_TIME,
         Measure.DUPLICATE_EFFECTS,
         Measure.STORM_TIME);
+  }
+
+  @Override
+  public Optional<LogLine> logLine(TraceEvent event) {
+    return logs.of(event);
   }
 
   @Override

@@ -10,7 +10,7 @@ final class ServiceFaultClasses {
               181,
               "bad-release",
               "compare the start of the symptoms with the last rollouts (kubectl rollout history)",
-              List.of(),
+              List.of("ErrorBudgetBurn", "ServiceErrorBudgetBurn"),
               "release")
           .describedAs("a new version of a service has a defect");
   static final FaultClass SETTING =
@@ -18,7 +18,7 @@ final class ServiceFaultClasses {
               182,
               "bad-setting",
               "look for a recent change of a variable (kubectl rollout history, kubectl set env --list)",
-              List.of(),
+              List.of("ErrorBudgetBurn", "DependencyFailing"),
               "bad-config",
               "misconfiguration")
           .describedAs("a changed setting of a service is wrong");
@@ -27,7 +27,7 @@ final class ServiceFaultClasses {
               183,
               "pool-exhaustion",
               "compare the active connections of each pool with its size and its traffic",
-              List.of(),
+              List.of("ConnectionPoolExhausted"),
               "pool-leak")
           .describedAs("a connection pool has no free connection");
   static final FaultClass COLD_CACHE =
@@ -35,7 +35,7 @@ final class ServiceFaultClasses {
               184,
               "cold-cache",
               "compare the hit ratio of the cache with its earlier level",
-              List.of(),
+              List.of("CacheHitRatioDropped"),
               "stampede")
           .describedAs("cache misses overload the origin");
   static final FaultClass POISON =
@@ -43,7 +43,7 @@ final class ServiceFaultClasses {
               185,
               "poison-message",
               "compare the depth of the partitions, and read the log of the consumer",
-              List.of(),
+              List.of("QueueMessagesOld"),
               "poison",
               "blocked-queue")
           .describedAs("a message that always fails blocks a queue");
@@ -52,7 +52,7 @@ final class ServiceFaultClasses {
               186,
               "rate-limit",
               "search the logs of the callers for status 429 (kubectl logs)",
-              List.of(),
+              List.of("DependencyRateLimiting"),
               "throttled")
           .describedAs("an external service rejects calls over its limit");
 

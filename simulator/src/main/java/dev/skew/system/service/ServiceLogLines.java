@@ -1,54 +1,222 @@
 package dev.skew.system.service;
 
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogLine.Level;
+import dev.skew.world.application.Application;
+import dev.skew.world.application.Kind;
 import dev.skew.world.service.ServiceEvent;
+import dev.skew.world.service.ServiceEvent.AttemptEnded;
+import dev.skew.world.service.ServiceEvent.CallRefused;
+import dev.skew.world.service.ServiceEvent.CallWithheld;
+import dev.skew.world.service.Status;
+import dev.skew.world.topology.NodeId;
 import java.util.Optional;
 
-/** Log lines of services for failed and retried calls; successful calls appear only in metrics. */
-final class ServiceLogLines {
+/**
+ * The log lines of services: failures, retries and changes. Successful calls appear only in
+ * metrics, and an external service has no log.
+ *
+ * @param logsResponses whether a caller logs the error responses of a service
+ */
+record ServiceLogLines(Application application, boolean logsResponses) {
+  private static final String UNRESOLVED = "unresolved";
+  private static final String UNREACHABLE = "unreachable";
+  private static final String TIMEOUT = "timeout";
 
-  private ServiceLogLines() {}
-
-  static Optional<LogLine> of(ServiceEvent event) {
-    if (event instanceof ServiceEvent.AttemptSent sent) {
-      String from = sent.edge().from();
-      String message = "retrying request to " + sent.edge().to() + ", attempt " + sent.attempt();
-      return sent.attempt() == 1 ? Optional.empty() : line(event, Level.INFO, from, message);
+  Optional<LogLine> of(TraceEvent event) {
+    if (event instanceof RolloutEvent.VersionStarted started) {
+      return line(started.node(), event, Level.INFO, "started version " + started.version(), 1);
     }
-    if (event instanceof ServiceEvent.AttemptEnded ended) {
+    if (event instanceof RolloutEvent.ConfigReloaded reloaded) {
+      String message =
+          "configuration reloaded, revision %d: %s changed"
+              .formatted(reloaded.revision(), String.join(", ", reloaded.variables()));
+      return line(reloaded.node(), event, Level.INFO, message, 1);
+    }
+    return event instanceof ServiceEvent own ? ofCall(own).or(() -> ofWork(own)) : Optional.empty();
+  }
+
+  private Optional<LogLine> ofCall(ServiceEvent event) {
+    if (event instanceof ServiceEvent.AttemptSent sent && sent.attempt() > 1) {
+      String message = "retrying request to " + sent.edge().to() + ", attempt " + sent.attempt();
+      return line(event, Level.INFO, message, sent.count());
+    }
+    if (event instanceof AttemptEnded ended && isLogged(ended)) {
       return ended(ended);
     }
-    if (event instanceof ServiceEvent.CallWithheld withheld) {
-      String message = "skipped request to " + withheld.edge().to() + ": " + withheld.reason();
-      return line(event, Level.WARN, withheld.edge().from(), message);
+    if (event instanceof CallWithheld withheld) {
+      return withheld(withheld);
     }
-    if (event instanceof ServiceEvent.CallRefused refused) {
-      String message = "rejected request: " + refused.reason();
-      return line(event, Level.WARN, refused.service(), message);
+    if (event instanceof CallRefused refused) {
+      return line(event, Level.WARN, refusal(refused), refused.count());
     }
     if (event instanceof ServiceEvent.BreakerChanged changed) {
       String message =
           "circuit breaker for %s changed to %s from %s"
               .formatted(changed.edge().to(), changed.to().label(), changed.from().label());
-      return line(event, Level.WARN, changed.edge().from(), message);
+      return line(event, Level.WARN, message, 1);
     }
     return Optional.empty();
   }
 
-  private static Optional<LogLine> ended(ServiceEvent.AttemptEnded ended) {
+  private Optional<LogLine> ofWork(ServiceEvent event) {
+    if (event instanceof ServiceEvent.HandlerFailed failed) {
+      String message =
+          "unhandled exception"
+              + (failed.handler().isEmpty() ? "" : " in " + failed.handler())
+              + (failed.isMessage() ? " while processing a message" : "");
+      return line(event, Level.ERROR, message, failed.count());
+    }
+    if (event instanceof ServiceEvent.HealthChanged health) {
+      return line(event, health.up() ? Level.INFO : Level.WARN, health(health), 1);
+    }
+    if (event instanceof ServiceEvent.JobEnded job) {
+      String message =
+          "job %s %s after %dms"
+              .formatted(
+                  job.job(),
+                  job.succeeded() ? "completed" : "failed",
+                  job.elapsedNanos() / SimTime.MILLISECOND);
+      return line(event, job.succeeded() ? Level.INFO : Level.ERROR, message, 1);
+    }
+    if (event instanceof ServiceEvent.DeadLettered dead) {
+      String message = "moved message from partition %d to the dead-letter queue";
+      return line(event, Level.WARN, message.formatted(dead.partition()), dead.count());
+    }
+    return Optional.empty();
+  }
+
+  /** A client error that an endpoint answers in normal operation is a success. */
+  private boolean isLogged(AttemptEnded ended) {
+    return !ended.outcome().equals(Status.OK.label())
+        && (ended.code() == 0 || (logsResponses && ended.code() >= 400));
+  }
+
+  private Optional<LogLine> ended(AttemptEnded ended) {
+    Kind caller = kindOf(ended.edge().from());
+    if (caller instanceof Kind.Ingress) {
+      String message = "%s, upstream: %s".formatted(upstreamFailure(ended), ended.instance());
+      return line(ended, Level.ERROR, message, ended.count());
+    }
+    String prefix =
+        caller instanceof Kind.MessageQueue
+            ? "delivery failed: "
+            : caller instanceof Kind.Prober ? "probe failed: " : "";
+    return line(ended, Level.WARN, prefix + failure(ended), ended.count());
+  }
+
+  private String failure(AttemptEnded ended) {
     String to = ended.edge().to();
     return switch (ended.outcome()) {
-      case "timeout" ->
-          line(ended, Level.WARN, ended.edge().from(), "request timed out waiting for " + to);
-      case "unreachable" ->
-          line(ended, Level.WARN, ended.edge().from(), "lost connection to " + to);
-      default -> Optional.empty();
+      case TIMEOUT -> "request timed out waiting for " + to;
+      case UNRESOLVED -> "lookup " + hostOf(to) + ": " + ended.detail();
+      case UNREACHABLE ->
+          ended.detail().isEmpty()
+              ? "lost connection to " + to
+              : "connection to " + to + " failed: " + ended.detail();
+      default ->
+          ended.code() == 0
+              ? "query to " + to + " failed: " + ended.detail()
+              : (kindOf(to) instanceof Kind.External ? to : ended.instance())
+                  + " returned "
+                  + status(ended.code());
     };
   }
 
-  private static Optional<LogLine> line(
-      ServiceEvent event, Level level, String service, String message) {
-    return Optional.of(new LogLine(event.node(), level, service, message, event));
+  /** As nginx words it. */
+  private static String upstreamFailure(AttemptEnded ended) {
+    return switch (ended.outcome()) {
+      case TIMEOUT ->
+          "upstream timed out (110: Connection timed out) while reading response header";
+      case UNRESOLVED -> ended.edge().to() + " could not be resolved (" + ended.detail() + ")";
+      case UNREACHABLE ->
+          ended.detail().isEmpty()
+              ? "upstream refused or prematurely closed connection"
+              : "connect() failed (" + ended.detail() + ") while connecting to upstream";
+      default -> "upstream returned " + status(ended.code());
+    };
+  }
+
+  private static String status(int code) {
+    return code
+        + switch (code) {
+          case 401 -> " Unauthorized";
+          case 404 -> " Not Found";
+          case 429 -> " Too Many Requests";
+          case 500 -> " Internal Server Error";
+          case 502 -> " Bad Gateway";
+          case 503 -> " Service Unavailable";
+          case 504 -> " Gateway Timeout";
+          default -> "";
+        };
+  }
+
+  private Optional<LogLine> withheld(CallWithheld withheld) {
+    String to = withheld.edge().to();
+    return switch (withheld.reason()) {
+      case "pool" ->
+          line(
+              withheld,
+              Level.ERROR,
+              "pool %s: connection is not available, %s".formatted(to, withheld.detail()),
+              withheld.count());
+      case "no-instance" ->
+          line(withheld, Level.ERROR, "no live upstreams, upstream: " + to, withheld.count());
+      default ->
+          line(
+              withheld,
+              Level.WARN,
+              "skipped request to " + to + ": " + withheld.reason(),
+              withheld.count());
+    };
+  }
+
+  private static String refusal(CallRefused refused) {
+    return switch (refused.reason()) {
+      case "handshake" ->
+          "SSL_do_handshake() failed (alert certificate expired) while SSL handshaking";
+      case "not-found" -> "no handler for the requested path, returning 404";
+      case "unauthorized" -> "invalid credentials, returning 401";
+      default -> "rejected request: " + refused.reason();
+    };
+  }
+
+  /** An ingress words it as HAProxy does. */
+  private String health(ServiceEvent.HealthChanged health) {
+    if (kindOf(health.edge().from()) instanceof Kind.Ingress) {
+      String state = health.up() ? "UP, health checks passed" : "DOWN, health checks failed";
+      return "Server %s/%s is %s".formatted(health.edge().to(), health.peer(), state);
+    }
+    return "consumer "
+        + health.peer()
+        + (health.up() ? " has rejoined" : " has missed its heartbeats");
+  }
+
+  private String hostOf(String service) {
+    return kindOf(service) instanceof Kind.Ingress ingress && !ingress.host().isEmpty()
+        ? ingress.host()
+        : service;
+  }
+
+  private Kind kindOf(String service) {
+    return application.kindOf(service);
+  }
+
+  private Optional<LogLine> line(ServiceEvent event, Level level, String message, int count) {
+    return line(event.node(), event, level, message, count);
+  }
+
+  /**
+   * @param count the real lines that it stands for
+   */
+  private Optional<LogLine> line(
+      NodeId node, TraceEvent event, Level level, String message, int count) {
+    String service = ServicePlan.serviceOf(node.name());
+    String text = count == 1 ? message : message + " (repeated " + count + " times)";
+    return kindOf(service) instanceof Kind.External
+        ? Optional.empty()
+        : Optional.of(new LogLine(node, level, service, text, event));
   }
 }

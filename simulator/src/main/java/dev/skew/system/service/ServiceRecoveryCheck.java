@@ -4,6 +4,10 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
+import dev.skew.world.application.Component;
+import dev.skew.world.application.Defect;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.EffectLedger;
@@ -12,27 +16,36 @@ import dev.skew.world.service.ReadCache;
 import dev.skew.world.service.ServiceEvent;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceSettings;
+import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Services have recovered when no write is applied twice and no emergency measure remains. Changed
- * timeouts, retries, budgets and idempotency are repairs, and may stay.
+ * Services have recovered when no write is applied twice, their queues and jobs work, nothing has
+ * leaked, and no emergency measure remains. Changed timeouts, retries, budgets and idempotency are
+ * repairs, and may stay.
  */
 final class ServiceRecoveryCheck implements RecoveryCheck {
 
   /** Duplicates are random, so a few seconds without one prove nothing. */
   private static final long DUPLICATE_MEMORY_NANOS = 10 * SimTime.SECOND;
 
+  /** How much older than usual the oldest message of a queue may be. */
+  private static final long BACKLOG_MARGIN_NANOS = 30 * SimTime.SECOND;
+
   private final ServiceDeployment services;
+  private final Cluster cluster;
+  private final Map<NodeId, Long> usualBacklogNanos = new HashMap<>(); // never iterated
   private final ServiceGraph configured;
   private final Map<String, EffectLedger> applied = new TreeMap<>();
   private final Map<String, Long> duplicatedNanos = new TreeMap<>();
 
   ServiceRecoveryCheck(ServiceDeployment services, Cluster cluster) {
     this.services = services;
+    this.cluster = cluster;
     this.configured = services.configured();
     cluster.trace().on(ServiceEvent.EffectApplied.class, this::onEffect);
   }
@@ -66,7 +79,58 @@ final class ServiceRecoveryCheck implements RecoveryCheck {
     for (int i = 0; i < current.edges().size(); i++) {
       checkEdge(current.edges().get(i), configured.edges().get(i), problems);
     }
+    for (NodeId node : services.members()) {
+      checkBacklog(node, atNanos, problems);
+      checkLeaks(node, problems);
+    }
+    current.services().forEach(service -> checkJobs(service, current, problems));
     return problems;
+  }
+
+  /** Callers can be made to tolerate a rate limit. */
+  @Override
+  public boolean covers(Fault fault) {
+    return fault instanceof ComponentFaults.RateLimit;
+  }
+
+  /** Users' requests succeed while a queue is blocked. The first check sees its usual backlog. */
+  private void checkBacklog(NodeId node, long atNanos, List<RecoveryProblem> problems) {
+    long ageNanos = services.software(node).durable().backlogNanos(atNanos);
+    if (ageNanos
+        > usualBacklogNanos.computeIfAbsent(node, first -> ageNanos) + BACKLOG_MARGIN_NANOS) {
+      problems.add(
+          RecoveryProblem.state(ServicePlan.serviceOf(node.name()) + " has a backlog of messages"));
+    }
+  }
+
+  private void checkLeaks(NodeId node, List<RecoveryProblem> problems) {
+    if (cluster.process(node) instanceof ServiceServer server) {
+      if (server.node().dependencies().stream().anyMatch(each -> each.leakedConnections() > 0)) {
+        problems.add(
+            RecoveryProblem.server(node, "has leaked connections")
+                .causedBy(ServiceFaultClasses.POOL));
+      }
+      if (server.node().leakedBytes() > 0) {
+        problems.add(RecoveryProblem.server(node, "has leaked memory").causedBy(FaultClass.CRASH));
+      }
+    }
+  }
+
+  /** A job has no caller that could tolerate its errors, and may run too rarely to show them. */
+  private static void checkJobs(
+      ServiceSettings service, ServiceGraph current, List<RecoveryProblem> problems) {
+    Component component = current.application().components().get(service.name());
+    NodeId runner = current.instancesOf(service.name()).get(0);
+    boolean fails =
+        service.trouble().failShare() > 0
+            || current.application().conditions().defects().stream()
+                .filter(each -> each.instances().contains(runner) && each.endpoint().isEmpty())
+                .anyMatch(each -> each.effect() instanceof Defect.Errors);
+    if (fails && component != null && !component.jobs().isEmpty()) {
+      problems.add(
+          RecoveryProblem.state("the jobs of " + service.name() + " can fail")
+              .causedBy(FaultClass.FAILING_SERVICE));
+    }
   }
 
   private static void checkShedding(

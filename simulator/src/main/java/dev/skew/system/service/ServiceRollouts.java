@@ -151,6 +151,8 @@ final class ServiceRollouts {
             .filter(each -> each.fault().service().equals(rollback.service()))
             .filter(each -> rollback.covers(each.fault()))
             .toList();
+    Optional.ofNullable(histories.get(rollback.service()))
+        .ifPresent(each -> each.withdrawnNanos = -1);
     int kept = rollback.last() == 0 ? 0 : Math.max(0, covered.size() - rollback.last());
     covered.subList(kept, covered.size()).forEach(ActiveFault::end);
   }

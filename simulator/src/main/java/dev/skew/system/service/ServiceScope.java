@@ -12,6 +12,8 @@ import dev.skew.world.fault.Refusal;
 import dev.skew.world.service.EdgeName;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceSettings;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +40,23 @@ record ServiceScope(ServiceGraph graph) {
 
   static Optional<ServiceScope> of(FaultScope scope) {
     List<FaultTargets.Member> instances = scope.withRole(ServiceSystem.ROLE);
-    List<String> deployed =
-        instances.stream().map(each -> ServicePlan.serviceOf(each.id().name())).toList();
     return scope
         .find(CallGraph.class)
-        .filter(calls -> !deployed.isEmpty() && deployed.containsAll(calls.serviceNames()))
-        .map(calls -> new ServiceScope(ServicePlan.graph(calls, instances)));
+        .filter(calls -> !instances.isEmpty())
+        .map(calls -> new ServiceScope(ServicePlan.graph(calls, complete(instances, calls))));
+  }
+
+  /** A service without instances is reported elsewhere, and must not hide other errors. */
+  private static List<FaultTargets.Member> complete(
+      List<FaultTargets.Member> instances, CallGraph calls) {
+    List<FaultTargets.Member> all = new ArrayList<>(instances);
+    List<String> missing = new ArrayList<>(calls.serviceNames());
+    instances.forEach(each -> missing.remove(ServicePlan.serviceOf(each.id().name())));
+    for (String service : missing) {
+      NodeId standIn = new NodeId(all.get(all.size() - 1).id().index() + 1, service + "-0");
+      all.add(new FaultTargets.Member(standIn, ServiceSystem.ROLE, all.get(0).region()));
+    }
+    return all;
   }
 
   /** Whether it is one of the team's own servers, which call others to answer a request. */

@@ -1,9 +1,7 @@
 package dev.skew.system.service;
 
 import dev.skew.kernel.Trace;
-import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.text.BundledText;
-import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
@@ -144,18 +142,8 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   }
 
   @Override
-  public Optional<LogLine> logLine(TraceEvent event) {
-    return event instanceof ServiceEvent own ? ServiceLogLines.of(own) : Optional.empty();
-  }
-
-  @Override
-  public List<String> flagMetrics() {
-    return List.of(
-        "probe_success",
-        "probe_http_ssl",
-        "haproxy_backend_status",
-        "haproxy_server_status",
-        "ingress_server_up");
+  public Optional<String> equivalentCommand(List<String> words) {
+    return KubectlEquivalents.of(words);
   }
 
   @Override

@@ -170,7 +170,8 @@ final class Attempt {
             result.outcome(),
             count,
             to != null && result.isResponse() ? result.code() : 0,
-            detail));
+            detail,
+            to == null ? dependency.peer() : to.name()));
     if (isLast) {
       dependency.recordResults(to, total, failures);
     }

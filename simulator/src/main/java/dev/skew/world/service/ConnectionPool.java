@@ -56,13 +56,34 @@ final class ConnectionPool {
 
   void collect(SignalSink sink) {
     List<String> pool = List.of(peer);
-    int active = connections.inUse() + leaked;
-    sink.value(Signal.POOL_ACTIVE, pool, active);
-    sink.value(Signal.POOL_IDLE, pool, Math.max(0, settings.size() - active));
+    sink.value(Signal.POOL_ACTIVE, pool, active());
+    sink.value(Signal.POOL_IDLE, pool, idle());
     sink.value(Signal.POOL_MAX, pool, settings.size());
-    // Sampled traffic overshoots the number of workers for a moment when they all get stuck.
+    sink.value(Signal.POOL_PENDING, pool, pending());
+  }
+
+  /** A timeout and the state of the pool, as HikariCP reports them. */
+  String describe() {
+    return "request timed out after %dms (total=%d, active=%d, idle=%d, waiting=%d)"
+        .formatted(settings.maxWait().toMillis(), active() + idle(), active(), idle(), pending());
+  }
+
+  int leaked() {
+    return leaked;
+  }
+
+  private int active() {
+    return connections.inUse() + leaked;
+  }
+
+  private int idle() {
+    return Math.max(0, settings.size() - active());
+  }
+
+  /** Sampled traffic overshoots the number of workers for a moment when they all get stuck. */
+  private int pending() {
     int workers = context.isSampled() ? context.service().concurrency() : Integer.MAX_VALUE;
-    sink.value(Signal.POOL_PENDING, pool, Math.min(connections.reportedLength(), workers));
+    return Math.min(connections.reportedLength(), workers);
   }
 
   private void expire(Borrower borrower, IntConsumer timedOut) {

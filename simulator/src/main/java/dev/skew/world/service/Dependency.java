@@ -101,6 +101,11 @@ public final class Dependency {
     return cache.size();
   }
 
+  /** The connections that a defect has taken from its pool. */
+  public int leakedConnections() {
+    return pool == null ? 0 : pool.leaked();
+  }
+
   /** The number of attempts in flight. */
   public int underWay() {
     return inFlight.inUse(bulkhead());
@@ -191,7 +196,8 @@ public final class Dependency {
     connected.set(from.index());
     counters.add(Counter.REPLIES, reply.count());
     if (reply.code() == 0) {
-      attempt.end(reply.count(), Result.UNREACHABLE, "TLS handshake failed");
+      attempt.end(
+          reply.count(), Result.UNREACHABLE, "TLS handshake failed, certificate has expired");
     } else {
       attempt.end(reply.count(), new Result(reply.status(), reply.code(), ""), "");
     }

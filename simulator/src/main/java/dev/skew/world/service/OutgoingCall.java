@@ -153,14 +153,16 @@ final class OutgoingCall {
 
   /** Fails the call without a retry, because the cause is local and would persist. */
   private void withhold(String reason) {
-    recordWithheld(reason);
+    recordWithheld(reason, count());
     complete(Result.withheld(reason));
   }
 
-  private void recordWithheld(String reason) {
+  private void recordWithheld(String reason, int count) {
+    ConnectionPool pool = dependency.pool;
+    String detail = pool != null && reason.equals("pool") ? pool.describe() : "";
     context.record(
         new ServiceEvent.CallWithheld(
-            context.self, dependency.settings().name(), request.id(), reason));
+            context.self, dependency.settings().name(), request.id(), reason, count, detail));
   }
 
   /** Retries or completes the call after an attempt. */
@@ -177,7 +179,7 @@ final class OutgoingCall {
       int allowed = dependency.budget.withdraw(context.nowNanos(), count);
       if (allowed < count) {
         dependency.counters().add(Counter.RETRIES_OVER_BUDGET, count - allowed);
-        recordWithheld("budget");
+        recordWithheld("budget", count - allowed);
         split(count - allowed).complete(result);
       }
       if (allowed > 0) {

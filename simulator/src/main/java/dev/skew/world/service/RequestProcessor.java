@@ -62,7 +62,7 @@ final class RequestProcessor {
     } else if (!behavior.acceptsConnections()) {
       context.record(
           new ServiceEvent.CallRefused(
-              context.self, context.service().name(), call.request().id(), "handshake"));
+              context.self, context.service().name(), call.request().id(), "handshake", count));
       context.reply(job, count, NO_CONNECTION);
     } else if (job.purpose() == Envelope.Purpose.HEALTH_CHECK) {
       admission.admit(job);

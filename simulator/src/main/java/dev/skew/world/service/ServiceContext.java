@@ -153,7 +153,7 @@ final class ServiceContext {
 
   /** Responds to requests on which no work is done. */
   void reject(Job job, int count, Result result, String reason) {
-    record(new ServiceEvent.CallRefused(self, service.name(), job.request().id(), reason));
+    record(new ServiceEvent.CallRefused(self, service.name(), job.request().id(), reason, count));
     respond(job, count, result);
   }
 

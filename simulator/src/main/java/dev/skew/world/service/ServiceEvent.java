@@ -46,6 +46,7 @@ public sealed interface ServiceEvent extends TraceEvent {
    * @param count the number of real attempts that it stands for
    * @param code the HTTP status of the response, or 0; for logs only
    * @param detail the error message, or empty; for logs only
+   * @param instance the name of the instance that was called, or of the data store; for logs only
    */
   record AttemptEnded(
       NodeId node,
@@ -55,12 +56,13 @@ public sealed interface ServiceEvent extends TraceEvent {
       String outcome,
       int count,
       int code,
-      String detail)
+      String detail,
+      String instance)
       implements ServiceEvent {
 
     /** A single attempt without details. */
     public AttemptEnded(NodeId node, EdgeName edge, long request, int attempt, String outcome) {
-      this(node, edge, request, attempt, outcome, 1, 0, "");
+      this(node, edge, request, attempt, outcome, 1, 0, "", edge.to());
     }
 
     @Override
@@ -80,9 +82,17 @@ public sealed interface ServiceEvent extends TraceEvent {
    *
    * @param reason {@code breaker}, {@code bulkhead}, {@code budget}, {@code panic}, {@code pool} or
    *     {@code no-instance}
+   * @param count the number of real attempts that it stands for; for logs only
+   * @param detail the state of the pool, or empty; for logs only
    */
-  record CallWithheld(NodeId node, EdgeName edge, long request, String reason)
+  record CallWithheld(
+      NodeId node, EdgeName edge, long request, String reason, int count, String detail)
       implements ServiceEvent {
+
+    /** A single attempt without details. */
+    public CallWithheld(NodeId node, EdgeName edge, long request, String reason) {
+      this(node, edge, request, reason, 1, "");
+    }
 
     @Override
     public String kind() {
@@ -101,9 +111,15 @@ public sealed interface ServiceEvent extends TraceEvent {
    *
    * @param reason {@code gate}, {@code shed}, {@code queue-full}, {@code expired}, {@code
    *     rate-limit}, {@code handshake}, {@code not-found} or {@code unauthorized}
+   * @param count the number of real calls that it stands for; for logs only
    */
-  record CallRefused(NodeId node, String service, long request, String reason)
+  record CallRefused(NodeId node, String service, long request, String reason, int count)
       implements ServiceEvent {
+
+    /** A single call. */
+    public CallRefused(NodeId node, String service, long request, String reason) {
+      this(node, service, request, reason, 1);
+    }
 
     @Override
     public String kind() {

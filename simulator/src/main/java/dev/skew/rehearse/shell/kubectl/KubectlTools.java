@@ -33,6 +33,7 @@ public final class KubectlTools implements Toolbox {
           [CALLEE_]CIRCUIT_BREAKER=auto|open|closed  [CALLEE_]CACHE=off|on|stale
           [CALLEE_]CACHE_ON_ERROR=keep|delete  IDEMPOTENCY=on|off  LOAD_SHEDDING_LIMIT=10
           LOAD_SHEDDING=none|queue-length|codel|non-critical  ADMIT=25%  DEADLINE_PROPAGATION=on|off
+          [CALLEE_]POOL_SIZE=20  [CALLEE_]POOL_WAIT=2s    if the edge has a pool
           FREEZE_WRITES[_TARGET]=all|non-critical|off    on api-server
       kubectl scale deployment api-server --replicas=0     freeze client writes
       kubectl patch deployment api-server -p '{"spec":{"replicas":0}}'

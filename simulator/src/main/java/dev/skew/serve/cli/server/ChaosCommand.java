@@ -3,6 +3,7 @@ package dev.skew.serve.cli.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -27,7 +28,7 @@ public final class ChaosCommand extends CliCommand {
 
   @Override
   public Integer call() {
-    String line = "chaos " + String.join(" ", words);
+    String line = ChaosLine.ofArguments(words);
     JsonNode response = remote.open(console).post("/commands", Map.of("command", line));
     for (JsonNode each : response.path("outcome")) {
       String nodes = each.path("nodes").asText();

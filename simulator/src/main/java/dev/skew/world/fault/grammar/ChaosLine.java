@@ -13,6 +13,7 @@ import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Verb;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -22,6 +23,8 @@ import java.util.regex.Pattern;
  */
 public final class ChaosLine {
   private static final Pattern BARE_WORD = Pattern.compile("(?!--)[^\\p{javaWhitespace}'\"&]+");
+
+  private static final Pattern UNQUOTED_TEXT = Pattern.compile("(?!--|['\"]).+");
 
   private final Verb<?> verb;
   private final String text;
@@ -43,6 +46,21 @@ public final class ChaosLine {
   public static ChaosLine chaos(Class<? extends Fault> type) {
     Verb<?> verb = FaultTypes.of(type).verb();
     return new ChaosLine(verb, verb.call());
+  }
+
+  /**
+   * The line for the arguments of a {@code chaos} program. The value of a flag gets back the quotes
+   * that a shell has removed; any other argument may hold several words.
+   */
+  public static String ofArguments(List<String> arguments) {
+    StringBuilder line = new StringBuilder("chaos");
+    String previous = "";
+    for (String each : arguments) {
+      boolean isValue = previous.matches("--[a-z-]+") && UNQUOTED_TEXT.matcher(each).matches();
+      line.append(' ').append(isValue ? quote(each) : each);
+      previous = each;
+    }
+    return line.toString().strip();
   }
 
   /** The canonical spelling of a script, which parses back to an equal one. */
@@ -95,9 +113,11 @@ public final class ChaosLine {
 
   /** Adds a flag, named without its dashes, and quotes the value if necessary. */
   public ChaosLine with(String flag, String value) {
-    String word =
-        BARE_WORD.matcher(value).matches() ? value : "'" + value.replace("'", "'\"'\"'") + "'";
-    return append(" --" + declared(flag, false) + " " + word);
+    return append(" --" + declared(flag, false) + " " + quote(value));
+  }
+
+  private static String quote(String value) {
+    return BARE_WORD.matcher(value).matches() ? value : "'" + value.replace("'", "'\"'\"'") + "'";
   }
 
   public ChaosLine with(String flag, Duration value) {

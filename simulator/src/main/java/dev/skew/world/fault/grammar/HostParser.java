@@ -11,6 +11,7 @@ import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.Words;
 import dev.skew.world.fault.spi.Words.Word;
 import dev.skew.world.plugin.Plugins;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +29,8 @@ record HostParser(Words words, LineContext context, List<Mistake> errors) {
   List<FaultCommand> parse(Word name) {
     Function<Words, List<Fault>> command = COMMANDS.get(name.text());
     if (command == null) {
-      List<String> known = new java.util.ArrayList<>(List.of("chaos"));
-      known.addAll(COMMANDS.keySet());
       errors.add(
-          new Mistake(
-              name.offset(),
-              "unknown command \"" + name.text() + "\"" + Suggestions.hint(name.text(), known)));
+          new Mistake(name.offset(), "unknown command \"" + name.text() + "\"" + hint(name)));
       return List.of();
     }
     NodeSelector nodes = context.nodes();
@@ -54,5 +51,19 @@ record HostParser(Words words, LineContext context, List<Mistake> errors) {
       errors.add(new Mistake(name.offset(), name.text() + ": " + e.getMessage()));
       return List.of();
     }
+  }
+
+  private String hint(Word name) {
+    List<String> line = new ArrayList<>(List.of(name.text()));
+    while (words.hasNext()) {
+      line.add(words.next().text());
+    }
+    List<String> known = new ArrayList<>(List.of("chaos"));
+    known.addAll(COMMANDS.keySet());
+    return Plugins.of(FaultProvider.class).stream()
+        .flatMap(each -> each.equivalentCommand(line).stream())
+        .findFirst()
+        .map(command -> "; it runs only in the shell, so use " + command)
+        .orElseGet(() -> Suggestions.hint(name.text(), known));
   }
 }

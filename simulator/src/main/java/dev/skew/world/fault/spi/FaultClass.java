@@ -147,7 +147,7 @@ public record FaultClass(
           143,
           "certificate",
           "search the logs for TLS errors (kubectl logs)",
-          List.of("EtcdCertificateExpired", "MemberWithoutLeader"),
+          List.of("EtcdCertificateExpired", "IngressCertificateExpired", "MemberWithoutLeader"),
           "tls",
           "cert",
           "expired-certificate");
@@ -188,7 +188,7 @@ public record FaultClass(
               190,
               "dns",
               "search the logs of the callers for failed lookups (kubectl logs)",
-              List.of(),
+              List.of("DependencyFailing", "ProbeFailing"),
               "name-resolution")
           .describedAs("a name cannot be resolved");
 

@@ -4,6 +4,7 @@ import dev.skew.world.fault.Fault;
 import dev.skew.world.plugin.Plugin;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** A system that declares faults or operator actions. */
@@ -19,5 +20,10 @@ public interface FaultProvider extends Plugin {
    */
   default Map<String, Function<Words, List<Fault>>> hostCommands() {
     return Map.of();
+  }
+
+  /** The {@code chaos} command with the effect of a line that only the shell can run. */
+  default Optional<String> equivalentCommand(List<String> words) {
+    return Optional.empty();
   }
 }
