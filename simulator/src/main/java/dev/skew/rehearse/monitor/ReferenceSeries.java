@@ -85,11 +85,16 @@ public final class ReferenceSeries {
   }
 
   /**
-   * The stored series by default job name, without those of components that only a user's scenario
+   * The stored series by default job name, without those of components that only an application
    * has, such as an ingress or a queue.
    */
   public static Map<String, List<Labels>> byJob(MonitoringProfile profile) {
     return byJob(profile, metric -> true, false);
+  }
+
+  /** The stored series by default job name, with examples of all components of an application. */
+  public static Map<String, List<Labels>> byJobWithExamples(MonitoringProfile profile) {
+    return byJob(profile, metric -> true, true);
   }
 
   private static Map<String, List<Labels>> byJob(

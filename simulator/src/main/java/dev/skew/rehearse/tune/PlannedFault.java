@@ -41,6 +41,10 @@ public record PlannedFault(
     return repeated(name, description, command.toString(), every);
   }
 
+  PlannedFault withCommand(String other) {
+    return new PlannedFault(name, description, other, isSustained, every);
+  }
+
   void writeEntry(YamlWriter yaml, PlanTiming timing) {
     yaml.beginItem()
         .put("id", name)

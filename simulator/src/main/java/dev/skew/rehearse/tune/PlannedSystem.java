@@ -18,6 +18,7 @@ public record PlannedSystem(
   /** What its faults are about. */
   public enum Subject {
     SERVERS,
+    APPLICATION,
     CLIENTS,
     CLOCKS,
     HOSTS

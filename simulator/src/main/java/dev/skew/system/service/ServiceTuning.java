@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.TuningSupport;
+import dev.skew.world.application.Kind;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.NetworkFault.Partition;
 import dev.skew.world.fault.NodeFault.Crash;
@@ -55,7 +56,8 @@ interface ServiceTuning extends TuningSupport {
                 "service-partition",
                 "one backend replica is unreachable",
                 chaos(Partition.class).on("database-0"))),
-        kubernetesPlan());
+        kubernetesPlan(),
+        ApplicationPlan.create());
   }
 
   /** For rules that read kube-state-metrics. */
@@ -98,16 +100,27 @@ interface ServiceTuning extends TuningSupport {
 
   @Override
   default long restart(RoutineScript script, RoutineScript.Restart step) {
-    return drain(script, step.at(), step.down(), step.node(), !step.isGraceful());
+    return kindOf(script, step.node()) instanceof Kind.External
+        ? step.at()
+        : drain(script, step.at(), step.down(), step.node(), !step.isGraceful());
   }
 
+  /** Only application servers are deployed; a cache, for one, would lose its entries. */
   @Override
   default void routineDeploy(RoutineScript script, List<Topology.Node> group) {
+    if (!(kindOf(script, group.get(0)) instanceof Kind.Plain)) {
+      return;
+    }
     long at = 0;
     for (Topology.Node node :
         group.subList(0, Math.min(group.size(), RoutineScript.MAX_RESTARTS))) {
       at = drain(script, at, script.size(5, 20), node, false) + script.between(10, 30);
     }
+  }
+
+  private static Kind kindOf(RoutineScript script, Topology.Node node) {
+    String service = ServicePlan.serviceOf(node.id().name());
+    return script.scenario().machinery().services().application().kindOf(service);
   }
 
   /** Takes an instance out of the load balancers, then restarts it. */

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Selects the systems whose metrics a set of rules reads, and sizes their runs. */
 final class Planner {
@@ -38,11 +39,14 @@ final class Planner {
   /** A selector that matches this many jobs, such as {@code up}, is about no particular system. */
   private static final int GENERIC_JOBS = 4;
 
+  private static final PlannedSystem APPLICATION = Plans.about(Subject.APPLICATION);
   private static final PlannedSystem CLIENTS = Plans.about(Subject.CLIENTS);
   private static final PlannedSystem CLOCKS = Plans.about(Subject.CLOCKS);
   private static final PlannedSystem HOSTS = Plans.about(Subject.HOSTS);
 
+  private final MonitoringProfile profile;
   private final List<Labels> allSeries;
+  private final List<Labels> applicationSeries;
   private final Map<String, List<Labels>> seriesByJob;
   private final Map<String, Long> scrapeMillisByJob;
   private final Set<PlannedSystem> selected = new TreeSet<>();
@@ -56,7 +60,13 @@ final class Planner {
   private record Placement(String rule, List<String> scenarios) {}
 
   Planner(MonitoringProfile profile) {
-    this.allSeries = ReferenceSeries.of(profile);
+    this.profile = profile;
+    Map<String, List<Labels>> examples = ReferenceSeries.byJobWithExamples(profile);
+    this.allSeries = examples.values().stream().flatMap(List::stream).toList();
+    this.applicationSeries =
+        Stream.of("service", APPLICATION.job(), "node", "client")
+            .flatMap(job -> examples.getOrDefault(job, List.of()).stream())
+            .toList();
     this.seriesByJob = ReferenceSeries.byJob(profile);
     this.scrapeMillisByJob =
         RunCoverage.scrapeMillisByJob(ReferenceSeries.scenario().withMonitoring(profile));
@@ -71,7 +81,11 @@ final class Planner {
     Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();
     for (PlannedSystem system : Plans.ALL) {
       String servers = system.subject() == Subject.SERVERS ? system.job() : "service";
-      bySystem.put(system, coverage(ruleSet, List.of(servers, "node", "client")));
+      bySystem.put(
+          system,
+          system.equals(APPLICATION)
+              ? new SelectorCoverage(ruleSet.groups(), applicationSeries, scrapeMillisByJob)
+              : coverage(ruleSet, List.of(servers, "node", "client")));
     }
     List<String> names = ruleSet.names();
     for (int i = 0; i < names.size(); i++) {
@@ -93,7 +107,7 @@ final class Planner {
                 names.get(i), Cause.NO_SERIES, coverage.reason(), unknownMetric(coverage)));
       } else if (inputs.excess().isPresent()) {
         untested.put(rule, new UntestedRule(names.get(i), Cause.TOO_LONG, inputs.excess().get()));
-      } else if (!planned.of(rule).isTestable()) {
+      } else if (possible.isEmpty() && !planned.of(rule).isTestable()) {
         String reason = "its system has no automatic plan; use a scenario that has it";
         untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
       } else if (possible.isEmpty()) {
@@ -134,6 +148,12 @@ final class Planner {
           .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
         systems.add(system);
       }
+    }
+    // The smaller plans are preferred, so an application runs only for series that they lack.
+    if (systems.isEmpty()
+        && applicationSeries.stream()
+            .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
+      return Set.of(APPLICATION);
     }
     // A client metric can single out backends, as with server_address="etcd".
     List<PlannedSystem> backends =
@@ -188,15 +208,17 @@ final class Planner {
   }
 
   List<PlannedScenario> scenarios(Model model) {
-    return selected.stream()
-        .map(
-            system ->
-                new PlannedScenario(
-                    system.label(),
-                    model,
-                    BundledText.read(PlannedSystem.class, system.resource()),
-                    PlanTiming.of(evaluated.getOrDefault(system, List.of())),
-                    system.faults()))
-        .toList();
+    return selected.stream().map(system -> scenario(system, model)).toList();
+  }
+
+  private PlannedScenario scenario(PlannedSystem system, Model model) {
+    PlannedScenario planned =
+        new PlannedScenario(
+            system.label(),
+            model,
+            BundledText.read(PlannedSystem.class, system.resource()),
+            PlanTiming.of(evaluated.getOrDefault(system, List.of())),
+            system.faults());
+    return system.equals(APPLICATION) ? ServiceNames.adapt(planned, profile) : planned;
   }
 }

@@ -3,13 +3,10 @@ package dev.skew.rehearse.tune.advice;
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.scenario.ScenarioException;
-import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,17 +67,9 @@ public final class TuningPlan {
   }
 
   public List<Experiment> experiments() {
-    List<Experiment> experiments = new ArrayList<>();
-    for (PlannedScenario each : scenarios) {
-      try {
-        experiments.add(
-            Experiment.byEntry(
-                ScenarioReader.read(each.name(), each.text()).withMonitoring(profile)));
-      } catch (ScenarioException e) {
-        throw new IllegalStateException("the planned scenario is invalid: " + e.getMessage(), e);
-      }
-    }
-    return experiments;
+    return scenarios.stream()
+        .map(each -> Experiment.byEntry(each.read().withMonitoring(profile)))
+        .toList();
   }
 
   /** A tuning of the rules that were planned for. */

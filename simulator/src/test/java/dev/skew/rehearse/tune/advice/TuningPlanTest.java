@@ -36,8 +36,9 @@ class TuningPlanTest {
         "absent(mysql_up); mysql",
         "vector(1); ''",
         "kube_pod_info > 0; kubernetes",
-        "probe_success == 0; ''",
-        "queue_messages > 1000; ''",
+        "probe_success == 0; application",
+        "queue_messages > 1000; application",
+        "rate(http_client_request_duration_seconds_count{error_type=\"429\"}[1m]) > 0; application",
         "redis_up > 0; ''"
       })
   void systemsFollowFromTheSelectors(String expression, String systems) throws BadFileException {
@@ -92,6 +93,27 @@ class TuningPlanTest {
             Model.DEFAULT);
 
     assertThat(plan.scenarios()).extracting(PlannedScenario::name).containsExactly("etcd", "mysql");
+  }
+
+  @Test
+  void theApplicationTakesTheServiceNamesOfTheProfile() throws BadFileException {
+    MonitoringProfile profile =
+        MonitoringProfile.read(
+            "profile.yml",
+            """
+            services: { checkout: shop, etcd: other }
+            metrics: [micrometer, { preset: haproxy, services: [lb] }]
+            """);
+    TuningPlan plan =
+        TuningPlan.of(
+            ruleSet("hikaricp_connections_pending{job=\"shop\"} > 0", "1m"),
+            Optional.empty(),
+            profile,
+            Model.DEFAULT);
+
+    assertThat(plan.experiments()).hasSize(1);
+    assertThat(plan.experiments().get(0).scenario().machinery().services().edgeNames())
+        .contains("lb:checkout", "checkout:mysql", "orders:payments");
   }
 
   private static TuningPlan plan(RuleSet ruleSet) {
