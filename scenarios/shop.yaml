@@ -52,3 +52,8 @@ expect:
   - { measure: request-success, comparator: at-least, value: 99.8%, end: 3m }
   - { measure: request-success, comparator: at-most, value: 95%, start: 3m, end: 11m }
   - { measure: request-success, comparator: at-least, value: 99.8%, start: 11m5s }
+  - { alert: ServiceErrorBudgetBurn, comparator: equal, value: 0, end: 3m }
+  - { alert: ServiceErrorBudgetBurn, start: 3m, end: 7m, comment: a warning names orders }
+  - { alert: ErrorBudgetBurn, start: 8m, end: 11m30s, comment: 7% of all requests fail }
+  - { alert: LatencyBudgetBurn, comparator: equal, value: 0 }
+  - { alert: ProbeFailing, comparator: equal, value: 0, comment: the probe requests only /products }

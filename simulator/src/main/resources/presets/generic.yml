@@ -23,3 +23,4 @@
 - { name: job_running, signal: job_running, labels: &job { job_name: "${name}" } }
 - { name: job_last_success_timestamp_seconds, signal: job_last_success, labels: *job }
 - { name: job_last_duration_seconds, signal: job_last_duration, labels: *job }
+- { name: job_interval_seconds, signal: job_interval, labels: *job }

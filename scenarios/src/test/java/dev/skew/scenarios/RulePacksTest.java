@@ -8,13 +8,13 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleFile.Dialect;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.observe.ruletest.RuleTestReport;
 import dev.skew.observe.template.AlertTemplate;
+import dev.skew.rehearse.scenario.Model;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,11 +50,15 @@ class RulePacksTest {
             "blind-start");
   }
 
+  static List<String> builtInFiles() {
+    return Model.DEFAULT.ruleFiles().stream().map(file -> file.name()).toList();
+  }
+
   @ParameterizedTest
-  @MethodSource("dev.skew.observe.alert.RulePack#standardPacks")
-  void standardRulesPassLintAndNameATeamAndARemedy(RulePack pack)
+  @MethodSource("builtInFiles")
+  void standardRulesPassLintAndNameATeamAndARemedy(String name)
       throws IOException, BadFileException {
-    RuleFile file = read(pack.fileName());
+    RuleFile file = read(name);
 
     assertThat(RuleLint.findings(file, SCRAPE_MILLIS)).isEmpty();
     for (RuleGroup group : file.groups()) {
@@ -72,7 +76,14 @@ class RulePacksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"findings.yml", "truth-health.yml", "async-health.yml", "mysql.yml"})
+  @ValueSource(
+      strings = {
+        "findings.yml",
+        "truth-health.yml",
+        "async-health.yml",
+        "mysql.yml",
+        "applications.yml"
+      })
   void alertsPassTheirUnitTests(String name) throws IOException, BadFileException {
     Path file = RULES.resolve("tests").resolve(name);
     for (Mode mode : Mode.values()) {
@@ -91,7 +102,14 @@ class RulePacksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"findings.yml", "truth-health.yml", "async-health.yml", "mysql.yml"})
+  @ValueSource(
+      strings = {
+        "findings.yml",
+        "truth-health.yml",
+        "async-health.yml",
+        "mysql.yml",
+        "applications.yml"
+      })
   void promtoolAlsoPassesTheUnitTests(String name) throws IOException, InterruptedException {
     assumeTrue(isInstalled(), "SKIPPED: promtool is not installed");
 

@@ -101,6 +101,7 @@ public enum Signal {
   JOB_RUNNING(Type.GAUGE, List.of("name"), "1 while a run is in progress, otherwise 0."),
   JOB_LAST_SUCCESS(Type.GAUGE, List.of("name"), "When the last successful run ended."),
   JOB_LAST_DURATION(Type.GAUGE, List.of("name"), "The duration of the last finished run."),
+  JOB_INTERVAL(Type.GAUGE, List.of("name"), "The time between the scheduled starts of a job."),
   PROBE_SUCCESS(
       Type.GAUGE,
       List.of("target"),
@@ -159,6 +160,7 @@ public enum Signal {
       case QUEUE_OLDEST_AGE,
           JOB_LAST_SUCCESS,
           JOB_LAST_DURATION,
+          JOB_INTERVAL,
           INGRESS_CERTIFICATE_EXPIRY,
           PROBE_DURATION,
           PROBE_DNS_DURATION,

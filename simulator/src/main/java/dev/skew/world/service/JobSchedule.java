@@ -51,6 +51,7 @@ final class JobSchedule {
       sink.value(
           Signal.JOB_LAST_SUCCESS, name, (double) (successNanos / SimTime.MILLISECOND) / 1e3);
       sink.value(Signal.JOB_LAST_DURATION, name, (double) lastDurationNanos / SimTime.SECOND);
+      sink.value(Signal.JOB_INTERVAL, name, (double) everyNanos / SimTime.SECOND);
     }
   }
 

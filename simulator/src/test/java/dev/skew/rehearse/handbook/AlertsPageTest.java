@@ -8,6 +8,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.scenario.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class AlertsPageTest {
   /** An alert has a rule for each severity. */
   private static String table() {
     Map<String, Map<String, Rule.Alerting>> alerts = new LinkedHashMap<>();
-    RulePack.standard().stream()
+    Model.DEFAULT.rules().stream()
         .flatMap(group -> group.rules().stream())
         .filter(Rule.Alerting.class::isInstance)
         .map(Rule.Alerting.class::cast)
@@ -95,7 +96,7 @@ class AlertsPageTest {
   void everyAlertHasItsPage() {
     Handbook handbook = Handbook.read();
 
-    assertThat(RulePack.alertNames())
+    assertThat(RulePack.alertNames(Model.DEFAULT.rules()))
         .allSatisfy(alert -> assertThat(handbook.forAlert(alert)).as(alert).isPresent());
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.RulePack;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,9 @@ class RunbookTest {
   void builtInRunbooksReferOnlyToBuiltInAlerts() {
     assertThat(RunbookPack.standard())
         .allSatisfy(
-            each -> assertThat(RulePack.alertNames()).as(each.name()).containsAll(each.alerts()));
+            each ->
+                assertThat(RulePack.alertNames(Model.DEFAULT.rules()))
+                    .as(each.name())
+                    .containsAll(each.alerts()));
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.rehearse.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.runbook.Step;
@@ -13,6 +14,8 @@ import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.whatif.Fork;
 import dev.skew.rehearse.whatif.ForkException;
 import java.io.IOException;
@@ -25,6 +28,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -103,7 +107,21 @@ class BuiltInRunbooksTest {
         new Walkthrough(
             "conflicts", "conflict-backlog", 210, List.of("merge"), "KEYSPACE=orders", ""),
         new Walkthrough(
-            "byzantine-node", "unsafe/byzantine-undetected", 60, List.of(), "NODE=store-1", ""));
+            "byzantine-node", "unsafe/byzantine-undetected", 60, List.of(), "NODE=store-1", ""),
+        new Walkthrough(
+            "poison-message",
+            "services/poison-message",
+            240,
+            List.of("node restart", "service skip"),
+            "QUEUE=emails CONSUMER=mailer",
+            "one message"),
+        new Walkthrough(
+            "cache-stampede",
+            "services/cache-stampede",
+            170,
+            List.of("service admit"),
+            "SHARE=20%",
+            ""));
   }
 
   /** The API and stored sandboxes refer to steps by number, so new steps go at the end. */
@@ -128,36 +146,73 @@ class BuiltInRunbooksTest {
   @ParameterizedTest
   @MethodSource("walks")
   void eachStepTicksWhenItIsDone(Walkthrough walkthrough) throws Exception {
-    Runbook runbook = runbook(walkthrough.runbook());
     try (SingleUserShell session = openShell(walkthrough)) {
-      session.type(walkthrough.variables());
-      session.type("runbook " + walkthrough.runbook() + " again");
-      TreeSet<Integer> done = new TreeSet<>();
-      for (int i = 0; i < runbook.steps().size(); i++) {
-        Step step = runbook.steps().get(i);
-        if (step.answer().isEmpty() || step.answer().equals(walkthrough.answer())) {
-          assertThat(ticked(session, walkthrough)).as("before: " + step.task()).isEqualTo(done);
-          assertThat(
-                  session.shell().type(step.command()) instanceof Turn.Act act && act.isInjection())
-              .as("%s is for trainers", step.command())
-              .isFalse();
-
-          ShellAnswer answer = session.type(step.command());
-          if (step.done().isEmpty()) {
-            answer = session.type("runbook " + walkthrough.runbook() + " done " + (i + 1));
-          }
-
-          assertThat(answer.exitCode()).as(answer.text()).isZero();
-          done.add(i + 1);
-          for (int waits = 0; waits < 24 && !ticked(session, walkthrough).equals(done); waits++) {
-            session.type("sleep 5");
-          }
-          assertThat(ticked(session, walkthrough)).as("after: " + step.task()).isEqualTo(done);
-        }
-      }
+      follow(walkthrough, session, 36);
       assertThat(resultsAfterRepair(session, walkthrough))
           .isNotEmpty()
           .allMatch(ExpectationResult::met);
+    }
+  }
+
+  /** The last step of each of these runbooks checks the recovery. */
+  @Tag("soak")
+  @ParameterizedTest
+  @CsvSource({
+    "bad-change, release --service web --version v2.2.0 --fail 30%, SERVICE=web, ''",
+    "bad-change, configure --service orders --set MODE=new --slow 50, SERVICE=orders, ''",
+    "pool-exhaustion, release --service web --version v2.2.0 --leak-connections 20%, SERVICE=web, new revision",
+    "pool-exhaustion, pool-leak --service web, SERVICE=web, leak",
+    "poison-message, release --service mailer --version v2.2.0 --fail 100%, CONSUMER=mailer, new revision",
+    "ingress-certificate, certificate --service gateway --expires-in 0s, INGRESS=gateway, ''",
+    "dependency-outage, configure --service orders --set KEY=old --wrong credential --dependency payments, CALLER=orders, new revision",
+    "dependency-outage, rate-limit --service payments --to 0.5/s, CALLER=orders DEPENDENCY=payments ERROR=429, no change"
+  })
+  void anApplicationRecovers(String runbook, String fault, String variables, String answer)
+      throws Exception {
+    String scenario =
+        "name: application\nduration: 1h\ntimeline: [{ at: 1m, fault: chaos service %s }]\n%s"
+            .formatted(
+                fault,
+                BundledText.read(
+                    Plans.class, Plans.about(PlannedSystem.Subject.APPLICATION).resource()));
+    RunRequest request = RunRequest.of(ScenarioReader.read("application", scenario), 42);
+    try (SingleUserShell session =
+        new SingleUserShell(
+            request, 480 * SimTime.SECOND, RunbookPack.standard(), RunListener.NONE)) {
+      assertThat(session.type("runbook").out()).contains("! " + runbook);
+      follow(new Walkthrough(runbook, "", 480, List.of(), variables, answer), session, 360);
+    }
+  }
+
+  /** Waits for each step up to a number of times 5 seconds. */
+  private static void follow(Walkthrough walkthrough, SingleUserShell session, int maxWaits) {
+    Runbook runbook = runbook(walkthrough.runbook());
+    session.type(walkthrough.variables());
+    session.type("runbook " + walkthrough.runbook() + " again");
+    TreeSet<Integer> done = new TreeSet<>();
+    for (int i = 0; i < runbook.steps().size(); i++) {
+      Step step = runbook.steps().get(i);
+      if (step.answer().isEmpty() || step.answer().equals(walkthrough.answer())) {
+        assertThat(ticked(session, walkthrough)).as("before: " + step.task()).isEqualTo(done);
+        assertThat(
+                session.shell().type(step.command()) instanceof Turn.Act act && act.isInjection())
+            .as("%s is for trainers", step.command())
+            .isFalse();
+
+        ShellAnswer answer = session.type(step.command());
+        if (step.done().isEmpty()) {
+          answer = session.type("runbook " + walkthrough.runbook() + " done " + (i + 1));
+        }
+
+        assertThat(answer.exitCode()).as(answer.text()).isZero();
+        done.add(i + 1);
+        for (int waits = 0;
+            waits < maxWaits && !ticked(session, walkthrough).equals(done);
+            waits++) {
+          session.type("sleep 5");
+        }
+        assertThat(ticked(session, walkthrough)).as("after: " + step.task()).isEqualTo(done);
+      }
     }
   }
 
