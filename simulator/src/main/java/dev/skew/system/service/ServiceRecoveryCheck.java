@@ -87,10 +87,11 @@ final class ServiceRecoveryCheck implements RecoveryCheck {
     return problems;
   }
 
-  /** Callers can be made to tolerate a rate limit. */
+  /** Callers can be made to tolerate a rate limit, and another command can override a setting. */
   @Override
   public boolean covers(Fault fault) {
-    return fault instanceof ComponentFaults.RateLimit;
+    return fault instanceof ComponentFaults.RateLimit
+        || (fault instanceof RolloutFaults.Configure change && change.flaws().isHarmless());
   }
 
   /** Users' requests succeed while a queue is blocked. The first check sees its usual backlog. */

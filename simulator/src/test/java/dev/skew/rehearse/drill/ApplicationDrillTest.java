@@ -24,6 +24,7 @@ class ApplicationDrillTest {
           poison --service emails                                  | poison emails          | chaos service skip --service emails
           certificate --service ingress --expires-in 0s            | certificate ingress    | chaos service certificate --service ingress --expires-in 90d
           configure --service web --set A=b --wrong route          | bad-setting web        | kubectl rollout undo deploy/web
+          configure --service web --set ORDERS_TIMEOUT=1ms         | bad-setting web        | chaos service timeout --edge web:orders --to 2s
           release --service mailer --version v9.0.0 --fail 100%    | bad-release mailer     | kubectl rollout undo deploy/mailer
           pool-leak --service orders --share 100%                  | pool-exhaustion orders | chaos escalate --team application --nodes orders-0 --evidence connections
           dns --name orders                                        | dns                    | chaos escalate --team network --nodes web-0 --evidence lookup
