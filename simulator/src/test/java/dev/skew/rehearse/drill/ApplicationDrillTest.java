@@ -7,8 +7,10 @@ import static dev.skew.rehearse.drill.DrillOutcomeTest.scoreAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.system.service.SmallShop;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApplicationDrillTest {
   private static final String SHOP = SmallShop.SCENARIO.replace("rate: 6/s", "rate: 3/s");
 
+  @Tag("soak")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -56,9 +59,10 @@ class ApplicationDrillTest {
   @ParameterizedTest
   @CsvSource({"config, bad-setting", "pool, pool-exhaustion"})
   void aTeamCanDrillItsOwnArchitecture(String cause, String faultClass) throws Exception {
+    String both = BundledText.read(getClass(), "/application-cases/own-architecture.yaml");
+    assertThat(TestScenarios.read(both).timeline()).hasSize(2);
     String scenario =
-        BundledText.read(getClass(), "/application-cases/own-architecture.yaml")
-            .lines()
+        both.lines()
             .filter(line -> !line.contains("cause:") || line.contains("cause: " + cause))
             .map(line -> line.replace("cause: " + cause + ", ", ""))
             .collect(Collectors.joining("\n"));
