@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -101,6 +102,10 @@ final class ApiListing {
           "world.node.WalDisk",
           "world.topology.NodeId");
 
+  /** The types that docs/upgrading.md excepts, as class names or in descriptors. */
+  private static final Pattern INTERNAL =
+      Pattern.compile("dev.skew.world.(application.|meter.(Signal|Durations))");
+
   private static final Set<String> OBJECT_MEMBERS = new ApiType(Object.class).members().keySet();
 
   private ApiListing() {}
@@ -131,6 +136,7 @@ final class ApiListing {
               apiMembers(type).stream().map(type::entry))
           .forEach(entry -> lines.add("  " + entry.line()));
     }
+    lines.removeIf(line -> INTERNAL.matcher(line).find());
     return lines;
   }
 
@@ -185,7 +191,9 @@ final class ApiListing {
         parts(next).forEach(pending::add);
       } else if (type.isArray()) {
         pending.add(type.getComponentType());
-      } else if (type.getName().startsWith(ROOT) && ApiType.isVisible(type)) {
+      } else if (type.getName().startsWith(ROOT)
+          && ApiType.isVisible(type)
+          && !INTERNAL.matcher(type.getName()).find()) {
         found.add(type);
         pending.addAll(referencedBy(type));
       }

@@ -67,12 +67,13 @@ final class Defects {
     if (classes.contains(FaultClass.DNS)) {
       return Optional.of(Defect.NAME_SERVER);
     }
+    boolean isHarmlessForm = classes.isEmpty() && FaultTypes.of(fault).hasDrillClasses();
     boolean isService =
         fault instanceof ServiceFault.Slow
             || fault instanceof ServiceFault.Fail
             || fault instanceof ServiceFault.Overload
             || (fault instanceof Fault.Workload load && load.factor() > 1)
-            || (FaultTypes.of(fault).isByApplication() && !classes.isEmpty());
+            || (FaultTypes.of(fault).isByApplication() && !isHarmlessForm);
     return when(isService, Defect.SERVICE)
         .or(() -> when(fault instanceof TimeSourceFault, Defect.TIME_SOURCE))
         .or(() -> when(fault instanceof TimeFault.Drift, Defect.CLOCK))

@@ -185,7 +185,7 @@ record Blueprint(
         call.outlierDetection());
   }
 
-  Component component(Declared service) {
+  private Component component(Declared service) {
     ComponentTable.Parts parts = service.parts();
     double rest =
         HandlerTable.restShare(parts.endpoints().stream().map(EndpointParts::share).toList());
@@ -250,7 +250,7 @@ record Blueprint(
         step.cachedIn().isEmpty() ? edge.cachedIn() : step.cachedIn());
   }
 
-  private Kind kind(Declared service) {
+  Kind kind(Declared service) {
     ComponentTable.Parts parts = service.parts();
     if (!parts.probes().isEmpty()) {
       return new Kind.Prober(parts.probes().stream().map(each -> probe(each.value())).toList());

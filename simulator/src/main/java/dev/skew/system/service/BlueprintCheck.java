@@ -11,8 +11,10 @@ import dev.skew.system.service.HandlerTable.EndpointParts;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Step;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ final class BlueprintCheck {
   private final Blueprint blueprint;
   private final Place place;
   private final List<String> names;
+  private final Map<String, Set<String>> callees = new HashMap<>(); // never iterated
 
   /** The roles that a service can call. */
   private final List<String> stores =
@@ -66,7 +69,10 @@ final class BlueprintCheck {
       return;
     }
     Declared caller = blueprint.service(edge.call().from()).orElseThrow();
-    if (checkCall(caller, to, report) && !blueprint.callees(caller).contains(to)) {
+    if (checkCall(caller, to, report)
+        && !callees
+            .computeIfAbsent(caller.name(), name -> blueprint.callees(caller))
+            .contains(to)) {
       report.accept(
           "%s never calls %s; remove the edge%s"
               .formatted(
@@ -204,7 +210,7 @@ final class BlueprintCheck {
       return;
     }
     Declared service = blueprint.service(callee).orElse(null);
-    if (service != null && blueprint.component(service).kind() instanceof Kind.Ingress ingress) {
+    if (service != null && blueprint.kind(service) instanceof Kind.Ingress ingress) {
       String path = endpoint.substring(endpoint.indexOf(' ') + 1);
       Declared backend =
           ingress.routeOf(path).flatMap(each -> blueprint.service(each.to())).orElse(null);

@@ -11,6 +11,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -18,18 +19,18 @@ import java.util.function.UnaryOperator;
 final class GraphChange {
   private final ActiveFault<? extends Fault> active;
   private final Predicate<NodeId> instances;
-  private final List<Fault> commands;
+  private final Function<ServiceGraph, List<Fault>> commands;
   private final UnaryOperator<Conditions> conditions;
   private final Set<String> withdrawn = new HashSet<>(); // never iterated
 
   /**
    * @param instances those that get the change
-   * @param commands what {@link ServiceControl} applies
+   * @param commands what {@link ServiceControl} applies to the result of earlier changes
    */
   GraphChange(
       ActiveFault<? extends Fault> active,
       Predicate<NodeId> instances,
-      List<Fault> commands,
+      Function<ServiceGraph, List<Fault>> commands,
       UnaryOperator<Conditions> conditions) {
     this.active = active;
     this.instances = instances;
@@ -39,12 +40,12 @@ final class GraphChange {
 
   /** The change of a command that {@link ServiceControl} applies. */
   static GraphChange of(ActiveFault<? extends Fault> active) {
-    return new GraphChange(active, node -> true, List.of(active.fault()), same -> same);
+    return new GraphChange(active, node -> true, graph -> List.of(active.fault()), same -> same);
   }
 
   static GraphChange ofConditions(
       ActiveFault<? extends Fault> active, UnaryOperator<Conditions> change) {
-    return new GraphChange(active, node -> true, List.of(), change);
+    return new GraphChange(active, node -> true, graph -> List.of(), change);
   }
 
   /** Applies it until its command ends. */
@@ -58,7 +59,7 @@ final class GraphChange {
 
   ServiceGraph apply(ServiceGraph before) {
     ServiceGraph after = before.withApplication(each -> each.withConditions(conditions));
-    for (Fault command : commands) {
+    for (Fault command : commands.apply(before)) {
       after = ServiceControl.apply(after, command);
     }
     for (EdgeSettings edge : before.edges()) {
@@ -81,12 +82,12 @@ final class GraphChange {
 
   /** Withdraws it from a target, if it changes the setting. It ends with its last target. */
   void withdraw(ServiceSetting setting, String target, ServiceGraph graph) {
+    List<Fault> changing = commands.apply(graph).stream().filter(setting::isChangedBy).toList();
     List<String> own =
-        commands.stream()
-            .filter(setting::isChangedBy)
+        changing.stream()
             .flatMap(each -> setting.scope().targets(graph, ServiceSetting.targetOf(each)).stream())
             .toList();
-    if (commands.stream().anyMatch(setting::isChangedBy)) {
+    if (!changing.isEmpty()) {
       withdrawn.addAll(target.isEmpty() ? own : List.of(target));
       if (withdrawn.containsAll(own)) {
         active.end();

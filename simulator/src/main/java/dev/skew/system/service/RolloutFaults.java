@@ -19,6 +19,7 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -242,9 +243,10 @@ final class RolloutFaults {
   private static void release(ActiveFault<Release> active) {
     Release release = active.fault();
     if (release.isUniform() && !active.get(Cluster.class).scenario().model().hasApplicationLogs()) {
-      rollOut(active, new GraphChange(active, node -> true, asFaults(release), same -> same));
+      rollOut(
+          active, new GraphChange(active, node -> true, graph -> asFaults(release), same -> same));
     } else {
-      rollOut(active, graphChange(active, List.of()));
+      rollOut(active, graphChange(active, graph -> List.of()));
     }
   }
 
@@ -259,10 +261,15 @@ final class RolloutFaults {
 
   private static void configure(ActiveFault<Configure> active) {
     Configure change = active.fault();
-    ServiceDeployment services = active.get(ServiceDeployment.class);
-    List<Fault> settings =
-        services.environment(change.service()).settings(change.variable(), change.value());
-    rollOut(active, graphChange(active, settings));
+    ServiceGraph configured = active.get(ServiceDeployment.class).configured();
+    // A command also sets related variables, so it takes their values from the earlier changes.
+    rollOut(
+        active,
+        graphChange(
+            active,
+            graph ->
+                new ServiceEnvironment(configured, graph, change.service())
+                    .settings(change.variable(), change.value())));
     // The new value replaces the one that caused a defect, on the instances that get it.
     for (ActiveFault<Configure> other : active.active(Configure.class)) {
       if (!other.equals(active) && replaces(change, other.fault())) {
@@ -279,7 +286,7 @@ final class RolloutFaults {
   }
 
   private static GraphChange graphChange(
-      ActiveFault<? extends Change> active, List<Fault> settings) {
+      ActiveFault<? extends Change> active, Function<ServiceGraph, List<Fault>> settings) {
     Change change = active.fault();
     List<NodeId> instances = active.get(ServiceDeployment.class).rollouts().instancesOf(change);
     return new GraphChange(

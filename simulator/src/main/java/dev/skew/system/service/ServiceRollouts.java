@@ -87,7 +87,8 @@ final class ServiceRollouts {
     List<Change> own =
         changes(service).stream().filter(each -> instancesOf(each).contains(node)).toList();
     PodTemplate template = template(service, own);
-    Version version = histories.containsKey(service) ? template.version() : before.version();
+    Version version =
+        own.stream().anyMatch(Release.class::isInstance) ? template.version() : firstVersion(node);
     Map<String, String> variables = new ServiceEnvironment(configured, graph, service).values();
     variables.putAll(freeVariables(service, template));
     List<String> changed = PodTemplate.differences(before.variables(), variables);

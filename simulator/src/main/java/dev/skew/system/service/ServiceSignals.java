@@ -2,6 +2,7 @@ package dev.skew.system.service;
 
 import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.application.Application;
+import dev.skew.world.application.Component;
 import dev.skew.world.application.Endpoint;
 import dev.skew.world.application.Kind;
 import dev.skew.world.meter.Signal;
@@ -98,10 +99,14 @@ final class ServiceSignals {
         statuses);
   }
 
+  /** Any service may pass on the client errors of another, or be called with a wrong setting. */
   private Set<String> statusesOf(String service) {
     Set<String> statuses = new TreeSet<>(STATUSES);
-    for (Endpoint endpoint : application.endpointsOf(service)) {
-      endpoint.statuses().keySet().forEach(code -> statuses.add(code.toString()));
+    for (Component component : application.components().values()) {
+      statuses.addAll(List.of("401", "404"));
+      for (Endpoint endpoint : component.endpoints()) {
+        endpoint.statuses().keySet().forEach(code -> statuses.add(code.toString()));
+      }
     }
     if (application.kindOf(service) instanceof Kind.External) {
       statuses.add("429");

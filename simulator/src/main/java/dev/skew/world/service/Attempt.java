@@ -66,7 +66,6 @@ final class Attempt {
 
   void send() {
     dependency.attempts.put(id, this);
-    dependency.inFlight.occupy(total);
     context.record(
         new ServiceEvent.AttemptSent(context.self, edge(), call.request.id(), call.number, total));
     NameResolution.Failure lookup = dependency.resolver.resolve();
@@ -131,6 +130,7 @@ final class Attempt {
     close();
     sendCancel();
     dependency.releasePermits(pending());
+    dependency.recordResults(to, total - pending(), failures);
     release(pending());
   }
 
@@ -185,10 +185,9 @@ final class Attempt {
   }
 
   private void release(int count) {
-    long heldNanos = context.nowNanos() - sentNanos;
-    dependency.inFlight.release(count, heldNanos);
+    call.releaseSlots(count);
     if (pool != null) {
-      pool.release(count, heldNanos, call.job.handler);
+      pool.release(count, context.nowNanos() - sentNanos, call.job.handler);
     }
   }
 

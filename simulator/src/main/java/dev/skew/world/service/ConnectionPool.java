@@ -26,7 +26,9 @@ final class ConnectionPool {
   void configure(Pool newSettings) {
     settings = newSettings;
     leaked = context.defects().leaksConnectionsTo(peer) ? leaked : 0;
-    connections.serve();
+    if (connections.length() > 0) { // by a timer, because a frozen process is configured too
+      context.after(0, connections::serve);
+    }
   }
 
   /**

@@ -106,7 +106,7 @@ public final class Dependency {
     return pool == null ? 0 : pool.leaked();
   }
 
-  /** The number of attempts in flight. */
+  /** The number of attempts in flight, or waiting for a connection. */
   public int underWay() {
     return inFlight.inUse(bulkhead());
   }
@@ -190,10 +190,13 @@ public final class Dependency {
   /** Handles a reply, and returns whether it matched an attempt or a health check in flight. */
   boolean onReply(NodeId from, ServiceMessage.Reply reply) {
     Attempt attempt = attempts.get(reply.id());
-    if (attempt == null) {
-      return health != null && health.onReply(from, reply);
+    if (attempt == null && (health == null || !health.onReply(from, reply))) {
+      return false;
     }
     connected.set(from.index());
+    if (attempt == null) {
+      return true;
+    }
     counters.add(Counter.REPLIES, reply.count());
     if (reply.code() == 0) {
       attempt.end(
@@ -267,6 +270,9 @@ public final class Dependency {
     CircuitBreaker.State before = breaker.state();
     int failuresLeft = failures;
     for (int left = total; left > 0; left--) {
+      if (failuresLeft == 0) { // further successes change nothing
+        left = Math.min(left, Math.max(settings.breaker().window(), settings.breaker().trials()));
+      }
       boolean isFailure = context.draw(1, (double) failuresLeft / left) == 1;
       failuresLeft -= isFailure ? 1 : 0;
       if (instance != null && detectsOutliers) {

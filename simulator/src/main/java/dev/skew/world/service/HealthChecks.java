@@ -1,5 +1,6 @@
 package dev.skew.world.service;
 
+import dev.skew.world.application.Defect;
 import dev.skew.world.application.Kind;
 import dev.skew.world.topology.NodeId;
 import java.util.Map;
@@ -83,8 +84,12 @@ final class HealthChecks {
     if (target.pendingId != NONE) {
       record(instance, target, false);
     }
-    target.pendingId = context.nextCallId();
-    context.send(instance, new ServiceMessage.Call(target.pendingId, REQUEST, 1, 0, CHECK));
+    if (context.defects().mistake("", edge.to()) == Defect.Mistake.ADDRESS) {
+      record(instance, target, false);
+    } else {
+      target.pendingId = context.nextCallId();
+      context.send(instance, new ServiceMessage.Call(target.pendingId, REQUEST, 1, 0, CHECK));
+    }
     context.after(settings.interval().toNanos(), () -> send(instance, target));
   }
 

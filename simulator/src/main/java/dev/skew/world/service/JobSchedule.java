@@ -8,6 +8,9 @@ import java.util.List;
 
 /** Starts the runs of one scheduled job. They do not take a worker from the requests. */
 final class JobSchedule {
+  /** How early a timer may fire and still count as on time. */
+  private static final long MARGIN_NANOS = 100 * SimTime.MILLISECOND;
+
   private final ServiceContext context;
   private final ScheduledJob settings;
   private final Workbench workbench;
@@ -55,16 +58,21 @@ final class JobSchedule {
     }
   }
 
-  /** The margin keeps a timer that fires slightly early from starting the same run twice. */
-  private void scheduleNext() {
-    long marginNanos = 100 * SimTime.MILLISECOND;
-    long sinceDueNanos = Math.floorMod(context.wallNanos() + marginNanos, everyNanos) - marginNanos;
-    context.after(everyNanos - sinceDueNanos, this::run);
+  /** The time since a run was last due; negative just before the next. */
+  private long sinceDueNanos() {
+    return Math.floorMod(context.wallNanos() + MARGIN_NANOS, everyNanos) - MARGIN_NANOS;
   }
 
-  private void run() {
+  /** If the clock goes back meanwhile, the timer fires before the run is due. */
+  private void scheduleNext() {
+    long waitNanos = everyNanos - sinceDueNanos();
+    long dueNanos = context.wallNanos() + waitNanos;
+    context.after(waitNanos, () -> run(dueNanos));
+  }
+
+  private void run(long dueNanos) {
     scheduleNext();
-    if (isRunning) {
+    if (isRunning || context.wallNanos() < dueNanos - MARGIN_NANOS) {
       return;
     }
     isRunning = true;

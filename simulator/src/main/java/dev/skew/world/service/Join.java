@@ -7,44 +7,58 @@ package dev.skew.world.service;
  */
 final class Join {
   private final int total;
-  private final int[] ended;
-  private final int[] succeeded;
   private final Continuation done;
+
+  // By call: the requests for which it has ended, has not failed, and has succeeded.
+  private final int[] ended;
+  private final int[] answered;
+  private final int[] succeeded;
+
   private Result failure = Result.ERROR;
-  private int passed;
+  private Result clientError = Result.OK;
   private int failed;
+  private int rejected;
+  private int passed;
 
   Join(int total, int branches, Continuation done) {
     this.total = total;
-    this.ended = new int[branches];
-    this.succeeded = new int[branches];
     this.done = done;
+    this.ended = new int[branches];
+    this.answered = new int[branches];
+    this.succeeded = new int[branches];
   }
 
   /** Receives the results of one of the calls. */
   Continuation branch(int index) {
     return (count, result) -> {
       ended[index] += count;
-      if (result.isSuccess()) {
-        succeeded[index] += count;
-      } else {
+      answered[index] += result.status() == Status.OK ? count : 0;
+      succeeded[index] += result.isSuccess() ? count : 0;
+      if (result.status() != Status.OK) {
         failure = result;
+      } else if (!result.isSuccess()) {
+        clientError = result;
       }
       release();
     };
   }
 
+  /** A failure wins over a client error, such as a 404. */
   private void release() {
-    int open = Math.max(0, inAll(ended) - passed - failed);
-    int passing = Math.min(open, Math.max(0, inAll(succeeded) - passed));
-    int failing = open - passing;
+    int open = Math.max(0, inAll(ended) - failed - rejected - passed);
+    int answering = Math.min(open, Math.max(0, inAll(answered) - rejected - passed));
+    int passing = Math.min(answering, Math.max(0, inAll(succeeded) - passed));
+    failed += open - answering;
+    rejected += answering - passing;
     passed += passing;
-    failed += failing;
-    if (failing > 0) {
-      done.accept(failing, failure);
-    }
-    if (passing > 0) {
-      done.accept(passing, Result.OK);
+    pass(open - answering, failure);
+    pass(answering - passing, clientError);
+    pass(passing, Result.OK);
+  }
+
+  private void pass(int count, Result result) {
+    if (count > 0) {
+      done.accept(count, result);
     }
   }
 

@@ -29,6 +29,9 @@ final class OutgoingCall {
   private long startNanos;
   private boolean isSent;
 
+  /** When it entered the bulkhead, in which it also waits for a connection. */
+  private long slotNanos;
+
   /** The instance of the last attempt. */
   private @Nullable NodeId instance;
 
@@ -67,6 +70,7 @@ final class OutgoingCall {
     part.number = number;
     part.startNanos = startNanos;
     part.isSent = isSent;
+    part.slotNanos = slotNanos;
     part.instance = instance;
     part.response = response;
     envelope = envelope.withCount(count() - count);
@@ -94,6 +98,8 @@ final class OutgoingCall {
       split(count - overflow - permitted).withhold("breaker");
     }
     if (permitted > 0) {
+      slotNanos = context.nowNanos();
+      dependency.inFlight.occupy(permitted);
       borrowConnections();
     }
   }
@@ -112,12 +118,19 @@ final class OutgoingCall {
       stop =
           () -> {
             withdraw.run();
+            releaseSlots(count());
             dependency.releasePermits(count());
           };
     }
   }
 
+  /** Some of its requests leave the bulkhead. */
+  void releaseSlots(int count) {
+    dependency.inFlight.release(count, context.nowNanos() - slotNanos);
+  }
+
   private void onPoolTimeout() {
+    releaseSlots(count());
     dependency.recordResults(null, count(), count());
     dependency.counters().add(Counter.NOT_CONNECTED, count());
     withhold("pool");
@@ -130,6 +143,7 @@ final class OutgoingCall {
       boolean hasInstances = dependency.balancer.hasInstances();
       to = hasInstances ? dependency.balancer.pick(request, count(), instance).orElse(null) : null;
       if (to == null) { // a panic is recovered, and the request fails
+        releaseSlots(count());
         dependency.releasePermits(count());
         if (pool != null) {
           pool.release(count(), 0, job.handler);

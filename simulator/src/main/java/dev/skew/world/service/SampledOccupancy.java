@@ -42,6 +42,9 @@ final class SampledOccupancy implements Occupancy {
   private int gaps;
   private int held;
 
+  /** The mean time for which the held units have been held. */
+  private double heldAgeNanos;
+
   // Sums that decay exponentially over the window.
   private double busyNanos;
   private double arrivals;
@@ -100,6 +103,9 @@ final class SampledOccupancy implements Occupancy {
 
   @Override
   public int lost(int count, int limit) {
+    if (isSlow()) {
+      return Math.max(0, count - Math.max(0, limit - held));
+    }
     // The sum peaks at an arrival, half a sample above its mean.
     double offered = (arrivals - count / 2.0) / windowNanos() * meanHoldNanos();
     return context.draw(count, erlangB(limit, offered));
@@ -108,6 +114,7 @@ final class SampledOccupancy implements Occupancy {
   @Override
   public void occupy(int count) {
     decay();
+    heldAgeNanos = heldAgeNanos * held / (held + count);
     held += count;
     permits -= count;
   }
@@ -116,7 +123,9 @@ final class SampledOccupancy implements Occupancy {
   public void release(int count, long heldNanos) {
     check(count <= held, "%d units were released while %d were held", count, held);
     decay();
+    double remainingAgeNanos = Math.max(0, heldAgeNanos * held - (double) count * heldNanos);
     held -= count;
+    heldAgeNanos = held == 0 ? 0 : remainingAgeNanos / held;
     completions += count;
     holds += count;
     holdNanos += (double) count * heldNanos;
@@ -136,6 +145,11 @@ final class SampledOccupancy implements Occupancy {
   @Override
   public long pollNanos() {
     return (long) Math.min(Math.max(gapNanos, 10 * SimTime.MILLISECOND), SimTime.SECOND / 4);
+  }
+
+  /** Whether units are held across so many samples that their number is a fair measure. */
+  private boolean isSlow() {
+    return Math.max(heldAgeNanos, holdNanos / Math.max(holds, 1)) > windowNanos() / 2;
   }
 
   /** Whether the last arrival still describes the present. */
@@ -170,6 +184,7 @@ final class SampledOccupancy implements Occupancy {
       return;
     }
     decayedNanos = context.nowNanos();
+    heldAgeNanos += held == 0 ? 0 : elapsedNanos;
     double windowNanos = windowNanos();
     double kept = StrictMath.exp(-elapsedNanos / windowNanos);
     busyNanos = busyNanos * kept + held * windowNanos * (1 - kept);

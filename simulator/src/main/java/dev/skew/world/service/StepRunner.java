@@ -13,8 +13,12 @@ final class StepRunner {
   /** The most times that a step is repeated, whatever its defects. */
   private static final int MAX_REPEATS = 1_000;
 
+  /** Calls that end at once, such as hits of a read cache, nest. Beyond this they use a timer. */
+  private static final int MAX_DEPTH = 128;
+
   private final ServiceContext context;
   private final Map<String, Dependency> dependencies = new HashMap<>(); // never iterated
+  private int depth;
 
   StepRunner(ServiceContext context, List<Dependency> all) {
     this.context = context;
@@ -106,12 +110,18 @@ final class StepRunner {
       done.accept(count, Result.ERROR);
       return;
     }
+    if (depth == MAX_DEPTH) {
+      context.after(0, () -> repeat(job, step, times, count, done));
+      return;
+    }
+    depth++;
     dependency(step.to())
         .call(
             job,
             job.forwarded(isWrite(job, step)),
             job.envelope(step.endpoint(), count),
             times == 1 ? done : ifSuccess(some -> repeat(job, step, times - 1, some, done), done));
+    depth--;
   }
 
   /**

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.skew.world.meter.Signal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +167,45 @@ class EndpointTest {
       assertThat(run.increase(250, "web", JOB_RUNS, "failure")).isEqualTo(2);
       run.perform("chaos node crash --nodes web-0 --duration 5s").advanceTo(290);
       assertThat(run.value("web", JOB_LAST_SUCCESS)).isCloseTo(start + 125, within(0.1));
+    }
+  }
+
+  @Test
+  void callsThatWaitForAConnectionCountInTheBulkhead() {
+    String services =
+        """
+        graph: [{ name: web }, { name: api, work: 10s }]
+        edges: [{ from: web, to: api, pool: 2, concurrency: 5, timeout: 1m }]
+        """;
+    try (ApplicationRun run = new ApplicationRun("web api", services, FEW)) {
+      assertThat(run.advanceTo(5).value("web", POOL_PENDING)).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void aRollbackOfOneVariableKeepsOnlyTheOthers() {
+    String services =
+        "graph: [{ name: web }, { name: api }]\nedges: [{ from: web, to: api, pool: 10 }]";
+    try (ApplicationRun run = new ApplicationRun("web api", services, FEW).advanceTo(1)) {
+      run.perform("chaos service configure --service web --set API_POOL_SIZE=1").advanceTo(2);
+      run.perform("chaos service configure --service web --set API_POOL_WAIT=5s").advanceTo(3);
+      assertThat(run.value("web", Signal.POOL_MAX)).isEqualTo(1);
+
+      run.perform("chaos service rollback --service web --variable API_POOL_SIZE").advanceTo(4);
+      assertThat(run.value("web", Signal.POOL_MAX)).isEqualTo(10);
+    }
+  }
+
+  @Test
+  void manyCacheHitsInARowDoNotOverflowTheStack() {
+    String services =
+        """
+        graph: [{ name: web, endpoints: [{ name: /, calls: [%s] }] }, { name: api }]
+        edges: [{ from: web, to: api, cache: { mode: on } }]
+        """
+            .formatted("{ to: api, times: 100 },".repeat(100));
+    try (ApplicationRun run = new ApplicationRun("web api", services, FEW)) {
+      assertThat(run.advanceTo(2).value("web", REQUEST_DURATION, "200")).isPositive();
     }
   }
 

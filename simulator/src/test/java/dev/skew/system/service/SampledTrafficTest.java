@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sample of the traffic gives the results of a full simulation. */
 class SampledTrafficTest {
@@ -98,6 +99,18 @@ class SampledTrafficTest {
       assertThat(Arrays.stream(errors).average().orElseThrow()).isCloseTo(10, within(0.7));
       assertThat(Arrays.stream(errors).map(n -> (n - 10) * (n - 10)).average().orElseThrow())
           .isCloseTo(10, within(3.0));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20})
+  void slowRequestsAreLimitedByTheirWorkers(int queue) {
+    String services =
+        "graph: [{ name: web, work: 2s, concurrency: 100, queue: %d }]".formatted(queue);
+    try (ApplicationRun run =
+        new ApplicationRun("web", services, "open: { rate: 150/s, sample: 30/s }")) {
+      assertThat(run.advanceTo(10).increase(50, "web", REQUEST_DURATION, "200"))
+          .isCloseTo(40 * 100 / 2.0, withinPercentage(10));
     }
   }
 

@@ -24,6 +24,17 @@ class JoinTest {
   }
 
   @Test
+  void aClientErrorOfOneCallDoesNotHideTheFailuresOfAnother() {
+    Join join = join(100);
+    join.branch(0).accept(30, Result.ERROR);
+    join.branch(0).accept(70, Result.OK);
+    join.branch(1).accept(10, Result.ABSENT);
+    join.branch(1).accept(90, Result.OK);
+
+    assertThat(released).containsExactly("3 500", "7 404", "27 500", "63 200");
+  }
+
+  @Test
   void theCallsOfSampledRequestsEndAndFailIndependently() {
     Join join = join(100);
     join.branch(0).accept(50, Result.OK);

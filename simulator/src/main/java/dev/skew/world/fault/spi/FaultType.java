@@ -1,6 +1,5 @@
 package dev.skew.world.fault.spi;
 
-
 import dev.skew.kernel.Reason;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
@@ -166,6 +165,11 @@ public final class FaultType<F extends Fault> {
 
   public boolean isByApplication() {
     return isByApplication;
+  }
+
+  /** Whether any of its forms is a cause in a drill. */
+  public boolean hasDrillClasses() {
+    return !classes.isEmpty();
   }
 
   public String placeOf(F fault) {
