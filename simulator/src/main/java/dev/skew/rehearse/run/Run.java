@@ -99,6 +99,9 @@ public final class Run implements AutoCloseable {
    */
   public static Run begin(RunRequest request, RunListener listener) {
     EventQueue queue = new EventQueue();
+    if (request.scenario().model().reservesFirstHandle()) {
+      queue.cancel(queue.schedule(0, nothing -> {}, null));
+    }
     Trace trace = new Trace(queue, request.scenario().model().hashing());
     Seed seed = new Seed(request.seed());
     VirtualActorSystem.Options options = VirtualActorSystem.Options.named("sandbox").withSeed(seed);

@@ -1,7 +1,6 @@
 package dev.skew.rehearse.scenario;
 
 import com.google.re2j.Pattern;
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.Binding.Flag;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
@@ -176,6 +176,13 @@ final class BindingTable {
         .distinct()
         .forEach(name -> checkVariable(values, LABELS, name));
     values.get(WHERE).keySet().forEach(name -> checkVariable(values, WHERE, name));
+    Pattern status = values.get(WHERE).get("status");
+    if (status != null
+        && IntStream.range(100, 600).noneMatch(code -> status.matches(Integer.toString(code)))
+        && !status.matches("")) {
+      values.reject(
+          WHERE, "matches no HTTP status; use an expression such as \"5..\", or status_class");
+    }
   }
 
   private static void checkVariable(Values values, Field<Entry, ?> field, String name) {
@@ -183,11 +190,9 @@ final class BindingTable {
     if (!known.contains(name)) {
       values.reject(
           field,
-          "%s has no attribute \"%s\"%s"
+          "%s has no attribute \"%s\"; expected one of %s"
               .formatted(
-                  spelling(values.get(SIGNAL)),
-                  YamlNodes.shorten(name),
-                  Suggestions.hint(name, known)));
+                  spelling(values.get(SIGNAL)), YamlNodes.shorten(name), String.join(", ", known)));
     }
   }
 

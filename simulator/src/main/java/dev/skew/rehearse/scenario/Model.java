@@ -153,6 +153,18 @@ public enum Model {
     };
   }
 
+  /**
+   * Whether no event has the handle 0. Otherwise, canceling a timer that was never set, as etcd
+   * does at its first linearizable read, cancels the first event of the run if that is still
+   * pending.
+   */
+  public boolean reservesFirstHandle() {
+    return switch (this) {
+      case V1, V2 -> false;
+      case V3 -> true;
+    };
+  }
+
   /** Whether drills are scored by the state of the cluster, and run until they are resolved. */
   public boolean scoresOutcomes() {
     return switch (this) {

@@ -11,28 +11,19 @@ final class JobHistory {
 
   private JobHistory() {}
 
-  /** Both times are in milliseconds since the epoch. */
-  static void collect(ScheduledJob job, long startMillis, long atMillis, SignalSink sink) {
-    long every = Math.max(1, job.every().toMillis());
-    long work = job.work().sampleNanos(0.5) / SimTime.MILLISECOND;
-    // A run is skipped while the previous one is in progress.
-    long period = (work / every + 1) * every;
-
+  /**
+   * @param atMillis since the epoch
+   */
+  static void collect(ScheduledJob job, long atMillis, SignalSink sink) {
+    long work = job.typicalWorkNanos() / SimTime.MILLISECOND;
+    long period = job.typicalPeriodNanos() / SimTime.MILLISECOND;
     long due = atMillis - Math.floorMod(atMillis, period);
-    boolean isRunning = atMillis < end(due, work, startMillis);
+    boolean isRunning = atMillis < due + work;
     long lastDue = isRunning ? due - period : due;
-
     List<String> name = List.of(job.name());
     sink.value(Signal.JOB_RUNNING, name, isRunning ? 1 : 0);
-    sink.value(Signal.JOB_LAST_SUCCESS, name, end(lastDue, work, startMillis) / 1e3);
+    sink.value(Signal.JOB_LAST_SUCCESS, name, (lastDue + work) / 1e3);
     sink.value(
         Signal.JOB_RUNS, List.of(job.name(), "success"), (double) Math.floorDiv(lastDue, period));
-  }
-
-  /** No run is in progress when the simulation begins. */
-  private static long end(long dueMillis, long workMillis, long startMillis) {
-    return dueMillis <= startMillis
-        ? Math.min(dueMillis + workMillis, startMillis)
-        : dueMillis + workMillis;
   }
 }

@@ -176,10 +176,9 @@ final class ServiceDeployment extends Deployment implements SignalSource {
 
   @Override
   public void collectScheduled(String service, long atMillis, SignalSink sink) {
-    long startMillis = cluster.scenario().start().toEpochMilli();
     Component component = graph.application().components().get(service);
     if (component != null) {
-      component.jobs().forEach(job -> JobHistory.collect(job, startMillis, atMillis, sink));
+      component.jobs().forEach(job -> JobHistory.collect(job, atMillis, sink));
     }
   }
 

@@ -12,4 +12,14 @@ public record ScheduledJob(String name, Duration every, Latency work, List<Step>
   public ScheduledJob {
     calls = List.copyOf(calls);
   }
+
+  /** The median of its work. */
+  public long typicalWorkNanos() {
+    return work.sampleNanos(0.5);
+  }
+
+  /** The time between such runs, given that a run is skipped while another is in progress. */
+  public long typicalPeriodNanos() {
+    return (typicalWorkNanos() / every.toNanos() + 1) * every.toNanos();
+  }
 }

@@ -32,15 +32,25 @@ final class JobSchedule {
     this.steps = steps;
     this.durable = durable;
     this.everyNanos = settings.every().toNanos();
-    this.lastDurationNanos = settings.work().sampleNanos(0.5);
+    this.lastDurationNanos = settings.typicalWorkNanos();
   }
 
-  /** The run that was due before the simulation began has succeeded. */
+  /**
+   * The runs that were due before the simulation began succeed, including one still in progress.
+   */
   void start() {
-    long wallNanos = context.wallNanos();
-    long dueNanos = wallNanos - Math.floorMod(wallNanos, everyNanos);
-    durable.lastSuccessNanos.putIfAbsent(
-        settings.name(), Math.min(wallNanos, dueNanos + lastDurationNanos));
+    if (!durable.lastSuccessNanos.containsKey(settings.name())) {
+      long elapsedNanos = Math.floorMod(context.wallNanos(), settings.typicalPeriodNanos());
+      long remainingNanos = lastDurationNanos - elapsedNanos;
+      long endNanos = context.wallNanos() + remainingNanos;
+      isRunning = remainingNanos > 0;
+      durable.lastSuccessNanos.put(
+          settings.name(), endNanos - (isRunning ? settings.typicalPeriodNanos() : 0));
+      if (isRunning) {
+        Job job = Job.internal(settings.name(), "", context.nowNanos() - elapsedNanos);
+        context.after(remainingNanos, () -> finish(job, true));
+      }
+    }
     context.signals.add(Signal.JOB_RUNS, 0, settings.name(), "success");
     context.signals.add(Signal.JOB_RUNS, 0, settings.name(), "failure");
     scheduleNext();

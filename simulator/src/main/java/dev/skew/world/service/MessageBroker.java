@@ -90,6 +90,7 @@ final class MessageBroker implements Behavior {
     for (Courier courier : couriers) {
       // Of the sampled messages in one delivery, the real queue would hold only the first.
       long depth = courier.partition.depth() - Math.max(0, courier.inDelivery - 1);
+      depth += context.nowNanos() < courier.sequenceEndNanos ? 1 : 0;
       sink.value(
           Signal.QUEUE_DEPTH, List.of(name, Integer.toString(courier.index)), (double) depth);
       oldestNanos = Math.max(oldestNanos, courier.partition.ageNanos(context.nowNanos()));
@@ -110,6 +111,9 @@ final class MessageBroker implements Behavior {
 
     /** The messages of the current delivery; 0 if there is none, or its message was removed. */
     int inDelivery;
+
+    /** Until when the real messages of the last delivery are being processed. */
+    long sequenceEndNanos;
 
     private boolean isBusy;
     private int pending;
@@ -167,6 +171,7 @@ final class MessageBroker implements Behavior {
       count(Signal.QUEUE_ACKNOWLEDGED, acknowledged);
       // The real messages would have been processed one after the other.
       long sequenceNanos = (long) (Math.max(0, acknowledged - 1) * processingNanos);
+      sequenceEndNanos = context.nowNanos() + sequenceNanos;
       if (failed == 0) {
         window = (int) Math.min(2L * window, sampleSize);
         return sequenceNanos;

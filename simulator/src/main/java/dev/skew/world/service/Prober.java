@@ -38,7 +38,7 @@ final class Prober implements Behavior {
   /** It has no endpoints. */
   @Override
   public void handle(Job job, int count, Continuation done) {
-    done.accept(count, Result.ABSENT);
+    done.accept(count, new Result(Status.INVALID, 404, ""));
   }
 
   private void send(Kind.Probe probe) {

@@ -149,7 +149,12 @@ final class SampledOccupancy implements Occupancy {
 
   /** Whether units are held across so many samples that their number is a fair measure. */
   private boolean isSlow() {
-    return Math.max(heldAgeNanos, holdNanos / Math.max(holds, 1)) > windowNanos() / 2;
+    return Math.max(heldAgeNanos, finishedHoldNanos()) > windowNanos() / 2;
+  }
+
+  /** The mean holding time of the requests that have finished. */
+  private double finishedHoldNanos() {
+    return holdNanos / Math.max(holds, 1);
   }
 
   /** Whether the last arrival still describes the present. */
@@ -171,7 +176,8 @@ final class SampledOccupancy implements Occupancy {
   /** Adds the permits since the last update. */
   private void advance(int limit) {
     decay();
-    double perNano = limit / meanHoldNanos();
+    double perNano =
+        limit / (isSlow() ? Math.max(meanHoldNanos(), finishedHoldNanos()) : meanHoldNanos());
     double earned = permits + (context.nowNanos() - updatedNanos) * perNano;
     double credit = Math.max(MIN_WINDOW_NANOS, CREDIT_SAMPLES * gapNanos) * perNano;
     permits = Math.max(-limit, Math.min(earned, Math.max(1, credit)));

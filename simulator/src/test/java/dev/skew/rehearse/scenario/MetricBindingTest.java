@@ -1,6 +1,7 @@
 package dev.skew.rehearse.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.binding.Binding;
@@ -19,6 +20,15 @@ import org.junit.jupiter.api.Test;
 class MetricBindingTest {
 
   private final Signals signals = new Signals();
+
+  @Test
+  void aFilterThatMatchesNoStatusIsRefused() {
+    String profile =
+        "metrics: [{ name: errors_total, signal: request_duration, where: { status: 5xx } }]";
+
+    assertThatThrownBy(() -> MonitoringProfile.read("profile.yml", profile))
+        .hasMessageContaining("matches no HTTP status");
+  }
 
   @Test
   void attributesThatAreLeftOutAreSummed() throws BadFileException {

@@ -160,7 +160,9 @@ class EndpointTest {
         """;
     try (ApplicationRun run = new ApplicationRun("web*2 api", services, "open: { rate: 0.1/s }")) {
       double start = run.cluster().scenario().start().getEpochSecond();
-      assertThat(run.increase(130, "web", JOB_RUNS, "success")).isEqualTo(2);
+      assertThat(run.advanceTo(4).value("web", JOB_LAST_SUCCESS))
+          .isCloseTo(start - 55, within(0.1));
+      assertThat(run.increase(130, "web", JOB_RUNS, "success")).isEqualTo(3);
       assertThat(run.value("web", JOB_LAST_SUCCESS)).isCloseTo(start + 125, within(0.1));
 
       run.perform("chaos service fail --service api");
@@ -197,6 +199,17 @@ class EndpointTest {
   }
 
   @Test
+  void aWorkloadStartsAfterAProbeHasReadFromEtcd() {
+    String services =
+        "graph: [{ name: web }, { name: outside, probes: [{ url: 'http://web' }] }]\nedges: [{ from: web, to: etcd }]";
+    try (ApplicationRun run =
+        new ApplicationRun("web outside etcd", services, "start: 5s, open: { rate: 20/s }")) {
+      assertThat(run.advanceTo(5).value("web", QUERY_DURATION)).isEqualTo(1);
+      assertThat(run.advanceTo(10).value("web", QUERY_DURATION)).isGreaterThan(50);
+    }
+  }
+
+  @Test
   void manyCacheHitsInARowDoNotOverflowTheStack() {
     String services =
         """
@@ -213,7 +226,7 @@ class EndpointTest {
   void aRunIsSkippedWhileThePreviousOneLasts() {
     String services = "graph: [{ name: web, jobs: [{ name: export, every: 10s, work: 15s }] }]";
     try (ApplicationRun run = new ApplicationRun("web", services, "open: { rate: 0.1/s }")) {
-      assertThat(run.increase(108, "web", JOB_RUNS, "success")).isEqualTo(5);
+      assertThat(run.increase(118, "web", JOB_RUNS, "success")).isEqualTo(6);
     }
   }
 }

@@ -115,6 +115,20 @@ class SampledTrafficTest {
   }
 
   @Test
+  void stuckWorkersAdmitNoMoreThanTheirNumberAllows() {
+    String services =
+        """
+        graph: [{ name: web }, { name: api, work: 1h, concurrency: 100000 }]
+        edges: [{ from: web, to: api, timeout: 3s, retry: { attempts: 0 } }]
+        """;
+    try (ApplicationRun run =
+        new ApplicationRun("web api", services, "open: { rate: 100/s, sample: 10/s }")) {
+      assertThat(run.advanceTo(30).increase(120, "web", REQUEST_DURATION, "500"))
+          .isCloseTo(90 * 200 / 3.0, withinPercentage(5));
+    }
+  }
+
+  @Test
   void failuresThatArriveTogetherDoNotLookConsecutive() {
     String services =
         """
