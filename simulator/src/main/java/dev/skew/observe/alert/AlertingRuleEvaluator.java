@@ -33,7 +33,7 @@ final class AlertingRuleEvaluator implements SingleRuleEvaluator {
     this.limit = group.limit();
     this.server = setup.server();
     this.queries = new RuleQuerier(setup.engine(), setup.source());
-    this.output = new RuleSeriesWriter(setup.sink(), group.queryOffsetMillis());
+    this.output = new RuleSeriesWriter(rule, setup.sink(), group.queryOffsetMillis());
     this.hasFixedLabels = rule.labels().values().stream().allMatch(AlertTemplate::isConstant);
   }
 

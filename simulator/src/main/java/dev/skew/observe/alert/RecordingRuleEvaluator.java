@@ -18,7 +18,7 @@ final class RecordingRuleEvaluator implements SingleRuleEvaluator {
   RecordingRuleEvaluator(Rule.Recording rule, RuleGroup group, RuleSetup setup) {
     this.rule = rule;
     this.limit = group.limit();
-    this.output = new RuleSeriesWriter(setup.sink(), group.queryOffsetMillis());
+    this.output = new RuleSeriesWriter(rule, setup.sink(), group.queryOffsetMillis());
   }
 
   @Override

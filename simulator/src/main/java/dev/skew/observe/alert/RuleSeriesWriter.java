@@ -8,6 +8,7 @@ import java.util.Set;
 /** Writes the series of one rule, and marks those that it no longer returns as stale. */
 final class RuleSeriesWriter {
 
+  private final Rule rule;
   private final SampleAppender sink;
   private final long offsetMillis;
   private Set<Labels> previous = new LinkedHashSet<>();
@@ -16,7 +17,8 @@ final class RuleSeriesWriter {
   /**
    * @param offsetMillis subtracted from the timestamp of each sample
    */
-  RuleSeriesWriter(SampleAppender sink, long offsetMillis) {
+  RuleSeriesWriter(Rule rule, SampleAppender sink, long offsetMillis) {
+    this.rule = rule;
     this.sink = sink;
     this.offsetMillis = offsetMillis;
   }
@@ -34,6 +36,7 @@ final class RuleSeriesWriter {
     Set<Labels> empty = previous;
     previous = current;
     current = empty;
+    sink.onEvaluated(rule, atMillis - offsetMillis);
   }
 
   boolean isEmpty() {

@@ -14,4 +14,7 @@ public interface SampleAppender {
    * @param value {@link dev.skew.observe.telemetry.Samples#STALE} to end the series
    */
   void append(Labels series, long atMillis, double value);
+
+  /** Follows the samples of a successful evaluation, with their timestamp. */
+  default void onEvaluated(Rule rule, long atMillis) {}
 }

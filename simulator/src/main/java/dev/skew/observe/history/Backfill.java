@@ -7,6 +7,7 @@ import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlQueryException;
 import dev.skew.observe.promql.PromqlResult;
+import dev.skew.observe.promql.PromqlTimeoutException;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
@@ -16,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The output of one recording rule before a run. It grows backward from the start of the run. */
@@ -31,14 +32,14 @@ final class Backfill {
   /** Enough for 30 days at an interval of one second. */
   private static final int MAX_STEPS = 30 * 86_400;
 
-  /** Limits on the samples of one query and of all queries, and on those of the output. */
+  /** Limits on the samples of one range query and of all of them, and on those of the output. */
   private static final long MAX_QUERY_SAMPLES = 20_000_000;
 
   private static final long MAX_SAMPLES = 200_000_000;
   private static final long MAX_OUTPUT_SAMPLES = 8_000_000;
 
-  /** Fails every query that needs more history, since a part would give it a wrong result. */
-  private static final class TooExpensiveException extends PromqlQueryException {
+  /** Fails a query that needs too much history, since a part would give it a wrong result. */
+  static final class TooExpensiveException extends PromqlQueryException {
     private static final long serialVersionUID = 1L;
 
     TooExpensiveException(String name) {
@@ -48,11 +49,23 @@ final class Backfill {
     }
   }
 
+  /** Aborts a range query, which is then repeated with fewer steps. */
+  private static final class TooManyStepsException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** Holds the output of all rules. */
+  interface Owner extends SeriesSource {
+    void add(Rule.Recording rule, Series output);
+
+    /** Whether it can hold this many more samples. */
+    boolean hasRoomFor(long samples);
+  }
+
   private final Rule.Recording rule;
   private final RuleGroup group;
-  private final SeriesSource source;
-  private final PromqlEngine engine;
-  private final Consumer<Series> onNewSeries;
+  private final Owner owner;
+  private final PromqlOptions options;
 
   /** The timestamp of the last evaluation before the run. */
   private final long lastMillis;
@@ -63,35 +76,31 @@ final class Backfill {
   /** The number of evaluations so far, counted backward. */
   private int steps;
 
+  /** The smallest number of evaluations that is known to exceed a limit. */
+  private int refusedSteps = Integer.MAX_VALUE;
+
+  private int stepsPerQuery = STEPS_PER_QUERY;
   private boolean isEvaluating;
-  private boolean isExhausted;
   private long samples;
   private long querySamples;
+  private long outputSamples;
 
-  Backfill(
-      Rule.Recording rule,
-      RuleGroup group,
-      SeriesSource source,
-      RecordedHistory.Settings settings,
-      Consumer<Series> onNewSeries) {
+  Backfill(Rule.Recording rule, RuleGroup group, Owner owner, RecordedHistory.Settings settings) {
     long startMillis = settings.startMillis();
     long interval = group.intervalMillis();
     long wait = Math.floorMod(settings.phases().phaseMillis(group) - startMillis, interval);
 
     this.rule = rule;
     this.group = group;
-    this.source = source;
-    this.engine =
-        new PromqlEngine(
-            settings
-                .options()
-                .withLimits(
-                    new PromqlOptions.Limits(
-                        STEPS_PER_QUERY, Long.MAX_VALUE, () -> false, this::count)));
-    this.onNewSeries = onNewSeries;
+    this.owner = owner;
+    this.options = settings.options();
     this.lastMillis = startMillis + wait - interval - group.queryOffsetMillis();
     this.maxSteps =
         (int) Math.min(Math.floorDiv(lastMillis - settings.firstMillis(), interval) + 1, MAX_STEPS);
+  }
+
+  String name() {
+    return rule.name();
   }
 
   boolean mayMatch(List<LabelMatcher> matchers) {
@@ -105,7 +114,7 @@ final class Backfill {
   }
 
   /** Evaluates the rule back to a time. A rule that reads its own output sees none of its past. */
-  void extendTo(long fromMillis) {
+  void extendTo(long fromMillis, BooleanSupplier isTimeUp) {
     long oldestMillis = lastMillis - maxSteps * group.intervalMillis();
     long needed =
         Math.max(0, lastMillis - Math.max(fromMillis, oldestMillis)) / group.intervalMillis();
@@ -114,36 +123,48 @@ final class Backfill {
       return;
     }
 
+    requireWithinLimits(target < refusedSteps, target);
     isEvaluating = true;
     try {
       while (steps < target) {
-        int end = Math.min(target, steps + STEPS_PER_QUERY);
-        evaluate(steps, end, target);
-        steps = end;
+        int end = Math.min(target, steps + stepsPerQuery);
+        try {
+          store(evaluate(end, isTimeUp), target);
+          samples += querySamples;
+          steps = end;
+        } catch (TooManyStepsException e) {
+          requireWithinLimits(end - steps > 1, end);
+          stepsPerQuery = (end - steps) / 2;
+        }
       }
     } finally {
       isEvaluating = false;
     }
   }
 
-  private void evaluate(int from, int to, int capacity) {
-    long interval = group.intervalMillis();
-    requireWithinLimits(!isExhausted);
+  /** Evaluates the steps from the next one up to an exclusive end. */
+  private List<PromqlResult.Points> evaluate(int end, BooleanSupplier isTimeUp) {
+    PromqlOptions.Limits limits =
+        new PromqlOptions.Limits(
+            STEPS_PER_QUERY, Long.MAX_VALUE, isTimeUp, more -> count(more, end));
     querySamples = 0;
-    List<PromqlResult.Points> result;
     try {
-      result =
-          engine
-              .range(rule.expression(), source, millisAt(to - 1), millisAt(from), interval)
-              .series();
-    } catch (TooExpensiveException e) {
+      return new PromqlEngine(options.withLimits(limits))
+          .range(
+              rule.expression(), owner, millisAt(end - 1), millisAt(steps), group.intervalMillis())
+          .series();
+    } catch (TooExpensiveException | PromqlTimeoutException e) {
       throw e;
     } catch (PromqlException e) {
-      return; // A rule that fails records nothing.
+      return List.of(); // A rule that fails records nothing.
     }
+  }
 
+  private void store(List<PromqlResult.Points> result, int capacity) {
+    long interval = group.intervalMillis();
+    long needed = (long) Math.max(result.size(), outputs.size()) * capacity;
     requireWithinLimits(
-        (long) Math.max(result.size(), outputs.size()) * capacity <= MAX_OUTPUT_SAMPLES);
+        needed <= MAX_OUTPUT_SAMPLES && owner.hasRoomFor(needed - outputSamples), capacity);
     for (PromqlResult.Points points : result) {
       Map<String, String> labels = points.labels().toMap();
       labels.put(Labels.NAME, rule.name());
@@ -157,22 +178,24 @@ final class Backfill {
     }
   }
 
-  private void count(long more) {
-    samples += more;
+  private void count(long more, int end) {
     querySamples += more;
-    requireWithinLimits(samples <= MAX_SAMPLES && querySamples <= MAX_QUERY_SAMPLES);
+    requireWithinLimits(samples + querySamples <= MAX_SAMPLES, end);
+    if (querySamples > MAX_QUERY_SAMPLES) {
+      throw new TooManyStepsException();
+    }
   }
 
-  void requireWithinLimits(boolean isWithin) {
+  private void requireWithinLimits(boolean isWithin, int neededSteps) {
     if (!isWithin) {
-      isExhausted = true;
+      refusedSteps = Math.min(refusedSteps, Math.max(neededSteps, steps + 1));
       throw new TooExpensiveException(rule.name());
     }
   }
 
   private Output newOutput(Labels labels) {
     Output output = new Output(labels);
-    onNewSeries.accept(output);
+    owner.add(rule, output);
     return output;
   }
 
@@ -180,8 +203,12 @@ final class Backfill {
     return lastMillis - step * group.intervalMillis();
   }
 
+  long outputSamples() {
+    return outputSamples;
+  }
+
   long estimatedBytes() {
-    return outputs.values().stream().mapToLong(each -> 300 + 8L * each.values.length).sum();
+    return 300L * outputs.size() + 8 * outputSamples;
   }
 
   /** One recorded series. */
@@ -208,6 +235,7 @@ final class Backfill {
     void reserve(int capacity) {
       int length = values.length;
       if (length < capacity) {
+        outputSamples += capacity - length;
         values = Arrays.copyOf(values, capacity);
         Arrays.fill(values, length, capacity, Samples.STALE);
       }
@@ -215,7 +243,6 @@ final class Backfill {
 
     @Override
     public void read(long fromMillis, long toMillis, Samples into) {
-      extendTo(fromMillis);
       int known = isEvaluating ? 0 : Math.min(steps, values.length);
       while (unbroken < known && !Samples.isStale(values[unbroken])) {
         unbroken++;

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,42 +20,68 @@ final class ContinuedExporter implements Exporter {
   /** Start times are rounded, and read from a clock that is slightly off. */
   private static final double START_TOLERANCE_SECONDS = 2;
 
+  private static final long NEVER = Long.MIN_VALUE;
+
   private final Exporter live;
-  private final long joinMillis;
+  private final long plannedJoinMillis;
   private final long warmMillis;
   private final LongSupplier clock;
+  private final LongSupplier join;
   private final Map<Reading.Key, Continued> metrics = new LinkedHashMap<>();
-  private long lastScrapeMillis;
+  private long lastScrapeMillis = NEVER;
   private boolean hasRestarted;
 
   /**
    * @param clock the time of the current scrape, since the epoch
+   * @param join when history ends; a command can make that earlier than in the healthy run
    */
   ContinuedExporter(
-      Exporter live, List<MetricHistory> history, HealthyRun run, LongSupplier clock) {
+      Exporter live,
+      List<MetricHistory> history,
+      HealthyRun run,
+      LongSupplier clock,
+      LongSupplier join) {
     this.live = live;
-    this.joinMillis = run.millisAt(HealthyRun.JOIN);
+    this.plannedJoinMillis = run.millisAt(HealthyRun.JOIN);
     this.warmMillis = run.millisAt(HealthyRun.FIRST_SLOT);
     this.clock = clock;
-    this.lastScrapeMillis = joinMillis;
-    history.forEach(each -> metrics.put(each.reading().key(), new Continued(each, joinMillis)));
+    this.join = join;
+    history.forEach(
+        each -> metrics.put(each.reading().key(), new Continued(each, plannedJoinMillis)));
   }
 
   @Override
   public void collect(MetricSink sink) {
     long nowMillis = clock.getAsLong();
+    long joinMillis = join.getAsLong();
     if (nowMillis < joinMillis) {
       metrics.values().forEach(each -> each.writePast(nowMillis, sink));
       return;
     }
 
-    live.collect(new Adjusting(sink, nowMillis));
+    boolean isEarlyJoin = lastScrapeMillis == NEVER && joinMillis < plannedJoinMillis;
+    long sinceMillis = Math.max(lastScrapeMillis, joinMillis);
+    if (isEarlyJoin) {
+      metrics.values().forEach(each -> each.joinEarly(joinMillis));
+    }
+    live.collect(new Observing(sink, nowMillis));
+
+    // After an early join, there are no earlier counts from which a counter could fall.
     boolean isReset =
-        metrics.values().stream().anyMatch(each -> each.wasResetAt(nowMillis, lastScrapeMillis));
+        metrics.values().stream()
+            .anyMatch(
+                each ->
+                    each.wasResetAt(nowMillis, lastScrapeMillis)
+                        || (isEarlyJoin && each.startedBetween(sinceMillis, nowMillis)));
     hasRestarted |= isReset;
     for (Continued each : metrics.values()) {
-      if (isReset) {
-        each.onRestart();
+      if ((isReset && each.hidesResetAt(nowMillis))
+          || (hasRestarted && each.isNewStartTimeAt(nowMillis))
+          || each.startedBetween(sinceMillis, nowMillis)) {
+        each.dropPast();
+      }
+      if (each.seenMillis == nowMillis) {
+        each.writeLive(sink);
       } else if (!hasRestarted
           && each.isAwaited()
           && (each.isCumulative() || nowMillis < warmMillis)) {
@@ -64,12 +91,12 @@ final class ContinuedExporter implements Exporter {
     lastScrapeMillis = nowMillis;
   }
 
-  /** Adds to each live value what history contributes. */
-  private final class Adjusting implements MetricSink {
+  /** Holds back the metrics that have history, since only a whole scrape shows a restart. */
+  private final class Observing implements MetricSink {
     private final MetricSink sink;
     private final long nowMillis;
 
-    Adjusting(MetricSink sink, long nowMillis) {
+    Observing(MetricSink sink, long nowMillis) {
       this.sink = sink;
       this.nowMillis = nowMillis;
     }
@@ -79,22 +106,10 @@ final class ContinuedExporter implements Exporter {
       Continued known = metrics.get(new Reading.Key(metric.name(), labels));
       if (known == null) {
         sink.sample(metric, labels, value);
-        return;
+      } else {
+        known.values[0] = value;
+        known.observe(value, nowMillis);
       }
-
-      if (known.history.behavior() == Behavior.START_TIME
-          && value != known.last
-          && (hasRestarted || isSinceLastScrape(value))) {
-        known.dropPast();
-      }
-      known.observe(value, nowMillis);
-      sink.sample(metric, labels, value + known.offsets[0]);
-    }
-
-    /** A step of the clock also changes a start time, but does not move it to the present. */
-    private boolean isSinceLastScrape(double seconds) {
-      return seconds >= lastScrapeMillis / 1e3 - START_TOLERANCE_SECONDS
-          && seconds <= nowMillis / 1e3 + START_TOLERANCE_SECONDS;
     }
 
     @Override
@@ -103,13 +118,10 @@ final class ContinuedExporter implements Exporter {
       Continued known = metrics.get(new Reading.Key(metric.name(), labels));
       if (known == null) {
         sink.histogram(metric, labels, upperBounds, counts, sum);
-        return;
+      } else {
+        Arrays.setAll(known.values, i -> i < counts.length ? (double) counts[i] : sum);
+        known.observe((double) Arrays.stream(counts).sum(), nowMillis);
       }
-
-      known.observe((double) Arrays.stream(counts).sum(), nowMillis);
-      long[] totals = new long[counts.length];
-      Arrays.setAll(totals, i -> counts[i] + (long) known.offsets[i]);
-      sink.histogram(metric, labels, upperBounds, totals, sum + known.offsets[counts.length]);
     }
   }
 
@@ -117,18 +129,25 @@ final class ContinuedExporter implements Exporter {
   private static final class Continued {
     private final MetricHistory history;
 
+    /** The last live value of each column. */
+    private final double[] values;
+
     /** What is added to each live value. */
     private final double[] offsets;
 
-    /** The last live value, or the count of a histogram. */
+    /** The last live value, or the count of a histogram, and the one before it. */
     private double last;
 
-    private long seenMillis = Long.MIN_VALUE;
-    private long fellMillis = Long.MIN_VALUE;
+    private double previous;
+    private long seenMillis = NEVER;
+
+    /** The time of an early join, until the first live value. */
+    private long earlyJoinMillis = NEVER;
 
     Continued(MetricHistory history, long joinMillis) {
       Reading reading = history.reading();
       this.history = history;
+      this.values = new double[reading.columns()];
       this.offsets = new double[reading.columns()];
       if (isCumulative()) {
         Arrays.setAll(
@@ -148,42 +167,75 @@ final class ContinuedExporter implements Exporter {
 
     /** Whether the run has yet to create it, as it does a counter at its first event. */
     boolean isAwaited() {
-      return seenMillis == Long.MIN_VALUE && !history.reading().isPresent(HealthyRun.STARTED);
+      return seenMillis == NEVER && !history.reading().isPresent(HealthyRun.STARTED);
+    }
+
+    /** The healthy run has no snapshot at this time, so the first live value sets the offset. */
+    void joinEarly(long atMillis) {
+      if (isCumulative()) {
+        earlyJoinMillis = atMillis;
+        last = 0;
+      }
     }
 
     void observe(double value, long nowMillis) {
+      if (earlyJoinMillis != NEVER) {
+        Arrays.setAll(
+            offsets, i -> Math.max(offsets[i], history.value(i, earlyJoinMillis) - values[i]));
+        earlyJoinMillis = NEVER;
+      }
       if (isCumulative() && value < last) {
-        fellMillis = nowMillis;
         dropPast();
       }
+      previous = last;
       last = value;
       seenMillis = nowMillis;
     }
 
     /** Whether this scrape shows that the counter was reset, or has just ceased to exist. */
     boolean wasResetAt(long nowMillis, long previousMillis) {
-      boolean hasVanished = seenMillis != nowMillis && !isAwaited();
-      boolean existed = seenMillis == previousMillis || seenMillis == Long.MIN_VALUE;
-      return isCumulative() && (fellMillis == nowMillis || (hasVanished && existed && last > 0));
+      boolean existed = seenMillis == previousMillis || seenMillis == NEVER;
+      return isCumulative()
+          && (seenMillis == nowMillis ? last < previous : !isAwaited() && existed && last > 0);
     }
 
-    /** A counter that has not counted in the run cannot show its reset by falling. */
-    void onRestart() {
-      if (isCumulative() && last == 0) {
-        dropPast();
-      }
+    /** A counter that is absent, or has not counted in the run, cannot show a reset by falling. */
+    boolean hidesResetAt(long nowMillis) {
+      return isCumulative() && (seenMillis != nowMillis || previous == 0);
+    }
+
+    boolean isNewStartTimeAt(long nowMillis) {
+      return history.behavior() == Behavior.START_TIME
+          && seenMillis == nowMillis
+          && last != previous;
+    }
+
+    /** A step of the clock also changes a start time, but does not move it to the present. */
+    boolean startedBetween(long sinceMillis, long nowMillis) {
+      return isNewStartTimeAt(nowMillis)
+          && last >= sinceMillis / 1e3 - START_TOLERANCE_SECONDS
+          && last <= nowMillis / 1e3 + START_TOLERANCE_SECONDS;
     }
 
     void dropPast() {
       Arrays.fill(offsets, 0);
+      earlyJoinMillis = NEVER;
+    }
+
+    void writeLive(MetricSink sink) {
+      write(i -> values[i] + offsets[i], sink);
     }
 
     void writePast(long atMillis, MetricSink sink) {
+      write(i -> history.value(i, atMillis), sink);
+    }
+
+    private void write(IntToDoubleFunction columns, MetricSink sink) {
       Reading reading = history.reading();
-      double value = history.value(offsets.length - 1, atMillis);
+      double value = columns.applyAsDouble(offsets.length - 1);
       if (reading.isHistogram()) {
         long[] counts = new long[offsets.length - 1];
-        Arrays.setAll(counts, i -> (long) history.value(i, atMillis));
+        Arrays.setAll(counts, i -> (long) columns.applyAsDouble(i));
         sink.histogram(reading.metric(), reading.labels(), reading.bounds(), counts, value);
       } else {
         sink.sample(reading.metric(), reading.labels(), value);

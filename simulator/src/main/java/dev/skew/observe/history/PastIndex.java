@@ -8,37 +8,53 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The past of series, by labels, which precedes their samples in another source. */
 final class PastIndex {
 
-  private final Map<String, Map<Labels, Series>> byName = new TreeMap<>();
+  private final Map<String, Map<Labels, Past>> byName = new TreeMap<>();
 
-  /** Adds a series, unless one with the same labels exists. */
-  void add(Series past) {
+  /** The time of a first scrape or evaluation that has yet to happen. */
+  static final long PENDING = Long.MAX_VALUE;
+
+  private record Past(Series series, LongSupplier endMillis) {}
+
+  /**
+   * Adds a series, unless one with the same labels exists.
+   *
+   * @param endMillis the time of its first scrape or evaluation in the run, or {@link #PENDING}. It
+   *     is stale from then on, unless the run continues it.
+   */
+  void add(Series past, LongSupplier endMillis) {
     byName
         .computeIfAbsent(past.labels().metric(), name -> new TreeMap<>())
-        .putIfAbsent(past.labels(), past);
+        .putIfAbsent(past.labels(), new Past(past, endMillis));
   }
 
   /** Joins the series that a source has selected with the matching ones of this index. */
   List<Series> prependTo(List<Series> selected, List<LabelMatcher> matchers) {
-    Map<Labels, Series> all = new TreeMap<>();
-    for (Map<Labels, Series> family : families(matchers)) {
-      for (Series past : family.values()) {
-        if (matchers.stream().allMatch(each -> each.matches(past.labels()))) {
-          all.put(past.labels(), past);
-        }
-      }
+    Map<Labels, Past> matching = new TreeMap<>();
+    for (Map<Labels, Past> family : families(matchers)) {
+      family.forEach(
+          (labels, past) -> {
+            if (matchers.stream().allMatch(each -> each.matches(labels))) {
+              matching.put(labels, past);
+            }
+          });
     }
-    if (all.isEmpty()) {
+    if (matching.isEmpty()) {
       return selected;
     }
-    selected.forEach(each -> all.merge(each.labels(), each, Joined::new));
+
+    Map<Labels, Series> all = new TreeMap<>();
+    selected.forEach(each -> all.put(each.labels(), each));
+    matching.forEach((labels, past) -> all.put(labels, new Joined(past, all.get(labels))));
     return List.copyOf(all.values());
   }
 
-  private Collection<Map<Labels, Series>> families(List<LabelMatcher> matchers) {
+  private Collection<Map<Labels, Past>> families(List<LabelMatcher> matchers) {
     for (LabelMatcher each : matchers) {
       if (each.name().equals(Labels.NAME) && each.kind() == LabelMatcher.Kind.EQUAL) {
         return List.of(byName.getOrDefault(each.value(), Map.of()));
@@ -47,17 +63,31 @@ final class PastIndex {
     return byName.values();
   }
 
-  private record Joined(Series past, Series present) implements Series {
+  private record Joined(Past past, @Nullable Series present) implements Series {
     @Override
     public Labels labels() {
-      return past.labels();
+      return past.series.labels();
     }
 
     @Override
     public void read(long fromMillis, long toMillis, Samples into) {
-      past.read(fromMillis, toMillis, into);
-      long after = into.isEmpty() ? fromMillis : into.millisAt(into.size() - 1) + 1;
-      present.read(Math.max(fromMillis, after), toMillis, into);
+      past.series.read(fromMillis, toMillis, into);
+      long end = past.endMillis.getAsLong();
+      if (end != PENDING && fromMillis <= end && end <= toMillis && !isContinuedBy(end)) {
+        into.add(end, Samples.STALE);
+      }
+      if (present != null) {
+        long after = into.isEmpty() ? fromMillis : into.millisAt(into.size() - 1) + 1;
+        present.read(Math.max(fromMillis, after), toMillis, into);
+      }
+    }
+
+    private boolean isContinuedBy(long atMillis) {
+      Samples first = new Samples(1);
+      if (present != null) {
+        present.read(Long.MIN_VALUE, atMillis, first);
+      }
+      return !first.isEmpty();
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
@@ -12,6 +13,7 @@ import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.LongToDoubleFunction;
@@ -27,6 +29,7 @@ public final class ScrapedHistory implements SeriesSource {
   private final Resampling resampling;
   private final long firstMillis;
   private final PastIndex index = new PastIndex();
+  private long joinMillis;
   private long estimatedBytes;
 
   /**
@@ -45,7 +48,7 @@ public final class ScrapedHistory implements SeriesSource {
     this.byLoad = runs.stream().sorted(Comparator.comparingDouble(HealthyRun::load)).toList();
     this.firstMillis = own.startMillis() - lengthMillis;
 
-    long joinMillis = own.millisAt(HealthyRun.JOIN);
+    this.joinMillis = own.millisAt(HealthyRun.JOIN);
     // Processes are older than history, so that no window sees a counter at zero.
     long slots = (joinMillis - firstMillis + HealthyRun.WARM_UP_MILLIS) / HealthyRun.SLOT_MILLIS;
     this.resampling = new Resampling(byLoad, joinMillis, Math.toIntExact(slots), load, seed);
@@ -79,12 +82,16 @@ public final class ScrapedHistory implements SeriesSource {
       return target; // Relabeling fails every scrape.
     }
 
-    long joinMillis = own.millisAt(HealthyRun.JOIN);
     return new ScrapeTarget(
         target.labels(),
-        new ContinuedExporter(target.exporter(), metrics, own, clock),
+        new ContinuedExporter(target.exporter(), metrics, own, clock, () -> joinMillis),
         () -> clock.getAsLong() < joinMillis ? healthy.answer() : target.request().get(),
         target.config());
+  }
+
+  /** Ends history at a time since the epoch, if it still replaces the boot then. */
+  public void joinBy(long atMillis) {
+    joinMillis = Math.min(joinMillis, atMillis);
   }
 
   private MetricHistory historyOf(Reading reading, Labels identity, ScheduledMetrics schedule) {
@@ -120,9 +127,34 @@ public final class ScrapedHistory implements SeriesSource {
       estimatedBytes += metric.estimatedBytes() + (long) SERIES_BYTES * names.size();
     }
 
-    kept.forEach(index::add);
-    Scraper.report(target, answer, scraped, kept.size())
-        .forEach((labels, value) -> index.add(new RegularPast(labels, times, at -> value, true)));
+    Map<Labels, Double> report = Scraper.report(target, answer, scraped, kept.size());
+    LongSupplier end = new FirstSample(report.keySet().iterator().next());
+    kept.forEach(each -> index.add(each, end));
+    report.forEach(
+        (labels, value) -> index.add(new RegularPast(labels, times, at -> value, true), end));
+  }
+
+  /** The time of the first stored sample of a series that every scrape of a target writes. */
+  private final class FirstSample implements LongSupplier {
+    private final Labels labels;
+    private long millis = PastIndex.PENDING;
+
+    FirstSample(Labels labels) {
+      this.labels = labels;
+    }
+
+    @Override
+    public long getAsLong() {
+      if (millis == PastIndex.PENDING) {
+        List<LabelMatcher> name = List.of(LabelMatcher.equal(Labels.NAME, labels.metric()));
+        Samples samples = new Samples();
+        store.select(name, Long.MIN_VALUE, Long.MAX_VALUE).stream()
+            .filter(each -> each.labels().equals(labels))
+            .forEach(each -> each.read(Long.MIN_VALUE, Long.MAX_VALUE, samples));
+        millis = samples.isEmpty() ? PastIndex.PENDING : samples.millisAt(0);
+      }
+      return millis;
+    }
   }
 
   /** When history begins, since the epoch. */

@@ -76,10 +76,11 @@ final class OverTimeFunctions {
     return window.millis(lastExtreme(window, 1)) / 1000.0;
   }
 
-  /** Returns the index of the first extreme value, which is NaN only if all values are. */
+  /** Returns the index of an extreme value, which is NaN only if all values are. */
   private static int extreme(Window window, int sign) {
-    int best = 0;
-    for (int i = 1; i < window.size(); i++) {
+    int rising = Math.max(1, window.risingSize());
+    int best = sign > 0 ? rising - 1 : 0;
+    for (int i = rising; i < window.size(); i++) {
       double value = window.value(i);
       double bestValue = window.value(best);
       if (sign * value > sign * bestValue || Double.isNaN(bestValue)) {

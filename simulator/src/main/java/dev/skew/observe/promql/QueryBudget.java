@@ -21,9 +21,13 @@ final class QueryBudget {
     limits.onSamples().accept(samples);
   }
 
+  boolean isTimeUp() {
+    return limits.isTimeUp().getAsBoolean();
+  }
+
   /** Called periodically during long operations. */
   void checkDeadline() {
-    if (limits.isTimeUp().getAsBoolean()) {
+    if (isTimeUp()) {
       throw new PromqlTimeoutException();
     }
   }

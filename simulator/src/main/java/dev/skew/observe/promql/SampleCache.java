@@ -37,7 +37,7 @@ final class SampleCache {
       }
     }
     List<SeriesSamples> series = new ArrayList<>();
-    for (Series each : source.select(matchers, fromMillis, toMillis)) {
+    for (Series each : source.select(matchers, fromMillis, toMillis, budget::isTimeUp)) {
       Samples samples = new Samples(256);
       each.read(fromMillis, toMillis, samples);
       budget.addSamples(samples.size() - samples.pastSize());

@@ -42,6 +42,11 @@ final class Window {
     return Math.max(0, Math.min(to, samples.pastSize()) - from);
   }
 
+  /** The number of leading samples that are known not to fall. */
+  int risingSize() {
+    return Math.max(0, Math.min(to, samples.risingSize()) - from);
+  }
+
   /** The number of values that have been read by index since the last move. */
   int reads() {
     return reads;

@@ -1,6 +1,7 @@
 package dev.skew.observe.telemetry;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** A source of series for queries, such as a store, a recording or a file. */
 public interface SeriesSource {
@@ -13,4 +14,14 @@ public interface SeriesSource {
    * @param toMillis since the epoch, inclusive
    */
   List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis);
+
+  /**
+   * The same for a query, which reads the samples next.
+   *
+   * @param isTimeUp polled by a source that computes its samples; aborts the query if true
+   */
+  default List<Series> select(
+      List<LabelMatcher> matchers, long fromMillis, long toMillis, BooleanSupplier isTimeUp) {
+    return select(matchers, fromMillis, toMillis);
+  }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * A compressed in-memory time series store for a single writer. Samples older than the retention
@@ -114,6 +115,12 @@ public final class TimeSeriesStore implements SeriesSource {
   @Override
   public List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
     return queried.select(matchers, fromMillis, toMillis);
+  }
+
+  @Override
+  public List<Series> select(
+      List<LabelMatcher> matchers, long fromMillis, long toMillis, BooleanSupplier isTimeUp) {
+    return queried.select(matchers, fromMillis, toMillis, isTimeUp);
   }
 
   /** Makes queries read a source that prepends history to {@link #withoutHistory}. */

@@ -12,6 +12,7 @@ import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ public record Calibration(
   /** Enough requests to measure their rate within about 1%. */
   private static final double REQUESTS = 24_000;
 
-  /** The calibration precedes the run and cannot be interrupted, so its cost is limited. */
+  /** The calibration delays the run, so its cost is limited. */
   private static final long MAX_EVENTS_PER_SECOND = 30_000;
 
   private static final int MIN_SLOTS = 24;
@@ -90,6 +91,11 @@ public record Calibration(
   }
 
   static Calibration of(Scenario scenario, long seed) {
+    return of(scenario, seed, new Simulation());
+  }
+
+  /** Calibrates with this runner. A run that starts soon afterwards reuses the result. */
+  public static Calibration of(Scenario scenario, long seed, SimulationRunner runner) {
     Duration started =
         scenario.workloads().stream()
             .filter(Calibration::isPartOfPast)
@@ -107,7 +113,7 @@ public record Calibration(
         return known;
       }
     }
-    Calibration created = simulate(key);
+    Calibration created = simulate(key, runner);
     synchronized (RECENT) {
       RECENT.put(key, new SoftReference<>(created));
       if (RECENT.size() > MAX_RECENT) {
@@ -154,7 +160,7 @@ public record Calibration(
         .withoutMeasuredExpectations();
   }
 
-  private static Calibration simulate(Key key) {
+  private static Calibration simulate(Key key, SimulationRunner runner) {
     List<Workload.Arrival.Open> arrivals =
         key.healthy.workloads().stream()
             .filter(Calibration::isPartOfPast)
@@ -176,9 +182,8 @@ public record Calibration(
           new HealthyRun(
               start, key.join.toMillis(), key.started.toMillis(), slots, load(arrivals, middle));
       Observer observer = new Observer(run);
-      new Simulation()
-          .run(
-              RunRequest.of(healthy(key.healthy, Instant.ofEpochMilli(start)), key.seed), observer);
+      runner.run(
+          RunRequest.of(healthy(key.healthy, Instant.ofEpochMilli(start)), key.seed), observer);
       if (!run.isComplete()) {
         String warning =
             observer.isOverloaded

@@ -108,8 +108,8 @@ public final class Monitoring implements RunListener {
         history.recording(
             this.groups,
             new RuleSetup(
-                engine, history.scraped(), store::offer, Phases.spread(seed), Server.NAMELESS));
-    store.setHistory(setup.source());
+                engine, history.scraped(), store::offer, Phases.spread(seed), Server.NAMELESS),
+            store::setHistory);
     this.rules = new RuleEngine(this.groups, setup, dates.startMillis());
   }
 
@@ -252,6 +252,7 @@ public final class Monitoring implements RunListener {
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
     this.cluster = cluster;
+    history.endAtFirstCommand(cluster.trace());
     Discovery discovery = Discovery.of(cluster, scenario);
     LongSupplier clock = () -> millisAt(manager.nowNanos());
     manager.start(
@@ -294,7 +295,9 @@ public final class Monitoring implements RunListener {
   public RuleSetup hindsight(List<RuleGroup> others) {
     RuleOutputOverlay series = new RuleOutputOverlay(history.scraped());
     return history.recording(
-        others, new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server()));
+        others,
+        new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server()),
+        unused -> {});
   }
 
   /** The engine that evaluates the rules, for queries over {@link #series}. */

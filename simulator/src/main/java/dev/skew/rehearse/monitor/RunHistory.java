@@ -1,6 +1,8 @@
 package dev.skew.rehearse.monitor;
 
 import dev.skew.kernel.Seed;
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.Trace;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.history.RecordedHistory;
@@ -11,9 +13,11 @@ import dev.skew.observe.telemetry.Scraper;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The healthy history that precedes a run in its monitoring system; empty unless requested. */
@@ -52,19 +56,43 @@ final class RunHistory {
     return scraped.isPresent() ? scraped.get() : store;
   }
 
-  /** A setup whose source also has the history of the recording rules among these. */
-  RuleSetup recording(List<RuleGroup> groups, RuleSetup setup) {
+  /**
+   * A setup whose source also has the history of the recording rules among these.
+   *
+   * @param forQueries receives the same series for queries other than those of the rules
+   */
+  RuleSetup recording(List<RuleGroup> groups, RuleSetup setup, Consumer<SeriesSource> forQueries) {
     if (scraped.isEmpty()) {
       return setup;
     }
-    RecordedHistory source =
+
+    RecordedHistory past =
         new RecordedHistory(
             groups,
             setup.source(),
             new RecordedHistory.Settings(
                 options, setup.phases(), scraped.get().firstMillis(), startMillis));
-    recorded.add(source);
-    return new RuleSetup(setup.engine(), source, setup.sink(), setup.phases(), setup.server());
+    recorded.add(past);
+    forQueries.accept(past.forQueries());
+    return new RuleSetup(
+        setup.engine(),
+        past.forRules(),
+        past.continuedIn(setup.sink()),
+        setup.phases(),
+        setup.server());
+  }
+
+  /** Lets a command during the boot end history, which would hide its effect. */
+  void endAtFirstCommand(Trace trace) {
+    scraped.ifPresent(
+        past ->
+            trace.listen(
+                (atNanos, event) -> {
+                  if (!(event instanceof FaultEvent.Refused)) {
+                    past.joinBy(startMillis + atNanos / SimTime.MILLISECOND);
+                  }
+                },
+                List.of(FaultEvent.class)));
   }
 
   /** Adds the past of a target, and returns the target that continues it. */

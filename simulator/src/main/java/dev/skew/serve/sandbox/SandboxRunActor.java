@@ -1,6 +1,8 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.sandbox.SandboxException.Kind;
 import dev.skew.world.fault.FaultSyntaxException;
@@ -8,8 +10,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -88,6 +92,9 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
     }
   }
 
+  /** Ends a {@link HistoryPreparation}, and keeps its result in memory until the run has it. */
+  record Prepared(@Nullable Calibration result, @Nullable Throwable failure) implements Command {}
+
   private enum Tick implements Command {
     ADVANCE
   }
@@ -95,11 +102,13 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
   /**
    * The parameters of a run.
    *
+   * @param request the run to build
    * @param factory builds the run on the actor's thread, given a receiver for its checkpoints
    * @param onProgress is called whenever progress is reported to the entity
    */
   record Setup(
-      Function<Consumer<Checkpoint>, SandboxRun> factory,
+      Supplier<RunRequest> request,
+      BiFunction<RunRequest, Consumer<Checkpoint>, SandboxRun> factory,
       SandboxState stored,
       ActorRef<SandboxProtocol.Command> entity,
       SandboxStatus status,
@@ -126,22 +135,39 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
   private @Nullable SandboxException limit;
 
   static Behavior<Command> create(Setup setup, MemoryBudget budget, Clock clock) {
+    return guarded(
+        setup,
+        context -> {
+          RunRequest request = setup.request().get();
+          Behavior<Command> running =
+              Behaviors.withTimers(
+                  timers ->
+                      guarded(
+                          setup,
+                          own -> new SandboxRunActor(own, timers, setup, request, budget, clock)));
+          return request.scenario().history().isZero()
+              ? running
+              : HistoryPreparation.before(running, request, setup, budget);
+        });
+  }
+
+  private static Behavior<Command> guarded(
+      Setup setup, Function<ActorContext<Command>, Behavior<Command>> start) {
     return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  try {
-                    return new SandboxRunActor(context, timers, setup, budget, clock);
-                  } catch (RuntimeException | AssertionError | StackOverflowError e) {
-                    return failed(context, setup, explain(context, e));
-                  }
-                }));
+        context -> {
+          try {
+            return start.apply(context);
+          } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            return failed(context, setup, explain(context, e));
+          }
+        });
   }
 
   private SandboxRunActor(
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Setup setup,
+      RunRequest request,
       MemoryBudget budget,
       Clock clock) {
     super(context);
@@ -149,7 +175,7 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
     this.setup = setup;
     this.clock = clock;
     this.verifier = new CheckpointVerifier(setup.stored().checkpoints());
-    this.run = setup.factory().apply(verifier::onCheckpoint);
+    this.run = setup.factory().apply(request, verifier::onCheckpoint);
     this.lease = budget.lease(() -> setup.entity().tell(SandboxProtocol.Idle.IDLE));
     this.resumeNanos = setup.stored().reachedNanos();
     this.pacer = new Pacer(setup.stored().pace(), resumeNanos, wallNanos());
@@ -180,7 +206,7 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
     }
   }
 
-  private static SandboxException explain(ActorContext<Command> context, Throwable failure) {
+  static SandboxException explain(ActorContext<Command> context, Throwable failure) {
     if (failure instanceof SandboxException known) {
       return known;
     }
@@ -189,7 +215,7 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
         Kind.BROKEN, "the sandbox stopped with an internal error: " + failure.getMessage());
   }
 
-  private static Behavior<Command> failed(
+  static Behavior<Command> failed(
       ActorContext<Command> context, Setup setup, SandboxException reason) {
     setup.entity().tell(new SandboxProtocol.Failed(context.getSelf(), reason));
     return Behaviors.receiveMessage(
@@ -199,7 +225,7 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
         });
   }
 
-  private static void reject(Command command, SandboxException reason) {
+  static void reject(Command command, SandboxException reason) {
     ActorRef<? extends StatusReply<?>> replyTo = command.replyTo();
     if (replyTo != null) {
       reason.sendTo(replyTo);
@@ -423,8 +449,12 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
   }
 
   private Behavior<Command> onStop() {
-    close(new SandboxException(Kind.UNAVAILABLE, "the sandbox was unloaded; retry"));
+    close(unloaded());
     return this;
+  }
+
+  static SandboxException unloaded() {
+    return new SandboxException(Kind.UNAVAILABLE, "the sandbox was unloaded; retry");
   }
 
   private void close(SandboxException reason) {

@@ -113,14 +113,21 @@ public final class SandboxRunFactory {
         };
     return SandboxRunActor.create(
         new SandboxRunActor.Setup(
-            checkpoints -> createRun(plan, state, checkpoints), state, entity, status, onProgress),
+            () -> request(plan, state),
+            (request, checkpoints) -> createRun(plan, state, request, checkpoints),
+            state,
+            entity,
+            status,
+            onProgress),
         budget,
         clock);
   }
 
   private SandboxRun createRun(
-      SandboxDefinition plan, SandboxState state, Consumer<Checkpoint> checkpoints) {
-    RunRequest request = request(plan, state);
+      SandboxDefinition plan,
+      SandboxState state,
+      RunRequest request,
+      Consumer<Checkpoint> checkpoints) {
     SandboxRun run =
         new SandboxRun(
             request,

@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
@@ -19,8 +23,10 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TimedCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +45,10 @@ class RunHistoryTest {
           API + HISTORY,
           "record: 'all:rate', expr: '" + RATE + "'",
           "record: 'all:peaks', expr: 'all:rate > 20'",
-          "record: 'all:slow', expr: 'max_over_time(up[2d]) + min_over_time(up[2d])'",
+          "record: 'all:slow', expr: 'stddev_over_time(up[2d]) + changes(up[2d])'",
+          "record: before, expr: 'vector(time()) < %d'"
+              .formatted(HistoryFixture.request(API).scenario().start().getEpochSecond()),
+          "alert: Lingers, expr: before",
           "record: own, expr: '(own + 1) or vector(0)'",
           "alert: Always, expr: 'vector(1)'");
 
@@ -92,6 +101,48 @@ class RunHistoryTest {
         HEALTHY.over(-3600, 0, "all:rate").stream().filter(each -> each > 20).toList();
 
     assertThat(HEALTHY.over(-3600, 0, "all:peaks")).isNotEmpty().isEqualTo(expected);
+  }
+
+  @Test
+  void aRecordedSeriesThatTheRunDoesNotContinueIsStale() {
+    assertThat(HEALTHY.over(-60, -5, "before")).hasSize(12);
+    assertThat(HEALTHY.over(15, 180, "before")).isEmpty();
+    assertThat(HEALTHY.over(0, 180, "ALERTS{alertname=\"Lingers\"}")).isEmpty();
+  }
+
+  @Test
+  void theExtremesOfACounterDoNotReadItsPast() {
+    PromqlOptions limited =
+        PromqlOptions.of(Mode.V3).withLimits(new PromqlOptions.Limits(10, 1_000));
+    PromqlEngine engine = new PromqlEngine(limited);
+    String query = "max_over_time(%1$s[3d]) - min_over_time(%1$s[3d])".formatted(REQUESTS);
+    Monitoring monitoring = HEALTHY.monitoring();
+
+    PromqlResult.Vector result =
+        (PromqlResult.Vector)
+            engine.instant(
+                engine.parse("sum(" + query + ")"), monitoring.series(), monitoring.millisAt(0));
+
+    assertThat(result.samples().get(0).value()).isCloseTo(20.0 * 3 * DAY, withinPercentage(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"crash, 0, 0", "restart, 1, 1"})
+  void aCommandDuringTheBootIsVisibleAtOnce(String action, int up, int resets) {
+    RunRequest healthy = HistoryFixture.request(API.replace("start: 5s", "start: 30s") + HISTORY);
+    TimedCommand command =
+        new TimedCommand(SimTime.SECOND, "chaos node " + action + " --nodes api-1");
+    RunRequest request =
+        new RunRequest(healthy.scenario(), 1, List.of(command), OptionalLong.empty());
+    Monitoring monitoring = new Monitoring(request, List.of());
+    HistoryFixture run = new HistoryFixture(monitoring, new Simulation().run(request, monitoring));
+    String cpu = "process_cpu_seconds_total{instance=~\"api-%d.*\"}";
+
+    assertThat(run.at(30, "min(up)")).isEqualTo(up);
+    assertThat(run.at(30, "count(" + cpu.formatted(1) + ") or vector(0)")).isEqualTo(up);
+    assertThat(run.at(180, "sum(resets(" + cpu.formatted(1) + "[1h]))")).isEqualTo(resets);
+    assertThat(run.at(180, "sum(resets(" + cpu.formatted(0) + "[1h]))")).isZero();
+    assertThat(run.over(0, 180, RATE)).allMatch(rate -> rate < 32);
   }
 
   @Test

@@ -176,6 +176,70 @@ class MonitoringApiTest {
   }
 
   @Test
+  void onlyTheTrainerOfADrillSeesWarningsAboutHistory() {
+    String scenario =
+        SCENARIO.replace("count: 3 }", "count: 3 }, { role: client }")
+            + """
+            history: 1h
+            workloads: [{ name: bulk-import, target: consensus, open: { rate: 1/s }, mix: { write: 1 }, start: 1m }]
+            """;
+    JsonNode created =
+        server.post(
+            "/api/sandboxes", request(Map.of("scenario", scenario, "speed", 0, "drill", true)));
+    String alerts = "/api/sandboxes/" + id(created) + "/alerts";
+
+    assertThat(server.send("GET", alerts, "", created.at("/tokens/trainer").asText()).body())
+        .contains("bulk-import has no history");
+    assertThat(server.send("GET", alerts, "", created.at("/tokens/onCall").asText()).body())
+        .contains("virtualSeconds")
+        .doesNotContain("bulk-import");
+  }
+
+  @Test
+  void theCalibrationOfHistoryStopsAtTheMemoryLimit() {
+    String scenario =
+        """
+        name: large
+        duration: 1m
+        history: 1h
+        topology: { nodes: [{ role: etcd, count: 3 }, { role: client }] }
+        workloads:
+          - { name: w, target: consensus, open: { rate: 300/s }, keys: { count: 1000000 }, mix: { write: 1 } }
+        """;
+    JsonNode created =
+        server.post("/api/sandboxes", request(Map.of("scenario", scenario, "speed", 0)));
+
+    assertThat(server.send("GET", "/api/sandboxes/" + id(created) + "/alerts", "", "").body())
+        .contains("skew.limits.sandbox-memory");
+  }
+
+  @Test
+  void theJournalKeepsTheHistoryOfAScenarioAndOfARecording(@TempDir Path directory) {
+    String sandbox;
+    String upload;
+    try (RunningServer first = new RunningServer(directory, "")) {
+      String body = request(Map.of("scenario", SCENARIO + "history: 1h", "speed", 0));
+      sandbox = runTo(first, first.post("/api/sandboxes", body), 20);
+      String longer =
+          first
+              .send("GET", sandbox + "/recording", "", "")
+              .body()
+              .replace("\"scenario-file\"", "\"history\":7200000000000,\"scenario-file\"");
+      upload = runTo(first, first.post("/api/recordings?speed=0", longer), 30);
+    }
+
+    try (RunningServer second = new RunningServer(directory, "")) {
+      String query = "/prometheus-virtual/api/v1/query?query=member:up%20offset%20";
+      assertThat(second.get(sandbox + query + "50m").at("/data/result")).hasSize(3);
+      assertThat(second.get(sandbox + query + "90m").at("/data/result")).isEmpty();
+      assertThat(second.get(upload + query + "90m").at("/data/result")).hasSize(3);
+      assertThat(second.send("GET", sandbox + "/recording", "", "").body()).contains("history: 1h");
+      assertThat(second.send("GET", upload + "/recording", "", "").body())
+          .contains("7200000000000");
+    }
+  }
+
+  @Test
   void theJournalKeepsTheFilesWithoutCredentials(@TempDir Path directory) throws IOException {
     String sandbox;
     JsonNode pages;

@@ -126,12 +126,14 @@ public final class DrillCommand extends CliCommand {
   }
 
   private int playLocally(@Nullable Path reviewFile) {
+    List<String> historyWarnings = options.deferHistoryWarnings();
     InputRun input = options.apply(input(), console);
     AlertingConfig alerting = options.alerting(input, console);
     PlayedDrill drill = play(input, alerting);
     List<DrillScript.ShellLine> reference =
         format.isJson() && reviewFile == null ? List.of() : Responder.reference(drill.request());
     console.clearLive();
+    historyWarnings.forEach(console::warn);
     boolean diverged = input.reportDivergence(services, console);
     Report report = drill.report();
     Score score = drill.score();

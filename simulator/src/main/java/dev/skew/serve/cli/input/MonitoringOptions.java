@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -81,6 +82,24 @@ public final class MonitoringOptions {
   /** Read once, because the file may be a pipe. */
   private @Nullable SourceText routingFile;
 
+  /** Null unless warnings about history are deferred. */
+  private @Nullable List<String> deferred;
+
+  /**
+   * Collects warnings about history instead of printing them, since they can reveal the cause and
+   * the time of a drill's incident.
+   *
+   * @return the list that receives them
+   */
+  public List<String> deferHistoryWarnings() {
+    deferred = new ArrayList<>();
+    return deferred;
+  }
+
+  private Consumer<String> historyWarnings(Console console) {
+    return deferred == null ? console::warn : deferred::add;
+  }
+
   public ProfileOption profile() {
     return profile;
   }
@@ -109,7 +128,7 @@ public final class MonitoringOptions {
     if (!rules.isEmpty()) {
       List<RuleGroup> builtIn = scenario.builtInRules();
       Lookback.warning(files.groups(), rule -> !RuleSet.contains(builtIn, rule), scenario)
-          .ifPresent(console::warn);
+          .ifPresent(historyWarnings(console));
     }
     return files;
   }
@@ -117,7 +136,7 @@ public final class MonitoringOptions {
   /** Applies {@code --profile} and {@code --history} to a run. */
   public InputRun apply(InputRun input, Console console) {
     InputRun applied = input.monitoredLike(apply(input.request().scenario(), console));
-    Calibration.warningsOf(applied.request()).forEach(console::warn);
+    Calibration.warningsOf(applied.request()).forEach(historyWarnings(console));
     return applied;
   }
 

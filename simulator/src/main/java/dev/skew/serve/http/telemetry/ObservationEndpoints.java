@@ -92,6 +92,8 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
 
   private CompletionStage<HttpResponse> alerts(Call call) {
     ResponderActivity activity = call.sandbox().activity();
+    // Warnings about history name workloads and symptoms of the scenario.
+    boolean mayKnowCause = call.isTrainer() || !call.sandbox().plan().isDrill();
     return sandboxes.query(
         call.id(),
         run -> {
@@ -100,7 +102,10 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
               json -> {
                 json.putSeconds("virtualSeconds", run.nowNanos());
                 AlertJson.write(json, alerts);
-                run.setup().notes().with(run.monitoring().historyWarnings()).writeTo(json);
+                run.setup()
+                    .notes()
+                    .with(mayKnowCause ? run.monitoring().historyWarnings() : List.of())
+                    .writeTo(json);
                 writeAcknowledgements(json, activity);
                 silences(json, activity);
               });

@@ -55,6 +55,23 @@ class DrillCommandTest {
   }
 
   @Test
+  void printsTheDeferredWarningsAboutHistory() throws IOException {
+    String text =
+        """
+        name: late
+        duration: 40s
+        history: 1h
+        topology: { nodes: [{ role: etcd, count: 3 }, { role: client }] }
+        workloads: [{ name: bulk-import, target: consensus, open: { rate: 1/s }, mix: { write: 1 }, start: 35s }]
+        timeline: [{ at: 10s, for: 20s, fault: chaos node pause --nodes etcd-1 }]
+        """;
+    String late = Files.writeString(directory.resolve("late.yaml"), text).toString();
+
+    assertThat(execute("drill", late, "--script", script).err())
+        .contains("bulk-import has no history");
+  }
+
+  @Test
   void courseDrillComparesTheResponderWithTheReference() throws IOException {
     String text =
         "etcdctl version\n" + Files.readString(Path.of("../scenarios/course/member-down.sh"));
