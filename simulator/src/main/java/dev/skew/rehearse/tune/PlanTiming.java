@@ -14,6 +14,9 @@ public record PlanTiming(
 
   private static final long MINUTE = 60_000;
 
+  /** The longest range that a planned fault fills. */
+  public static final long MAX_FAULT_WINDOW_MILLIS = 60 * MINUTE;
+
   /** Time for symptoms to build up and for Alertmanager to notify. */
   private static final long MARGIN_MILLIS = 3 * MINUTE;
 
@@ -28,7 +31,7 @@ public record PlanTiming(
       fault =
           Math.max(
               fault,
-              Math.min(rule.windowMillis(), 60 * MINUTE)
+              Math.min(rule.windowMillis(), MAX_FAULT_WINDOW_MILLIS)
                   + rule.forMillis()
                   + rule.intervalMillis());
     }

@@ -4,6 +4,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.rehearse.tune.rule.Threshold;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.ThresholdProximity;
@@ -21,9 +22,15 @@ import java.util.Optional;
  *     nothing
  * @param missing the raw selectors that match nothing, if they keep the rule from being exercised
  * @param isExcluded whether it was left out of the runs
+ * @param isTooLong whether it looks back so far that no fault filled its range
  */
 public record SilenceDiagnosis(
-    boolean isTested, String reason, List<String> missing, boolean isExcluded) {
+    boolean isTested, String reason, List<String> missing, boolean isExcluded, boolean isTooLong) {
+
+  public SilenceDiagnosis(
+      boolean isTested, String reason, List<String> missing, boolean isExcluded) {
+    this(isTested, reason, missing, isExcluded, false);
+  }
 
   public SilenceDiagnosis(boolean isTested, String reason, List<String> missing) {
     this(isTested, reason, missing, false);
@@ -56,13 +63,24 @@ public record SilenceDiagnosis(
     if (faulty.stream().anyMatch(each -> !runs.in(each).alarms().isEmpty())) {
       return new SilenceDiagnosis(false, "fired only while the cluster started");
     }
-    return of(
-        runs.rule(),
-        faulty.stream().map(each -> runs.in(each).proximity()).toList(),
-        runs.outcomes().stream()
-            .filter(TrialOutcome::isIdle)
-            .map(each -> runs.in(each).proximity())
-            .toList());
+    SilenceDiagnosis observed =
+        of(
+            runs.rule(),
+            faulty.stream().map(each -> runs.in(each).proximity()).toList(),
+            runs.outcomes().stream()
+                .filter(TrialOutcome::isIdle)
+                .map(each -> runs.in(each).proximity())
+                .toList());
+    long window = runs.candidates().windowMillis();
+    long fault = faulty.stream().mapToLong(TrialOutcome::longestFaultMillis).max().orElse(0);
+    if (window <= Math.max(fault, PlanTiming.MAX_FAULT_WINDOW_MILLIS)) {
+      return observed;
+    }
+    String reason =
+        "%s; its lookback of %s exceeds the longest fault of %s"
+            .formatted(
+                observed.reason, Durations.format(window), Durations.format(fault / 1000 * 1000));
+    return new SilenceDiagnosis(false, reason, List.of(), false, true);
   }
 
   /**

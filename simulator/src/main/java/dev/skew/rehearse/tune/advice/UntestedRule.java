@@ -32,13 +32,21 @@ public record UntestedRule(
   public static List<UntestedRule> in(RuleFile file, Tuning tuning, Optional<TuningPlan> plan) {
     List<UntestedRule> all = new ArrayList<>();
     for (RuleTuning rule : tuning.rules()) {
-      plan.flatMap(each -> each.untested(rule.rule())).or(() -> observed(rule)).ifPresent(all::add);
+      plan.flatMap(each -> each.untested(rule.rule()).or(() -> tooLong(rule)))
+          .or(() -> observed(rule))
+          .ifPresent(all::add);
     }
     for (var each : file.skipped()) {
       String reason = "skipped at " + each.place() + ": " + each.reason();
       all.add(new UntestedRule(each.name(), Cause.SKIPPED, reason));
     }
     return all;
+  }
+
+  private static Optional<UntestedRule> tooLong(RuleTuning rule) {
+    return rule.silence()
+        .filter(SilenceDiagnosis::isTooLong)
+        .map(each -> new UntestedRule(rule.name(), Cause.TOO_LONG, each.reason()));
   }
 
   private static Optional<UntestedRule> observed(RuleTuning rule) {

@@ -113,6 +113,14 @@ public record TrialOutcome(
       long firedMillis,
       boolean isPaging) {}
 
+  /** The longest time from the start of a fault to the recovery or the end of the run. */
+  public long longestFaultMillis() {
+    return faultWindows.stream()
+        .mapToLong(each -> Math.min(each.recoveredMillis, durationMillis) - each.startMillis)
+        .max()
+        .orElse(0);
+  }
+
   /** Whether an alarm that starts at this time is attributed to the fault. */
   public boolean isDetectableAt(long atMillis) {
     return faultWindows.stream().anyMatch(each -> each.isDetectableAt(atMillis));

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
@@ -24,6 +25,8 @@ import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.backtest.MemoryLimit;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.backtest.TimeRanges;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.advice.Tuning.Routine;
@@ -34,8 +37,10 @@ import dev.skew.rehearse.tune.rule.Threshold;
 import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.world.fault.spi.FaultClass;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +96,32 @@ class TuningAnalysisTest {
     assertThat(tuning.detectionErrors()).isEmpty();
     assertThat(recommended(tuning.rules().get(0)).forMillis()).isGreaterThan(70_000);
     assertThat(tuning.rules().get(0).bounds()).extracting(Bound::event).containsExactly("planned");
+  }
+
+  @Test
+  void aSilentRuleWhoseRangeNoFaultFillsIsNotTested() throws BadFileException {
+    String rules =
+        """
+        groups:
+          - name: daily
+            rules:
+              - { alert: Silent, expr: 'avg_over_time(up{job="etcd"}[1d]) < 0.99' }
+              - { alert: Fires, expr: 'avg_over_time(up{job="etcd"}[1d]) < 0.999' }
+        """;
+    RuleSet ruleSet = read(rules, Routing.usual());
+    Tuning tuning = tune(setup(ruleSet, OUTAGE.withHistory(Duration.ofDays(1)), 2), "off");
+    TuningPlan plan =
+        TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+
+    assertThat(tuning.rules().get(0).silence().orElseThrow().describe())
+        .startsWith("not tested: value reached 0.99")
+        .contains("its lookback of 1d exceeds the longest fault of 8m");
+    assertThat(
+            UntestedRule.in(
+                RuleFile.read("rules", rules, RuleFile.Dialect.DEFAULT), tuning, Optional.of(plan)))
+        .singleElement()
+        .returns("Silent", UntestedRule::rule)
+        .returns(UntestedRule.Cause.TOO_LONG, UntestedRule::cause);
   }
 
   @Test
