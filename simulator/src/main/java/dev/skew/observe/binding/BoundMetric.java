@@ -33,11 +33,12 @@ final class BoundMetric {
       }
     }
 
-    /** Counts are summed. The sum of two ages or timestamps has no meaning, so the larger wins. */
+    /** Counts are summed. A sum of ages, timestamps or flags has no meaning, so the larger wins. */
     void add(Binding binding, double amount) {
       touch();
       double converted = binding.flag().apply(first.unit().fromSeconds(amount));
-      value = binding.signal().isTime() ? Math.max(value, converted) : value + converted;
+      boolean isCount = !binding.signal().isTime() && binding.flag() == Binding.Flag.NONE;
+      value = isCount ? value + converted : Math.max(value, converted);
     }
 
     void add(Durations durations) {

@@ -144,6 +144,20 @@ class MetricBindingTest {
     assertThat(all.stream().map(Binding::signal)).contains(Signal.values());
   }
 
+  @Test
+  void flagsAreNotSummed() throws BadFileException {
+    Exporter exporter =
+        exporter(
+            "{name: down, signal: ingress_servers_up, flag: zero}",
+            sink -> {
+              sink.value(Signal.INGRESS_SERVERS_UP, List.of("api"), 0);
+              sink.value(Signal.INGRESS_SERVERS_UP, List.of("auth"), 0);
+              sink.value(Signal.INGRESS_SERVERS_UP, List.of("web"), 2);
+            });
+
+    assertThat(lines(exporter, "down")).containsExactly("down 1");
+  }
+
   private void request(String method, String status, int times) {
     signals.durations(Signal.REQUEST_DURATION, method, "/", status).observe(250_000_000, times);
   }
