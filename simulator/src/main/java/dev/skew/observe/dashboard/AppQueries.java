@@ -1,23 +1,31 @@
 package dev.skew.observe.dashboard;
 
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Builds the queries that group series by application, which they name in the label app. */
 final class AppQueries {
 
-  /**
-   * Selects server errors. An ingress names the status label differently; an absent one is empty.
-   */
-  static final String FAILED = "http_response_status_code=~\"5..|\", status=~\"5..|\"";
-
-  static final String NOT_FAILED = "http_response_status_code!~\"5..\", status!~\"5..\"";
+  static final String FAILED = "5..";
+  static final String NOT_FAILED = "[1-4]..";
+  static final String ANY_STATUS = "[1-5]..";
 
   private AppQueries() {}
 
   /** Selects one part of the request histograms of servers and ingresses, such as {@code count}. */
   static String served(String part, String... matchers) {
     return either("http_server_request", "nginx_ingress_controller_request", part, matchers);
+  }
+
+  /**
+   * Applies a query to a matcher of status codes, under the label of servers or else that of
+   * ingresses. Series without a status give no value.
+   */
+  static String withStatus(String codes, UnaryOperator<String> query) {
+    return Stream.of("http_response_status_code", "status")
+        .map(label -> query.apply(label + "=~\"" + codes + "\""))
+        .collect(Collectors.joining("\n  or ", "(", ")"));
   }
 
   /** Selects one part of two duration histograms, which no process exports with the same labels. */

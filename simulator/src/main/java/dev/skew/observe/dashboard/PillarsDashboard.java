@@ -22,9 +22,15 @@ final class PillarsDashboard {
   private static final String AHEAD = "max(hlc_ahead_seconds)";
   private static final Limits MUST_BE_ZERO = Limits.above(0, 0);
 
+  /** For models 1 and 2, which export no outcomes. */
+  private static final Limits IN_TIME_LIMITS = Limits.below(0.7, 0.5);
+
   private PillarsDashboard() {}
 
   static List<Panel> panels(DashboardQuerier querier) {
+    Row succeeded =
+        querier.row("lowest success (1m)", Unit.SHARE, TimeoutsDashboard.SUCCESS_LIMITS, SUCCEEDED);
+    Limits inTime = succeeded.figures().get(0).isKnown() ? Limits.NONE : IN_TIME_LIMITS;
     return List.of(
         Panel.figures(
             "clocks",
@@ -48,9 +54,9 @@ final class PillarsDashboard {
             "timeouts",
             "Timeout Effectiveness",
             "at least 95 % succeed",
-            querier.row("within timeout", Unit.SHARE, Limits.NONE, OVERALL_IN_TIME),
+            TimeoutsDashboard.neverOk(
+                querier.row("within timeout", Unit.SHARE, inTime, OVERALL_IN_TIME)),
             querier.row("retry rate multiplier", Unit.FACTOR, MULTIPLIER_LIMITS, MULTIPLIER),
-            querier.row(
-                "lowest success (1m)", Unit.SHARE, TimeoutsDashboard.SUCCESS_LIMITS, SUCCEEDED)));
+            succeeded));
   }
 }

@@ -1,5 +1,6 @@
 package dev.skew.observe.dashboard;
 
+import static dev.skew.observe.dashboard.AppQueries.ANY_STATUS;
 import static dev.skew.observe.dashboard.AppQueries.FAILED;
 import static dev.skew.observe.dashboard.AppQueries.either;
 import static dev.skew.observe.dashboard.AppQueries.quantile;
@@ -8,6 +9,7 @@ import static dev.skew.observe.dashboard.AppQueries.ratio;
 import static dev.skew.observe.dashboard.AppQueries.served;
 import static dev.skew.observe.dashboard.AppQueries.sum;
 import static dev.skew.observe.dashboard.AppQueries.withApp;
+import static dev.skew.observe.dashboard.AppQueries.withStatus;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -47,14 +49,18 @@ final class ServicesDashboard {
   }
 
   private static Panel services(DashboardQuerier querier) {
-    String all = rate(APP, served("count"));
+    UnaryOperator<String> responses =
+        codes -> withStatus(codes, status -> rate(APP, served("count", status)));
     return querier.table(
         "services",
         "Services",
         labels -> labels.get(APP),
-        new Column("rate", Unit.PER_SECOND, all),
+        new Column("rate", Unit.PER_SECOND, rate(APP, served("count"))),
         new Column(
-            "errors", Unit.SHARE, ERROR_LIMITS, ratio(rate(APP, served("count", FAILED)), all)),
+            "errors",
+            Unit.SHARE,
+            ERROR_LIMITS,
+            ratio(responses.apply(FAILED), responses.apply(ANY_STATUS))),
         new Column("p50", Unit.SECONDS, quantile(0.5, APP, served("bucket"))),
         new Column("p99", Unit.SECONDS, quantile(0.99, APP, served("bucket"))),
         new Column(
@@ -68,13 +74,10 @@ final class ServicesDashboard {
     String by = "app, http_request_method, http_route";
     String series = "http_server_request_duration_seconds_%s{http_route!=\"\"%s}";
     String all = rate(by, series.formatted("count", ""));
+    UnaryOperator<String> responses =
+        codes -> withStatus(codes, status -> rate(by, series.formatted("count", ", " + status)));
     UnaryOperator<String> share =
-        codes ->
-            ratio(
-                rate(
-                    by,
-                    series.formatted("count", ", http_response_status_code=~\"" + codes + "\"")),
-                all);
+        codes -> ratio(responses.apply(codes), responses.apply(ANY_STATUS));
     return querier.table(
         "endpoints",
         "Endpoints",
@@ -85,25 +88,34 @@ final class ServicesDashboard {
                 + " "
                 + labels.get("http_route"),
         new Column("rate", Unit.PER_SECOND, all),
-        new Column("errors", Unit.SHARE, ERROR_LIMITS, share.apply("5..")),
+        new Column("errors", Unit.SHARE, ERROR_LIMITS, share.apply(FAILED)),
         new Column("4xx", Unit.SHARE, REJECTION_LIMITS, share.apply("4..")),
         new Column("p99", Unit.SECONDS, quantile(0.99, by, series.formatted("bucket", ""))));
   }
 
   private static Panel dependencies(DashboardQuerier querier) {
     String by = "app, server_address";
-    String all = rate(by, called("count", OWN_JOB));
-    UnaryOperator<String> share =
-        matcher -> ratio(rate(by, called("count", OWN_JOB, matcher)), all);
+    String all = sum(by, withPoolTimeouts(called("count", OWN_JOB)));
+    String failed =
+        sum(by, withPoolTimeouts(called("count", OWN_JOB, "error_type=~\"5..|429|[^0-9].*\"")));
+    String rejected = rate(by, called("count", OWN_JOB, "error_type=~\"4..\""));
     return querier.table(
         "dependencies",
         "Dependencies",
         labels -> labels.get(APP) + " -> " + labels.get("server_address"),
         new Column("rate", Unit.PER_SECOND, all),
-        new Column(
-            "errors", Unit.SHARE, ERROR_LIMITS, share.apply("error_type=~\"5..|429|[^0-9].*\"")),
-        new Column("4xx", Unit.SHARE, REJECTION_LIMITS, share.apply("error_type=~\"4..\"")),
+        new Column("errors", Unit.SHARE, ERROR_LIMITS, ratio(failed, all)),
+        new Column("4xx", Unit.SHARE, REJECTION_LIMITS, ratio(rejected, all)),
         new Column("p99", Unit.SECONDS, quantile(0.99, by, called("bucket", OWN_JOB))));
+  }
+
+  /** A call that gets no connection is never attempted, so only its pool counts it. */
+  private static String withPoolTimeouts(String attempts) {
+    return """
+        rate(%s[1m])
+          or label_replace(rate(db_client_connection_timeouts_total{%s}[1m]),
+            "server_address", "$1", "db_client_connection_pool_name", "(.+)")"""
+        .formatted(attempts, OWN_JOB);
   }
 
   private static String called(String part, String... matchers) {

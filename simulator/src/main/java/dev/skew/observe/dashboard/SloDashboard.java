@@ -1,11 +1,13 @@
 package dev.skew.observe.dashboard;
 
+import static dev.skew.observe.dashboard.AppQueries.ANY_STATUS;
 import static dev.skew.observe.dashboard.AppQueries.FAILED;
 import static dev.skew.observe.dashboard.AppQueries.NOT_FAILED;
 import static dev.skew.observe.dashboard.AppQueries.ratio;
 import static dev.skew.observe.dashboard.AppQueries.served;
 import static dev.skew.observe.dashboard.AppQueries.sum;
 import static dev.skew.observe.dashboard.AppQueries.withApp;
+import static dev.skew.observe.dashboard.AppQueries.withStatus;
 
 import dev.skew.observe.promql.Durations;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Shows how well the services that users call meet two objectives over 30 days. */
@@ -47,13 +50,17 @@ final class SloDashboard {
 
     /** The fraction of bad requests. Errors are often fast, so latency leaves them out. */
     String bad(String window) {
+      UnaryOperator<String> responses =
+          codes -> withStatus(codes, status -> requests(served("count", status), window));
       String ratio =
           this == AVAILABILITY
-              ? ratio(requests(served("count", FAILED), window), requests(served("count"), window))
+              ? ratio(responses.apply(FAILED), responses.apply(ANY_STATUS))
               : "1 - "
-                  + requests(served("bucket", NOT_FAILED, "le=\"0.5\""), window)
+                  + withStatus(
+                      NOT_FAILED,
+                      status -> requests(served("bucket", status, "le=\"0.5\""), window))
                   + "\n/ "
-                  + requests(served("count", NOT_FAILED), window);
+                  + responses.apply(NOT_FAILED);
       return "(%s\nand on (app) %s)".formatted(ratio, ENTRIES);
     }
 

@@ -26,6 +26,14 @@ final class TimeoutsDashboard {
   private static final String IN_TIME = inTime(BY_PATH);
   static final String OVERALL_IN_TIME = inTime("sum");
 
+  /** Models 1 and 2 export no outcomes, but count timeouts. */
+  private static final String TIMED_OUT =
+      """
+      %2$s
+      or clamp_max(%1$s(rate(request_timeouts_total[1m]))
+        / %1$s(rate(messages_sent_total[1m])), 1)"""
+          .formatted(BY_PATH, share(BY_PATH, "timeout", "1m"));
+
   private static final String CONFIGURED =
       "max by (service, destination) (request_timeout_seconds)";
 
@@ -53,10 +61,12 @@ final class TimeoutsDashboard {
    */
   private static final double MAX_RATIO = 3;
 
+  private static final int SUCCEEDED_COLUMN = 2;
+
   private TimeoutsDashboard() {}
 
   static List<Panel> panels(DashboardQuerier querier) {
-    return List.of(
+    Panel outcomes =
         querier.table(
             "timeout-outcomes",
             "Timeout Outcome Matrix",
@@ -65,14 +75,31 @@ final class TimeoutsDashboard {
             new Column("within timeout", Unit.SHARE, IN_TIME),
             new Column(
                 "succeeded (1m)", Unit.SHARE, SUCCESS_LIMITS, share(BY_PATH, "success", "1m")),
-            new Column(
-                "timed out (1m)", Unit.SHARE, TIMEOUT_LIMITS, share(BY_PATH, "timeout", "1m")),
-            new Column("failed (1m)", Unit.SHARE, share(BY_PATH, "failure", "1m"))),
+            new Column("timed out (1m)", Unit.SHARE, TIMEOUT_LIMITS, TIMED_OUT),
+            new Column("failed (1m)", Unit.SHARE, share(BY_PATH, "failure", "1m")));
+    return List.of(
+        Panel.table(
+            outcomes.id(),
+            outcomes.title(),
+            outcomes.columns(),
+            outcomes.rows().stream()
+                .map(row -> row.figures().get(SUCCEEDED_COLUMN).isKnown() ? row : neverOk(row))
+                .toList()),
         Panel.table(
             "timeout-ladder",
             "Timeout Ladder",
             List.of("configured", "recommended"),
             ladder(querier)));
+  }
+
+  /** Without outcomes, timeouts can show trouble but not health, because fast errors are unseen. */
+  static Row neverOk(Row row) {
+    return new Row(
+        row.label(),
+        row.figures().stream()
+            .map(each -> each.severity() == Severity.OK ? each.with(Severity.NONE) : each)
+            .toList(),
+        row.note());
   }
 
   /** The fraction of the attempts that ended in a window with an outcome, which is a regex. */

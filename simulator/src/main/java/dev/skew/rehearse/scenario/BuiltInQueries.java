@@ -24,9 +24,15 @@ public final class BuiltInQueries {
   private static final Pattern DURATION = Pattern.compile("\\d{1,4}[smh]");
   private static final Pattern NAME = Pattern.compile("[\\w:]+");
   private static final Pattern JOB = Pattern.compile("\\bjob=\"(\\w+)\"");
+
+  /** Only the strings of a selector can contain brackets. */
+  private static final String SELECTOR = "(?:[^()\\[\"]++|\"[^\"]*+\")++";
+
   private static final Pattern RATE_WINDOW =
       Pattern.compile(
-          "(\\b(?:rate|irate|deriv|last_over_time)\\([^()\\[]+\\[)(\\d{1,4}[smh])](\\)\\[\\w+:\\w+])?");
+          "(\\b(?:rate|irate|deriv|last_over_time)\\("
+              + SELECTOR
+              + "\\[)(\\d{1,4}[smh])](\\)\\[\\w+:\\w+])?");
 
   private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on|without) \\([\\w, ]+\\)");
 

@@ -133,6 +133,48 @@ class ApplicationDashboardsTest {
         .containsExactly("services");
   }
 
+  @Test
+  void responsesWithoutAStatusLabelHaveNoErrorRatio() {
+    series(0, 600, time -> 100 * time, "user_requests_total", "api-0");
+    series(0, 600, time -> 100 * time, SERVED + "count", "api-0", "code", "200", "http_route", "/");
+
+    assertThat(panel("services", "services", 600).rows())
+        .extracting(Row::label, row -> row.figures().get(1).isKnown())
+        .containsExactly(tuple("api", false), tuple("web", true));
+    assertThat(panel("services", "endpoints", 600).severity()).isEqualTo(Severity.NONE);
+    assertThat(panel("slo", "burn-rates", 600).rows().get(0).severity()).isEqualTo(Severity.NONE);
+  }
+
+  @Test
+  void callsThatGetNoConnectionAreErrorsOfTheDependency() {
+    series(
+        0,
+        600,
+        time -> 30 * time,
+        "db_client_operation_duration_seconds_count",
+        "web-0",
+        "job",
+        "service",
+        "server_address",
+        "mysql");
+    series(
+        0,
+        600,
+        time -> 10 * time,
+        "db_client_connection_timeouts_total",
+        "web-0",
+        "job",
+        "service",
+        "db_client_connection_pool_name",
+        "mysql");
+
+    Row row = panel("services", "dependencies", 600).rows().get(0);
+
+    assertThat(row.label()).isEqualTo("web -> mysql");
+    assertThat(row.figures().get(0).value()).isCloseTo(40, within(1e-6));
+    assertThat(row.figures().get(1).value()).isCloseTo(0.25, within(1e-6));
+  }
+
   private Panel panel(String dashboard, String id, int seconds) {
     return new Dashboards()
         .view(dashboard, store, START + 1_000L * seconds).panels().stream()

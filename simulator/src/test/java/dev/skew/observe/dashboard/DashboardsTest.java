@@ -209,6 +209,24 @@ class DashboardsTest {
     assertThat(row(view, "Circuit Breaker Status", "db").note()).isEqualTo("half-open");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, NONE", "6, PAGE"})
+  void withoutOutcomesTimeoutsShowTroubleButNotHealth(int timeouts, Severity severity) {
+    String[] path = {"service", "web", "destination", "db"};
+    counter(10, "messages_sent_total", path);
+    counter(10, "messages_received_total", path);
+    counter(timeouts, "request_timeouts_total", path);
+
+    assertThat(
+            row(dashboards.view("timeouts", store, NOW), "Timeout Outcome Matrix", "web -> db")
+                .severity())
+        .isEqualTo(severity);
+    assertThat(
+            row(dashboards.view("pillars", store, NOW), "Timeout Effectiveness", "within timeout")
+                .severity())
+        .isEqualTo(severity);
+  }
+
   private double drift(String machine, long atMillis) {
     return figure(dashboards.view("clock-skew", store, atMillis), "Node Clock Offsets", machine, 2)
         .value();
