@@ -1,5 +1,8 @@
-import { expect, it } from "vitest";
-import { tableOf } from "./range-query";
+import { expect, it, vi } from "vitest";
+import { callApi } from "./client";
+import { queryRange, tableOf } from "./range-query";
+
+vi.mock("./client");
 
 it("leaves gaps for missing samples and NaN", () => {
   const start = Date.parse("2026-11-01T09:00:00Z");
@@ -13,4 +16,17 @@ it("leaves gaps for missing samples and NaN", () => {
 
   expect(table.at).toEqual([30, 40, 50, 60]);
   expect(table.series).toEqual([{ labels: { job: "etcd" }, values: [1.5, null, null, 2] }]);
+});
+
+it("puts the samples of an earlier origin on the same time axis", async () => {
+  const yesterday = Date.parse("2026-10-31T09:00:00Z") / 1000;
+  const result = [{ metric: {}, values: [[yesterday + 60, "7"]] }];
+  vi.mocked(callApi).mockResolvedValue({ data: { result } } as never);
+
+  const table = await queryRange({}, "up", yesterday * 1000, 0, 60, 1);
+
+  expect(vi.mocked(callApi).mock.lastCall?.[1]).toMatchObject({
+    query: { start: String(yesterday) },
+  });
+  expect(table).toMatchObject({ at: [0, 60], series: [{ values: [null, 7] }] });
 });

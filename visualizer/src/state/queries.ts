@@ -96,18 +96,21 @@ export function useWindow(): Span {
  * Runs a PromQL range query over the chart window.
  *
  * @param customLength overrides the length of the window
+ * @param offset shows the values of this much earlier, as PromQL's `offset` does
  */
 export function useSeries(
   query: string,
   maxSteps = MAX_STEPS,
   customLength?: Seconds,
+  offset: Seconds = 0,
 ): UseQueryResult<SeriesTable, Problem> {
   const clock = useClock();
   const [from, to] = useWindow();
   const length = customLength ?? to - from;
+  const origin = startMillis(clock) - offset * 1000;
   return useAtTime(
-    ["series", query, Math.round(length), maxSteps],
-    (details) => queryRange(details, query, startMillis(clock), to - length, to, maxSteps),
+    ["series", query, Math.round(length), maxSteps, offset],
+    (details) => queryRange(details, query, origin, to - length, to, maxSteps),
     SCRAPE_SECONDS,
   );
 }

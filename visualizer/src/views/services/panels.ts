@@ -16,6 +16,20 @@ export interface Section extends PanelHelp {
   readonly charts: readonly string[];
 }
 
+/** An earlier period that the charts are compared with. */
+export interface Comparison {
+  /** The value of `?compare=`. */
+  readonly value: string;
+  readonly label: string;
+  readonly offset: Seconds;
+}
+
+export const COMPARISONS: readonly Comparison[] = [
+  { value: "1h", label: "1 hour earlier", offset: 3600 },
+  { value: "1d", label: "1 day earlier", offset: 86_400 },
+  { value: "1w", label: "1 week earlier", offset: 7 * 86_400 },
+];
+
 const NO_ENTRY = "No data: no service has answered users in the last minute.";
 
 function section(of: string, charts: readonly string[], why: string, noData = ""): Section {
@@ -66,7 +80,7 @@ export const SECTIONS: Readonly<Record<string, Section>> = {
   dependencies: section(
     "call",
     ["errors", "p99"],
-    "Attempts as their callers count them. Errors include status 429, timeouts, lost connections and failed name lookups.",
+    "Attempts as their callers count them. Errors include status 429, timeouts, lost connections, failed name lookups and calls that got no connection from a pool.",
   ),
   workers: section(
     "service",

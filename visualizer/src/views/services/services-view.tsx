@@ -1,4 +1,4 @@
-import { SegmentedControl } from "@mantine/core";
+import { NativeSelect, SegmentedControl } from "@mantine/core";
 import { useMemo } from "react";
 import { useSearchParams } from "wouter";
 import { startMillis } from "../../state/clock";
@@ -7,7 +7,7 @@ import { useClock } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Findings } from "../../widgets/findings";
 import { MonitoringNotes } from "../../widgets/monitoring-notes";
-import { markersOf, topicOf } from "./panels";
+import { COMPARISONS, markersOf, topicOf } from "./panels";
 import { ServicePanel } from "./service-panel";
 import styles from "./services.module.css";
 
@@ -20,6 +20,10 @@ const DASHBOARDS = [
 export default function ServicesView() {
   const [search, setSearch] = useSearchParams();
   const name = search.get("dashboard") === "slo" ? "slo" : "services";
+  const comparison = COMPARISONS.find(({ value }) => value === search.get("compare"));
+  const set = (key: string, value: string) => {
+    setSearch((old) => new URLSearchParams({ ...Object.fromEntries(old), [key]: value }));
+  };
   const { data: dashboard, error, refetch } = useDashboard(name);
   const start = startMillis(useClock());
   const markers = useMemo(() => (dashboard ? markersOf(dashboard, start) : []), [dashboard, start]);
@@ -37,9 +41,16 @@ export default function ServicesView() {
           data={DASHBOARDS}
           value={name}
           onChange={(value) => {
-            setSearch(
-              (old) => new URLSearchParams({ ...Object.fromEntries(old), dashboard: value }),
-            );
+            set("dashboard", value);
+          }}
+        />
+        <NativeSelect
+          size="xs"
+          aria-label="Compare with"
+          data={[{ value: "none", label: "No comparison" }, ...COMPARISONS]}
+          value={comparison?.value ?? "none"}
+          onChange={(event) => {
+            set("compare", event.currentTarget.value);
           }}
         />
         <Findings
@@ -49,7 +60,7 @@ export default function ServicesView() {
       </div>
       <div className={styles.panels}>
         {dashboard.panels.map((panel) => (
-          <ServicePanel key={panel.id} panel={panel} markers={markers} />
+          <ServicePanel key={panel.id} panel={panel} markers={markers} comparison={comparison} />
         ))}
       </div>
     </div>
