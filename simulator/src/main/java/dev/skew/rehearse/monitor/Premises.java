@@ -5,6 +5,7 @@ import dev.skew.observe.log.LogRecord;
 import dev.skew.observe.log.SiteClocks;
 import dev.skew.observe.table.Machine;
 import dev.skew.observe.table.SiteTables;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.host.OperatingSystem;
@@ -93,6 +94,12 @@ public final class Premises {
   /** Whether a machine belongs to no group and therefore runs no server process. */
   public boolean isSpare(NodeId node) {
     return cluster.isOutside(node);
+  }
+
+  /** Whether a machine belongs to another organization. */
+  public boolean isExternal(NodeId node) {
+    return !DiscoveredTarget.isMonitored(
+        cluster.scenario(), cluster.scenario().topology().nodes().get(node.index()));
   }
 
   public Tickets tickets() {

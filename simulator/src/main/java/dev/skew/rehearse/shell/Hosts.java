@@ -71,8 +71,13 @@ public final class Hosts {
     return premises.machines().get(node.index());
   }
 
+  /** The servers that an operator can log in to. */
   public List<String> names() {
-    return servers().stream().map(each -> each.id().name()).toList();
+    return servers().stream()
+        .map(Machine::id)
+        .filter(id -> !premises.isExternal(id))
+        .map(NodeId::name)
+        .toList();
   }
 
   /**

@@ -31,6 +31,11 @@ public interface Footprint {
     return 50 * servers;
   }
 
+  /** The same for a system whose series depend on the scenario. */
+  default double series(Scenario scenario, double servers) {
+    return series(servers);
+  }
+
   /** What does not change during a run. */
   default long fixedBytes(Scenario scenario) {
     return 0;

@@ -60,7 +60,7 @@ public final class MemoryEstimate {
       }
       bytes += system.footprint().peerBytes(servers, allRequests);
       series +=
-          system.footprint().series(servers)
+          system.footprint().series(scenario, servers)
               + (scenario.model().hasKubeStateMetrics() ? HOST_SERIES * servers : 0);
     }
     return (long) (bytes + series * (SERIES_BYTES + extraLabels(scenario) * LABEL_BYTES));

@@ -127,18 +127,7 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
 
   @Override
   public Footprint footprint() {
-    return new Footprint() {
-      @Override
-      public double series(double servers) {
-        return 190 * servers;
-      }
-
-      @Override
-      public double workloadBytes(Load load) {
-        return Footprint.distinct(load.servers() * load.servers(), load.requests())
-            * CONNECTION_BYTES;
-      }
-    };
+    return new ServiceFootprint();
   }
 
   @Override

@@ -93,6 +93,7 @@ final class Completions {
         session
             .hosts()
             .named(rest.get(remote).replaceFirst(".*@", ""))
+            .filter(node -> !session.hosts().premises().isExternal(node.id()))
             .ifPresent(node -> state = ShellState.login(session, node.id(), ShellState.USER));
         first += 1 + (word.equals("ssh") ? remote : rest.indexOf("--"));
       } else if (PREFIXES.contains(word)

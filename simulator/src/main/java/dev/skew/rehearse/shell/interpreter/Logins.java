@@ -165,6 +165,9 @@ final class Logins {
     if (!port.equals("22")) {
       throw Jump.failure(SSH_FAILED, failure + "refused");
     }
+    if (hosts.premises().isExternal(machine.id())) {
+      throw Jump.failure(SSH_FAILED, destination + ": Permission denied (publickey).");
+    }
     return Task.of(machine.id());
   }
 
