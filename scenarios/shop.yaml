@@ -4,6 +4,7 @@ description: >
   A web shop behind an ingress, with a cache, MySQL, a payment provider and a queue for emails.
   A release of orders fails a third of the checkouts until it is rolled back.
 duration: 15m
+history: 2d
 
 topology:
   nodes:
