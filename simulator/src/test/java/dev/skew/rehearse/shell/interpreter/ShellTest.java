@@ -353,7 +353,7 @@ class ShellTest {
             Map.entry("ssh store-1 \"date -s '; reboot'\"", "unsupported date"),
             Map.entry("ssh 'store-1 --nodes store-2' date", "Could not resolve hostname"),
             Map.entry(
-                "chaos node pause --nodes 'store-1; reboot'", "unexpected argument \"reboot\""),
+                "chaos node pause --nodes 'store-1; reboot'", "--nodes must be a node selector"),
             Map.entry("sql 'DROP TABLE events'", "only read-only statements"),
             Map.entry("echo \"open", "unterminated quote"),
             Map.entry("etcdctl member list --frob", "unknown flag: --frob"),
