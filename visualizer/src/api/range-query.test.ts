@@ -1,8 +1,9 @@
-import { expect, it, vi } from "vitest";
-import { callApi } from "./client";
+import { afterEach, expect, it, vi } from "vitest";
 import { queryRange, tableOf } from "./range-query";
 
-vi.mock("./client");
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
 
 it("leaves gaps for missing samples and NaN", () => {
   const start = Date.parse("2026-11-01T09:00:00Z");
@@ -21,12 +22,13 @@ it("leaves gaps for missing samples and NaN", () => {
 it("puts the samples of an earlier origin on the same time axis", async () => {
   const yesterday = Date.parse("2026-10-31T09:00:00Z") / 1000;
   const result = [{ metric: {}, values: [[yesterday + 60, "7"]] }];
-  vi.mocked(callApi).mockResolvedValue({ data: { result } } as never);
+  const fetch = vi
+    .fn<typeof globalThis.fetch>()
+    .mockResolvedValue(Response.json({ data: { result } }));
+  vi.stubGlobal("fetch", fetch);
 
   const table = await queryRange({}, "up", yesterday * 1000, 0, 60, 1);
 
-  expect(vi.mocked(callApi).mock.lastCall?.[1]).toMatchObject({
-    query: { start: String(yesterday) },
-  });
+  expect(fetch.mock.lastCall?.[0]).toContain(`start=${yesterday}`);
   expect(table).toMatchObject({ at: [0, 60], series: [{ values: [null, 7] }] });
 });

@@ -1,6 +1,5 @@
 package dev.skew.rehearse.scenario;
 
-import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.world.fault.Quantities;
