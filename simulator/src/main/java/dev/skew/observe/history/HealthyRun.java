@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -76,7 +77,7 @@ public final class HealthyRun {
     return load;
   }
 
-  int slots() {
+  public int slots() {
     return offsetsMillis.length - FIRST_SLOT - 1;
   }
 
@@ -92,6 +93,29 @@ public final class HealthyRun {
   /** The targets by identity. */
   Map<Labels, Target> targets() {
     return targets;
+  }
+
+  Optional<Reading> reading(Labels identity, Reading.Key key) {
+    return Optional.ofNullable(targets.get(identity)).map(target -> target.readings.get(key));
+  }
+
+  /** Adds, as never seen, the counters and histograms that only another run has. */
+  public void includeCountersOf(HealthyRun other) {
+    other.targets.forEach(
+        (identity, theirs) -> {
+          Target ours = targets.get(identity);
+          for (Reading each : theirs.readings.values()) {
+            if (ours != null
+                && (each.isHistogram() || each.metric().type() == Metric.Type.COUNTER)) {
+              ours.reading(each.metric(), each.labels(), each.bounds());
+            }
+          }
+        });
+  }
+
+  /** The number of samples and histograms in a snapshot. */
+  public int width() {
+    return targets.values().stream().mapToInt(target -> target.readings.size()).sum();
   }
 
   long estimatedBytes() {

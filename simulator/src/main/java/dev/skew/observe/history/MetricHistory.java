@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class MetricHistory {
 
   /** With fewer observations in a slot, a scrape could see the sum grow but not the count. */
-  private static final int BUSY_OBSERVATIONS = 10;
+  private static final int BUSY_OBSERVATIONS = 50;
 
   private final Reading reading;
+  private final List<Optional<Reading>> byLoad;
   private final Behavior behavior;
   private final Resampling resampling;
 
@@ -36,6 +37,7 @@ final class MetricHistory {
       Resampling resampling,
       ScheduledMetrics schedule) {
     this.reading = reading;
+    this.byLoad = byLoad;
     Optional<LongToDoubleFunction> scheduled =
         ScheduledValue.of(schedule, reading, run.startMillis());
     boolean isCounter = reading.metric().type() == Metric.Type.COUNTER;
@@ -54,15 +56,15 @@ final class MetricHistory {
     for (int i = 0; i < columns.length; i++) {
       columns[i] =
           switch (behavior) {
-            case CUMULATIVE -> total(byLoad, i);
+            case CUMULATIVE -> total(i);
             case START_TIME -> constant(reading.nearest(HealthyRun.STARTED) - ageSeconds());
             case CLOCK -> clock(run);
-            case FLUCTUATING -> levels(byLoad);
+            case FLUCTUATING -> levels();
             case FLAT -> constant(reading.nearest(HealthyRun.STARTED));
           };
     }
     if (reading.isHistogram()) {
-      tieSumToCount(byLoad);
+      tieSumTo(this, columns.length - 1);
     }
   }
 
@@ -70,9 +72,9 @@ final class MetricHistory {
     return atMillis -> value;
   }
 
-  private @Nullable LongToDoubleFunction total(List<Optional<Reading>> byLoad, int column) {
+  private @Nullable LongToDoubleFunction total(int column) {
     double base = reading.value(HealthyRun.JOIN, column);
-    double[] increments = increments(byLoad, column);
+    double[] increments = increments(column);
     LongToDoubleFunction growth = RunningTotal.of(resampling, increments).orElse(null);
     if (growth == null) {
       return base == 0 ? null : constant(base);
@@ -81,41 +83,51 @@ final class MetricHistory {
     return atMillis -> base + growth.applyAsDouble(atMillis);
   }
 
-  private double[] increments(List<Optional<Reading>> byLoad, int column) {
-    return cells(byLoad, each -> each.changes(column), new double[reading.slots()]);
+  private double[] increments(int column) {
+    return cells(each -> each.changes(column), new double[resampling.runSlots()]);
   }
 
-  private static double[] cells(
-      List<Optional<Reading>> byLoad, Function<Reading, double[]> slots, double[] absent) {
+  private double[] cells(Function<Reading, double[]> slots, double[] absent) {
     return byLoad.stream()
         .flatMapToDouble(each -> Arrays.stream(each.map(slots).orElse(absent)))
         .toArray();
   }
 
-  /** Derives the sum of a rarely observed histogram from its count and its mean. */
-  private void tieSumToCount(List<Optional<Reading>> byLoad) {
-    int sumColumn = columns.length - 1;
-    double[] counts = new double[byLoad.size() * reading.slots()];
-    for (int bucket = 0; bucket < sumColumn; bucket++) {
-      double[] increments = increments(byLoad, bucket);
-      Arrays.setAll(counts, cell -> counts[cell] + increments[cell]);
-    }
-
-    double count = Arrays.stream(counts).sum();
-    if (count > 0 && Arrays.stream(counts).anyMatch(each -> each < BUSY_OBSERVATIONS)) {
-      double mean = Math.max(0, Arrays.stream(increments(byLoad, sumColumn)).sum() / count);
-      double base = reading.value(HealthyRun.JOIN, sumColumn);
-      double baseCount =
-          IntStream.range(0, sumColumn).mapToDouble(i -> reading.value(HealthyRun.JOIN, i)).sum();
-      columns[sumColumn] = at -> base + mean * (sumOfColumns(sumColumn, at) - baseCount);
+  /** Makes this the sum of a summary whose count is another sample. */
+  void tieSumTo(MetricHistory count) {
+    if (behavior == Behavior.CUMULATIVE && count.behavior == Behavior.CUMULATIVE) {
+      tieSumTo(count, 1);
     }
   }
 
-  private LongToDoubleFunction levels(List<Optional<Reading>> byLoad) {
-    double[] cells = cells(byLoad, Reading::levels, reading.levels());
+  /** Derives the sum of rare observations from their mean and the first columns of their count. */
+  private void tieSumTo(MetricHistory counted, int countColumns) {
+    int sumColumn = columns.length - 1;
+    double[] counts = new double[byLoad.size() * resampling.runSlots()];
+    for (int column = 0; column < countColumns; column++) {
+      double[] increments = counted.increments(column);
+      Arrays.setAll(counts, cell -> counts[cell] + increments[cell]);
+    }
+    double count = Arrays.stream(counts).sum();
+    if (count > 0 && Arrays.stream(counts).anyMatch(each -> each < BUSY_OBSERVATIONS)) {
+      double mean = Math.max(0, Arrays.stream(increments(sumColumn)).sum() / count);
+      double base = reading.value(HealthyRun.JOIN, sumColumn);
+      double baseCount =
+          IntStream.range(0, countColumns)
+              .mapToDouble(i -> counted.reading.value(HealthyRun.JOIN, i))
+              .sum();
+      columns[sumColumn] = at -> base + mean * (counted.sumOfColumns(countColumns, at) - baseCount);
+    }
+  }
+
+  private LongToDoubleFunction levels() {
+    double[] own = reading.levels();
+    double[] absent = new double[resampling.runSlots()];
+    Arrays.setAll(absent, slot -> own[slot % own.length]);
+    double[] cells = cells(Reading::levels, absent);
     // What is constant in each run, such as an expiry date, is state and does not depend on load.
     if (IntStream.range(0, cells.length)
-        .allMatch(i -> cells[i] == cells[i - i % reading.slots()])) {
+        .allMatch(i -> cells[i] == cells[i - i % resampling.runSlots()])) {
       return constant(reading.nearest(HealthyRun.FIRST_SLOT + 1));
     }
     boolean isWhole = Arrays.stream(cells).allMatch(each -> each == Math.rint(each));

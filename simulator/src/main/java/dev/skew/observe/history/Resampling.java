@@ -3,12 +3,15 @@ package dev.skew.observe.history;
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongToDoubleFunction;
 
 /**
- * Assigns to each slot of history a random slot of the healthy runs. All series share the draw, so
- * they stay consistent with each other. Under a daily curve, a slot blends the two runs whose loads
- * are nearest to its own.
+ * Fills history with random blocks of consecutive slots of the healthy runs. All series share the
+ * draw, so they stay consistent with each other, and each block is chosen to fit the {@link
+ * Backlogs} of its neighbor. Under a daily curve, a slot blends the two runs whose loads are
+ * nearest to its own or, if it {@link #isQuiet}, takes one of them.
  *
  * <p>A <em>cell</em> is one slot of one run, numbered run by run. Weights are integers, so a sum
  * does not depend on the order in which history is read.
@@ -20,6 +23,18 @@ final class Resampling {
 
   private static final int CHECKPOINT_SLOTS = 128;
 
+  private static final int MAX_BLOCK_SLOTS = 11;
+
+  /** The number of random blocks of which the best fitting one is taken. */
+  private static final int CANDIDATES = 8;
+
+  /** The oldest slots, which precede the first sample, cancel what is left of the drift. */
+  private static final int CLOSING_SLOTS = 6;
+
+  /** Up to this many requests per second, counting noise hides the steps of whole slots. */
+  private static final double QUIET_LOAD = 2;
+
+  private final boolean isQuiet;
   private final long endMillis;
   private final int runSlots;
   private final short[] cells;
@@ -31,26 +46,21 @@ final class Resampling {
   private final int[][] checkpoints;
 
   /**
+   * @param own the run that equals the real one until history ends
    * @param runs in order of load
-   * @param endMillis when the last slot ends, since the epoch
    * @param load the load at a time since the epoch
    */
   Resampling(
-      List<HealthyRun> runs, long endMillis, int slots, LongToDoubleFunction load, Seed seed) {
-    this.endMillis = endMillis;
+      HealthyRun own, List<HealthyRun> runs, int slots, LongToDoubleFunction load, Seed seed) {
+    double peak = runs.get(runs.size() - 1).load();
+    this.isQuiet = peak > 0 && peak <= QUIET_LOAD;
+    this.endMillis = own.millisAt(HealthyRun.JOIN);
     this.runSlots = runs.get(0).slots();
     this.cells = new short[slots];
     this.blends = new short[slots];
     this.checkpoints = new int[slots / CHECKPOINT_SLOTS + 1][];
 
-    // The draw goes backward, so that a longer history ends in the same way.
-    RandomSource random = seed.random();
-    for (int slot = slots - 1; slot >= 0; slot--) {
-      double level = runs.size() == 1 ? 0 : level(runs, load.applyAsDouble(millisAt(slot)));
-      int run = (int) level;
-      cells[slot] = (short) (run * runSlots + random.nextInt(runSlots));
-      blends[slot] = (short) Math.round((level - run) * WHOLE);
-    }
+    draw(runs, new Backlogs(own, runs), load, seed.random());
 
     int[] weights = new int[runs.size() * runSlots];
     for (int slot = 0; slot <= slots; slot++) {
@@ -62,6 +72,65 @@ final class Resampling {
         weights[upperCell(slot)] += blends[slot];
       }
     }
+  }
+
+  /** The draw goes backward, from the state in which the run starts. */
+  private void draw(
+      List<HealthyRun> runs, Backlogs backlogs, LongToDoubleFunction load, RandomSource random) {
+    double step = isQuiet ? 1 : 1.0 / WHOLE;
+    double remainder = 0;
+    int recorded = 0;
+    int left = 0;
+    for (int slot = cells.length - 1; slot >= 0; slot--) {
+      double exact = runs.size() == 1 ? 0 : level(runs, load.applyAsDouble(millisAt(slot)));
+      double rounded = Math.rint((exact + remainder) / step) * step;
+      double run = Math.max(0, Math.min(rounded, runs.size() - 1));
+      remainder += exact - run;
+
+      if (slot < CLOSING_SLOTS) {
+        recorded = best(runSlots, i -> i, each -> backlogs.offset(run, each, each));
+      } else if (left-- == 0) {
+        int more = random.nextInt(MAX_BLOCK_SLOTS);
+        left = more;
+        recorded =
+            best(
+                CANDIDATES,
+                i -> random.nextInt(runSlots),
+                last ->
+                    backlogs.mismatch(run, last)
+                        + backlogs.offset(run, Math.floorMod(last - more, runSlots), last));
+      } else {
+        recorded = Math.floorMod(recorded - 1, runSlots);
+      }
+      backlogs.prepend(run, recorded);
+      cells[slot] = (short) (((int) run) * runSlots + recorded);
+      blends[slot] = (short) Math.round((run - (int) run) * WHOLE);
+    }
+  }
+
+  /** The first candidate with the lowest cost. */
+  private static int best(int count, IntUnaryOperator candidates, IntToDoubleFunction cost) {
+    int best = 0;
+    double lowest = Double.POSITIVE_INFINITY;
+    for (int i = 0; i < count; i++) {
+      int candidate = candidates.applyAsInt(i);
+      double each = cost.applyAsDouble(candidate);
+      if (each < lowest) {
+        best = candidate;
+        lowest = each;
+      }
+    }
+    return best;
+  }
+
+  /** Whether requests are so rare that slots are replayed whole, which needs no rounding. */
+  boolean isQuiet() {
+    return isQuiet;
+  }
+
+  /** The number of slots in each healthy run. */
+  int runSlots() {
+    return runSlots;
   }
 
   /** The position of a load among the runs, as a fractional index. */

@@ -13,7 +13,14 @@ final class RunningTotal implements LongToDoubleFunction {
   /** How far stepping from an earlier position is cheaper than starting at a checkpoint. */
   private static final int MAX_STEPS = 128;
 
+  /** Above this mean increment, the steps of whole slots would exceed the counting noise. */
+  private static final double MAX_STEP = 50;
+
   private final Resampling resampling;
+
+  /** Whether all events of a slot occur in its middle, instead of being spread over it. */
+  private final boolean isStepped;
+
   private final double unitsPerOne;
   private final long[] amounts;
 
@@ -34,6 +41,13 @@ final class RunningTotal implements LongToDoubleFunction {
     }
 
     this.resampling = resampling;
+    // Steps would also distort a counter that grows evenly, such as an uptime.
+    double mean = Stationarity.mean(increments);
+    this.isStepped =
+        resampling.isQuiet()
+            && units == 1
+            && mean <= MAX_STEP
+            && Stationarity.variance(increments) > mean / 4;
     this.unitsPerOne = units;
     this.amounts = Arrays.stream(increments).mapToLong(this::inUnits).toArray();
   }
@@ -57,6 +71,9 @@ final class RunningTotal implements LongToDoubleFunction {
   public double applyAsDouble(long atMillis) {
     int slot = resampling.slotAt(atMillis);
     long elapsed = Math.min(atMillis - resampling.millisAt(slot), HealthyRun.SLOT_MILLIS);
+    if (isStepped) {
+      elapsed = 2 * elapsed < HealthyRun.SLOT_MILLIS ? 0 : HealthyRun.SLOT_MILLIS;
+    }
     long partial = resampling.amount(amounts, slot) * elapsed / HealthyRun.SLOT_MILLIS;
     long units = (sumBefore(slot) + partial) / Resampling.WHOLE;
     return units / unitsPerOne;

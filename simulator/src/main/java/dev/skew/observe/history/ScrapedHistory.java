@@ -12,6 +12,7 @@ import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +34,8 @@ public final class ScrapedHistory implements SeriesSource {
   private long estimatedBytes;
 
   /**
-   * @param runs complete runs with distinct loads; the first has the start time and seed of the
-   *     real run, and so equals it until they join
+   * @param runs complete runs; the first has the start time and seed of the real run, and so equals
+   *     it until they join. History is drawn from the longest ones, which have distinct loads
    * @param load the load at a time since the epoch
    */
   public ScrapedHistory(
@@ -45,13 +46,18 @@ public final class ScrapedHistory implements SeriesSource {
       Seed seed) {
     this.store = store;
     this.own = runs.get(0);
-    this.byLoad = runs.stream().sorted(Comparator.comparingDouble(HealthyRun::load)).toList();
+    int longest = runs.stream().mapToInt(HealthyRun::slots).max().orElseThrow();
+    this.byLoad =
+        runs.stream()
+            .filter(each -> each.slots() == longest)
+            .sorted(Comparator.comparingDouble(HealthyRun::load))
+            .toList();
     this.firstMillis = own.startMillis() - lengthMillis;
 
     this.joinMillis = own.millisAt(HealthyRun.JOIN);
     // Processes are older than history, so that no window sees a counter at zero.
     long slots = (joinMillis - firstMillis + HealthyRun.WARM_UP_MILLIS) / HealthyRun.SLOT_MILLIS;
-    this.resampling = new Resampling(byLoad, joinMillis, Math.toIntExact(slots), load, seed);
+    this.resampling = new Resampling(own, byLoad, Math.toIntExact(slots), load, seed);
     this.estimatedBytes =
         resampling.estimatedBytes() + runs.stream().mapToLong(HealthyRun::estimatedBytes).sum();
   }
@@ -76,6 +82,7 @@ public final class ScrapedHistory implements SeriesSource {
         metrics.add(metric);
       }
     }
+    tieSummaries(metrics);
     try {
       addSeries(target, metrics, healthy.answer(), scraper);
     } catch (IllegalArgumentException e) {
@@ -96,11 +103,22 @@ public final class ScrapedHistory implements SeriesSource {
 
   private MetricHistory historyOf(Reading reading, Labels identity, ScheduledMetrics schedule) {
     List<Optional<Reading>> readings =
-        byLoad.stream()
-            .map(run -> Optional.ofNullable(run.targets().get(identity)))
-            .map(target -> target.map(each -> each.readings().get(reading.key())))
-            .toList();
+        byLoad.stream().map(run -> run.reading(identity, reading.key())).toList();
     return new MetricHistory(reading, own, readings, resampling, schedule);
+  }
+
+  private static void tieSummaries(List<MetricHistory> metrics) {
+    Map<Reading.Key, MetricHistory> byKey = new HashMap<>();
+    metrics.forEach(each -> byKey.put(each.reading().key(), each));
+    for (MetricHistory each : metrics) {
+      Reading reading = each.reading();
+      String name = reading.metric().name();
+      if (name.endsWith("_sum") && !reading.isHistogram()) {
+        String countName = name.substring(0, name.lastIndexOf('_')) + "_count";
+        Optional.ofNullable(byKey.get(new Reading.Key(countName, reading.labels())))
+            .ifPresent(each::tieSumTo);
+      }
+    }
   }
 
   private void addSeries(

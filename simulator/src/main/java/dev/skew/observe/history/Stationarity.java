@@ -44,7 +44,7 @@ public final class Stationarity {
   }
 
   /** Whether the first and the last third differ greatly, and by more than their noise. */
-  private static boolean hasTrend(double[] values) {
+  static boolean hasTrend(double[] values) {
     int third = values.length / 3;
     double[] early = Arrays.copyOf(values, third);
     double[] late = Arrays.copyOfRange(values, values.length - third, values.length);
@@ -54,11 +54,11 @@ public final class Stationarity {
     return high > MIN_RATIO * low && high - low > MIN_STANDARD_ERRORS * error;
   }
 
-  private static double mean(double[] values) {
+  static double mean(double[] values) {
     return Arrays.stream(values).average().orElseThrow();
   }
 
-  private static double variance(double[] values) {
+  static double variance(double[] values) {
     double mean = mean(values);
     return mean(Arrays.stream(values).map(each -> (each - mean) * (each - mean)).toArray());
   }

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -30,8 +31,8 @@ import java.util.stream.Stream;
  * The runs without faults from which a scenario's history is drawn. They use the seed of the real
  * run, so that the past has the same leaders, clocks and machines.
  *
- * @param runs the run at the scenario's start time, then any at the extremes of its daily curve;
- *     empty if one did not finish
+ * @param runs the run at the scenario's start time, then any at the extremes of its daily curve, or
+ *     longer ones if requests are rare; empty if one did not finish
  * @param warnings why the history may not be realistic
  */
 public record Calibration(
@@ -56,6 +57,16 @@ public record Calibration(
 
   private static final int MIN_SLOTS = 24;
   private static final int MAX_SLOTS = 84;
+
+  /** Limits on the longer runs of a scenario with few requests: of each, and of all together. */
+  private static final int MAX_LONG_SLOTS = 4_320;
+
+  private static final long MAX_LONG_EVENTS = 3_000_000;
+  private static final long MAX_LONG_SAMPLES = 6_000_000;
+
+  /** With fewer requests, a share of 1% is often wrong by more than a quarter. */
+  private static final double FEW_REQUESTS = REQUESTS / 4;
+
   private static final long DAY_MILLIS = 86_400_000;
   private static final long DAY_STEP_MILLIS = 15 * 60_000;
 
@@ -67,7 +78,11 @@ public record Calibration(
 
   private static final int MAX_RECENT = 8;
 
-  private record Key(Scenario healthy, long seed, Duration join, Duration started) {}
+  /**
+   * @param usefulSlots the length of history, as far as it affects the runs
+   */
+  private record Key(
+      Scenario healthy, long seed, Duration join, Duration started, long usefulSlots) {}
 
   /** Why the history of a run is missing or may be unrealistic. */
   public static List<String> warningsOf(RunRequest request) {
@@ -105,7 +120,10 @@ public record Calibration(
         scenario.timeline().stream()
             .map(entry -> entry.window().from())
             .reduce(started, (one, other) -> Collections.min(List.of(one, other)));
-    Key key = new Key(healthy(scenario, scenario.start()), seed, join, started);
+    long usefulSlots =
+        Math.min(scenario.history().toMillis() / HealthyRun.SLOT_MILLIS, 2L * MAX_LONG_SLOTS);
+    Scenario healthy = healthy(scenario, scenario.start(), MAX_SLOTS, Calibration::healthy);
+    Key key = new Key(healthy, seed, join, started, usefulSlots);
 
     synchronized (RECENT) {
       Calibration known = RECENT.getOrDefault(key, new SoftReference<>(null)).get();
@@ -140,16 +158,17 @@ public record Calibration(
     return isPartOfPast(workload) ? workload.withStop(null) : workload;
   }
 
-  private static Scenario healthy(Scenario scenario, Instant start) {
+  private static Scenario healthy(
+      Scenario scenario, Instant start, int slots, UnaryOperator<Workload> change) {
     return new Scenario(
             scenario.name(),
             "",
             "",
             start,
-            Duration.ofMillis(HealthyRun.durationMillis(MAX_SLOTS)),
+            Duration.ofMillis(HealthyRun.durationMillis(slots)),
             scenario.topology(),
             scenario.machinery(),
-            scenario.workloads().stream().map(Calibration::healthy).toList(),
+            scenario.workloads().stream().map(change).toList(),
             List.of(),
             List.of(),
             scenario.expect(),
@@ -174,26 +193,99 @@ public record Calibration(
     int slots = (int) Math.max(MIN_SLOTS, Math.min(needed, MAX_SLOTS));
     long middleMillis = (HealthyRun.durationMillis(0) + HealthyRun.durationMillis(slots)) / 2;
 
-    List<HealthyRun> runs = new ArrayList<>();
-    List<String> warnings = new ArrayList<>();
-    for (long middle : timesOfDay(arrivals, key.healthy.start().toEpochMilli() + middleMillis)) {
-      long start = middle - middleMillis;
-      HealthyRun run =
-          new HealthyRun(
-              start, key.join.toMillis(), key.started.toMillis(), slots, load(arrivals, middle));
-      Observer observer = new Observer(run);
-      runner.run(
-          RunRequest.of(healthy(key.healthy, Instant.ofEpochMilli(start)), key.seed), observer);
-      if (!run.isComplete()) {
-        String warning =
-            observer.isOverloaded
-                ? "no history: the load is too high to simulate its past; set sample on the open workloads"
-                : "no history: the scenario violates an invariant even without faults";
-        return new Calibration(List.of(), arrivals, List.of(warning));
+    List<Long> times = timesOfDay(arrivals, key.healthy.start().toEpochMilli() + middleMillis);
+
+    Observer own =
+        observe(
+            key,
+            runner,
+            key.healthy.start().toEpochMilli(),
+            slots,
+            load(arrivals, times.get(0)),
+            each -> each);
+    List<Observer> observers = new ArrayList<>(List.of(own));
+    List<Long> extremes = extremes(arrivals, times);
+    long affordable = Math.min(MAX_LONG_SLOTS, own.affordableSlots() / extremes.size());
+    int longSlots = (int) Math.min((long) needed, Math.min(key.usefulSlots, affordable));
+    boolean isLong = longSlots >= 2 * slots;
+    for (long time : isLong ? extremes : times.subList(1, times.size())) {
+      if (observers.stream().allMatch(each -> each.run.isComplete())) {
+        UnaryOperator<Workload> change = each -> isLong ? steady(each, time) : each;
+        long start = isLong ? key.healthy.start().toEpochMilli() : time - middleMillis;
+        observers.add(
+            observe(key, runner, start, isLong ? longSlots : slots, load(arrivals, time), change));
       }
-      runs.add(run);
     }
 
+    Observer last = observers.get(observers.size() - 1);
+    if (!last.run.isComplete()) {
+      String warning =
+          last.isOverloaded
+              ? "no history: the load is too high to simulate its past; set sample on the open workloads"
+              : "no history: the scenario violates an invariant even without faults";
+      return new Calibration(List.of(), arrivals, List.of(warning));
+    }
+    List<HealthyRun> runs = observers.stream().map(each -> each.run).toList();
+    runs.stream().skip(1).forEach(own.run::includeCountersOf);
+    List<String> warnings = doubts(runs, arrivals);
+    scarcity(simulated, last.run.slots(), key.usefulSlots).ifPresent(warnings::add);
+    return new Calibration(runs, arrivals, List.copyOf(warnings));
+  }
+
+  /** Warns if history repeats a run with few requests. */
+  static Optional<String> scarcity(double perSecond, int runSlots, long historySlots) {
+    double requests = perSecond * runSlots * HealthyRun.SLOT_MILLIS / 1000;
+    if (requests == 0 || requests >= FEW_REQUESTS || historySlots < 2L * runSlots) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("history repeats only about %d simulated requests, so rare endpoints and statuses may be"
+                + " missing or too frequent; raise the rate or sample of the open workloads")
+            .formatted(Math.round(requests)));
+  }
+
+  private static Observer observe(
+      Key key,
+      SimulationRunner runner,
+      long startMillis,
+      int slots,
+      double load,
+      UnaryOperator<Workload> change) {
+    Observer observer =
+        new Observer(
+            new HealthyRun(startMillis, key.join.toMillis(), key.started.toMillis(), slots, load));
+    Scenario scenario =
+        healthy(key.healthy, Instant.ofEpochMilli(startMillis), Math.max(slots, MAX_SLOTS), change);
+    runner.run(RunRequest.of(scenario, key.seed), observer);
+    return observer;
+  }
+
+  /** A workload that keeps the rate that it has at a time since the epoch. */
+  private static Workload steady(Workload workload, long atMillis) {
+    if (!(workload.arrival() instanceof Workload.Arrival.Open open)) {
+      return workload;
+    }
+    double factor = open.dailyFactor(atMillis);
+    return factor == 0
+        ? workload.withStop(Duration.ZERO)
+        : workload.withArrival(
+            new Workload.Arrival.Open(
+                open.perSecond() * factor,
+                open.sessions(),
+                open.sample().map(each -> each * factor),
+                Optional.empty()));
+  }
+
+  /** Those of the times that have the lowest and the highest load. */
+  private static List<Long> extremes(List<Workload.Arrival.Open> arrivals, List<Long> times) {
+    Comparator<Long> byLoad = Comparator.comparingDouble(millis -> load(arrivals, millis));
+    return Stream.of(Collections.min(times, byLoad), Collections.max(times, byLoad))
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> doubts(List<HealthyRun> runs, List<Workload.Arrival.Open> arrivals) {
+    List<String> warnings = new ArrayList<>();
     runs.stream()
         .flatMap(run -> Stationarity.violation(run).stream())
         .findFirst()
@@ -207,7 +299,7 @@ public record Calibration(
         > 1) {
       warnings.add("history follows the total of the daily curves, but their peaks differ");
     }
-    return new Calibration(List.copyOf(runs), arrivals, List.copyOf(warnings));
+    return warnings;
   }
 
   /** The given time, and those of the day's lowest and highest load if that differs. */
@@ -243,9 +335,17 @@ public record Calibration(
     private final HealthyRun run;
     private List<TelemetryTargets.Candidate> candidates = List.of();
     private boolean isOverloaded;
+    private long events;
 
     Observer(HealthyRun run) {
       this.run = run;
+    }
+
+    /** The total length of the longer runs, judging by the cost of this one. */
+    long affordableSlots() {
+      return Math.min(
+          MAX_LONG_EVENTS * run.slots() / Math.max(1, events),
+          MAX_LONG_SAMPLES / Math.max(1, run.width()));
     }
 
     @Override
@@ -274,6 +374,7 @@ public record Calibration(
 
     @Override
     public void onCheckpoint(Checkpoint checkpoint) {
+      events = checkpoint.events();
       isOverloaded |=
           checkpoint.events()
               > MAX_EVENTS_PER_SECOND * (checkpoint.atNanos() / SimTime.SECOND + BOOT.toSeconds());

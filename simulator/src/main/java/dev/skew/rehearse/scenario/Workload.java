@@ -121,6 +121,24 @@ public record Workload(
         entry);
   }
 
+  /** This workload with another arrival process. */
+  public Workload withArrival(Arrival other) {
+    return new Workload(
+        name,
+        targetName,
+        region,
+        other,
+        keys,
+        mix,
+        carryContext,
+        waitForPosition,
+        route,
+        requests,
+        start,
+        stop,
+        entry);
+  }
+
   /** The number of real requests that each simulated one stands for, on average. */
   public double weight() {
     return arrival instanceof Arrival.Open open ? open.weight() : 1;

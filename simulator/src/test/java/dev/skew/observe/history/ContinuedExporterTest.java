@@ -53,7 +53,7 @@ class ContinuedExporterTest {
     }
 
     long joinMillis = run.millisAt(HealthyRun.JOIN);
-    Resampling resampling = new Resampling(List.of(run), joinMillis, 8_640, at -> 1, new Seed(1));
+    Resampling resampling = new Resampling(run, List.of(run), 8_640, at -> 1, new Seed(1));
     List<MetricHistory> history =
         run.targets().values().iterator().next().readings().values().stream()
             .map(
