@@ -39,7 +39,7 @@ class MonitoringProfileTest {
       metrics: [{name: a, signal: pool_max, type: counter}] | must be gauge for pool_max
       metrics: [{name: a, signal: pool_max, unit: milliseconds}] | has no unit
       metrics: [{name: a, signal: pool_timeouts, flag: zero}] | only a gauge
-      metrics: [{name: a, signal: pool_max, labels: [pol]}] | did you mean pool
+      metrics: [{name: a, signal: pool_max, labels: [pol]}] | expected one of pool, service, node
       metrics: [{name: a, signal: pool_max, labels: {le: x}}] | le is reserved
       metrics: [{name: a, signal: pool_max, labels: {p: $pool}}] | write an attribute as in
       metrics: [{name: a, signal: pool_max, where: {status: x}}] | has no attribute "status"
