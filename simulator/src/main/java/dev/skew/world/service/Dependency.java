@@ -7,9 +7,9 @@ import dev.skew.world.service.ServiceEvent.BreakerChanged;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ public final class Dependency {
   final Resolver resolver;
   final Occupancy inFlight;
   final @Nullable HealthChecks health;
-  final Map<Long, Attempt> attempts = new TreeMap<>();
+  final Map<Long, Attempt> attempts = new LinkedHashMap<>();
   @Nullable ConnectionPool pool;
 
   private final CircuitBreaker breaker;
