@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.TimeSeriesStore;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 
 /** A response of the Prometheus HTTP API. Samples are parsed as a stream to save memory. */
 final class ApiResponse {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonText.mapper();
 
   private final ObjectNode envelope = JSON.createObjectNode();
   private final ObjectNode data = JSON.createObjectNode();

@@ -25,7 +25,6 @@ final class ResponseComparison {
   private final List<Accusation> accusations = new ArrayList<>();
   private int accused;
   private int refuted;
-  private boolean isContradictory;
   private boolean isUnresolved;
 
   private ResponseComparison(ReadOperation read, int witnessesNeeded) {
@@ -80,7 +79,6 @@ final class ResponseComparison {
     writes.forEach(
         (write, values) -> {
           if (values.size() > 1) {
-            isContradictory = true;
             resolve(write, values);
           }
         });

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.cli.console.BadInputException;
 import java.io.IOException;
 import java.net.URI;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
  */
 public record RemoteSandbox(URI server, String token, String base, Consumer<String> onDivergence) {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = JsonText.mapper();
   private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
 
   /** Created on first use. A client has its own threads and connections. */

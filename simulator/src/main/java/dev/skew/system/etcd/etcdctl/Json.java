@@ -1,5 +1,6 @@
 package dev.skew.system.etcd.etcdctl;
 
+import dev.skew.kernel.text.JsonText;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Set;
@@ -7,7 +8,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** An object of {@code -w json}. Its strings are addresses, messages or Base64, and not escaped. */
+/** An object of {@code -w json}, which omits default values as protobuf's encoding does. */
 final class Json {
 
   /** The values that protobuf's JSON encoding omits. */
@@ -46,7 +47,7 @@ final class Json {
     if (value instanceof List<?> items) {
       return items.stream().map(Json::text).collect(Collectors.joining(",", "[", "]"));
     }
-    return value instanceof String string ? '"' + string + '"' : String.valueOf(value);
+    return value instanceof String string ? JsonText.of(string) : String.valueOf(value);
   }
 
   @Override

@@ -69,6 +69,7 @@ class EtcdctlTest {
     assertThat(type("etcdctl get key-0 -w json | jq -r .kvs[0].key")).isEqualTo("a2V5LTA=\n");
     assertThat(type("etcdctl get key --prefix --limit=2 -w json"))
         .endsWith("],\"more\":true,\"count\":3}\n");
+    assertThat(Json.text("a \"b\"")).isEqualTo("\"a \\\"b\\\"\"");
     assertThat(type("etcdctl get nothing -w json")).matches("\\{\"header\":\\{[^}]*}}\n");
   }
 
