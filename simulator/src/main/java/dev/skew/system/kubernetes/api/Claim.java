@@ -1,0 +1,31 @@
+package dev.skew.system.kubernetes.api;
+
+import java.util.List;
+
+/** A persistent volume claim. It is bound at once to a volume that any node can attach. */
+public final class Claim extends ApiObject<Claim.Spec> {
+  public record Spec(long capacityBytes, List<String> accessModes, String storageClass) {
+    static Spec read(Fields spec) {
+      Fields storage = spec.required().at("resources", "requests", "storage").required();
+      if (storage.units() < 1 << 20) {
+        throw storage.expected("at least 1Mi");
+      }
+      return new Spec(
+          storage.units(),
+          spec.at("accessModes")
+              .list(
+                  each ->
+                      each.choice(
+                          "ReadWriteOnce", "ReadWriteOncePod", "ReadWriteMany", "ReadOnlyMany")),
+          spec.at("storageClassName").text());
+    }
+  }
+
+  Claim(Manifest manifest) {
+    super(manifest, fields -> Spec.read(fields.at("spec")));
+  }
+
+  public String volumeName() {
+    return "pvc-" + uid();
+  }
+}

@@ -1,0 +1,38 @@
+package dev.skew.system.kubernetes.api;
+
+/**
+ * An aspect of an object's status.
+ *
+ * @param updatedNanos when it was last set to something new
+ * @param transitionNanos when its status last changed
+ */
+public record Condition(
+    String type,
+    Status status,
+    String reason,
+    String message,
+    long updatedNanos,
+    long transitionNanos) {
+  public static final String READY = "Ready";
+
+  /** Whether it holds. */
+  public enum Status {
+    TRUE("True"),
+    FALSE("False"),
+    UNKNOWN("Unknown");
+
+    private final String label;
+
+    Status(String label) {
+      this.label = label;
+    }
+
+    public static Status of(boolean holds) {
+      return holds ? TRUE : FALSE;
+    }
+
+    public String label() {
+      return label;
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package dev.skew.system.kubernetes.api;
+
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** A cron job. */
+public final class CronJob extends ApiObject<CronJob.Spec> implements Templated {
+  /**
+   * @param concurrency {@code Allow}, {@code Forbid} or {@code Replace}
+   * @param startingDeadlineNanos how late a run may start
+   */
+  public record Spec(
+      Schedule schedule,
+      Job.Spec job,
+      String concurrency,
+      boolean isSuspended,
+      OptionalLong startingDeadlineNanos,
+      int successfulLimit,
+      int failedLimit) {
+    static Spec read(Fields spec) {
+      spec.required().at("timeZone").choice("Etc/UTC", "UTC");
+      spec.at("jobTemplate", "metadata", "labels").texts();
+      return new Spec(
+          spec.at("schedule").required().parsed(Schedule::new),
+          Job.Spec.read(spec.at("jobTemplate", "spec")),
+          spec.at("concurrencyPolicy").choice("Allow", "Forbid", "Replace"),
+          spec.at("suspend").flag(),
+          spec.at("startingDeadlineSeconds").optionalNanos(),
+          spec.at("successfulJobsHistoryLimit").count(0, 100),
+          spec.at("failedJobsHistoryLimit").count(0, 100));
+    }
+  }
+
+  public record Status(OptionalLong lastScheduleNanos, OptionalLong lastSuccessNanos) {}
+
+  private Status status = new Status(OptionalLong.empty(), OptionalLong.empty());
+
+  CronJob(Manifest manifest) {
+    super(manifest, fields -> Spec.read(fields.at("spec")));
+  }
+
+  public Status status() {
+    return status;
+  }
+
+  public void setStatus(Status next) {
+    status = changed(status, next);
+  }
+
+  /** Its jobs that have not finished. */
+  public List<Job> activeJobs() {
+    return dependents(Job.class).stream().filter(job -> !job.isFinished()).toList();
+  }
+
+  /** The manifest of one run. */
+  public Manifest job(String name, Map<String, String> annotations) {
+    Fields template = manifest().fields().at("spec", "jobTemplate");
+    return Manifest.of(
+        key().sibling(ObjectKind.JOB, name),
+        template.at("metadata", "labels").texts(),
+        annotations,
+        template.at("spec").map());
+  }
+
+  @Override
+  public Template template() {
+    return spec().job().template();
+  }
+}

@@ -1,0 +1,28 @@
+package dev.skew.system.kubernetes.api;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.TraceFields;
+
+/**
+ * Something that a component reports about an object.
+ *
+ * @param source the component, such as {@code kubelet}
+ */
+public record Event(
+    ObjectKey object, boolean isWarning, String reason, String source, String message)
+    implements TraceEvent {
+  public String type() {
+    return isWarning ? "Warning" : "Normal";
+  }
+
+  @Override
+  public String kind() {
+    return "kube-event";
+  }
+
+  @Override
+  public void describe(TraceFields fields) {
+    fields.put("namespace", object.namespace()).put("object", object.toString());
+    fields.put("reason", reason).put("message", message);
+  }
+}

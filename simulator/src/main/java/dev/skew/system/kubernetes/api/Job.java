@@ -1,0 +1,69 @@
+package dev.skew.system.kubernetes.api;
+
+import java.util.OptionalLong;
+
+/** A job. */
+public final class Job extends ApiObject<Job.Spec> implements Templated {
+  public static final String COMPLETE = "Complete";
+  public static final String FAILED = "Failed";
+  public static final String SUSPENDED = "Suspended";
+
+  /**
+   * @param deadlineNanos the longest time from its start
+   * @param ttlNanos how long it is kept after it has finished
+   */
+  public record Spec(
+      Template template,
+      int parallelism,
+      int completions,
+      int backoffLimit,
+      OptionalLong deadlineNanos,
+      OptionalLong ttlNanos,
+      boolean isSuspended) {
+    static Spec read(Fields spec) {
+      spec.required().at("completionMode").choice("NonIndexed");
+      return new Spec(
+          Template.read(spec.at("template"), PodSpec.NEVER, PodSpec.ON_FAILURE),
+          spec.at("parallelism").count(0, Scalable.MAX_REPLICAS),
+          spec.at("completions").count(0, Scalable.MAX_REPLICAS),
+          spec.at("backoffLimit").count(0, Integer.MAX_VALUE),
+          spec.at("activeDeadlineSeconds").optionalNanos(),
+          spec.at("ttlSecondsAfterFinished").optionalNanos(),
+          spec.at("suspend").flag());
+    }
+  }
+
+  /**
+   * @param completionNanos present only if it has succeeded
+   */
+  public record Status(
+      int active,
+      int ready,
+      int succeeded,
+      int failed,
+      OptionalLong startNanos,
+      OptionalLong completionNanos) {}
+
+  private Status status = new Status(0, 0, 0, 0, OptionalLong.empty(), OptionalLong.empty());
+
+  Job(Manifest manifest) {
+    super(manifest, fields -> Spec.read(fields.at("spec")));
+  }
+
+  public Status status() {
+    return status;
+  }
+
+  public void setStatus(Status next) {
+    status = changed(status, next);
+  }
+
+  public boolean isFinished() {
+    return is(COMPLETE) || is(FAILED);
+  }
+
+  @Override
+  public Template template() {
+    return spec().template();
+  }
+}

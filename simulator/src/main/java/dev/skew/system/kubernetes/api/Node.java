@@ -1,0 +1,62 @@
+package dev.skew.system.kubernetes.api;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A node. */
+public final class Node extends ApiObject<Node.Spec> {
+  public static final String MEMORY_PRESSURE = "MemoryPressure";
+  public static final String DISK_PRESSURE = "DiskPressure";
+  public static final String PID_PRESSURE = "PIDPressure";
+  public static final String HOSTNAME = "kubernetes.io/hostname";
+  public static final String ZONE = "topology.kubernetes.io/zone";
+
+  /**
+   * @param taints those that operators have set
+   */
+  public record Spec(boolean isUnschedulable, List<Taint> taints) {}
+
+  /** What its kubelet registered. */
+  public record Status(String ip, Resources capacity, Resources allocatable, int maxPods) {}
+
+  private Status status = new Status("", Resources.NONE, Resources.NONE, 0);
+  private List<Taint> conditionTaints = List.of();
+  private long heartbeatNanos;
+
+  Node(Manifest manifest) {
+    super(
+        manifest,
+        fields ->
+            new Spec(
+                fields.at("spec", "unschedulable").flag(),
+                fields.at("spec", "taints").list(Taint::read)));
+  }
+
+  public Status status() {
+    return status;
+  }
+
+  public void setStatus(Status next) {
+    status = changed(status, next);
+  }
+
+  /** The taints of operators, then those that follow from its conditions. */
+  public List<Taint> taints() {
+    return spec().taints().isEmpty()
+        ? conditionTaints
+        : Stream.concat(spec().taints().stream(), conditionTaints.stream()).distinct().toList();
+  }
+
+  public void setConditionTaints(List<Taint> taints) {
+    conditionTaints = changed(conditionTaints, List.copyOf(taints));
+  }
+
+  /** When its kubelet last renewed its lease. */
+  public long heartbeatNanos() {
+    return heartbeatNanos;
+  }
+
+  public void renewLease(long nowNanos) {
+    heartbeatNanos = nowNanos;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.skew.system.kubernetes.api;
+
+import java.util.List;
+import java.util.Map;
+
+/** A replica set. */
+public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scalable {
+  public static final String FAILURE = "ReplicaFailure";
+  public static final String HASH_LABEL = "pod-template-hash";
+
+  /** The annotation with its position in the history of its deployment. */
+  public static final String REVISION = "deployment.kubernetes.io/revision";
+
+  public record Spec(int replicas, Selector selector, Template template, long minReadyNanos) {
+    static Spec read(Fields spec) {
+      Template template = Template.read(spec.required().at("template"), PodSpec.ALWAYS);
+      return new Spec(
+          spec.at("replicas").count(0, MAX_REPLICAS),
+          Template.selector(spec, template),
+          template,
+          spec.at("minReadySeconds").nanos(0));
+    }
+  }
+
+  /** Counts of its active pods. */
+  public record Status(int replicas, int ready, int available) {}
+
+  private Status status = new Status(0, 0, 0);
+
+  ReplicaSet(Manifest manifest) {
+    super(manifest, fields -> Spec.read(fields.at("spec")));
+  }
+
+  public Status status() {
+    return status;
+  }
+
+  public void setStatus(Status next) {
+    status = changed(status, next);
+  }
+
+  /** A numeric annotation; 0 if it is absent. */
+  public int number(String annotation) {
+    String text = String.valueOf(manifest().get("metadata", "annotations", annotation));
+    return text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
+  }
+
+  public int revision() {
+    return number(REVISION);
+  }
+
+  /** Its template as its deployment had it. */
+  public Map<String, Object> deployedTemplate() {
+    return Trees.with(template().tree(), List.of("metadata", "labels", HASH_LABEL), null);
+  }
+
+  @Override
+  public int replicas() {
+    return spec().replicas();
+  }
+
+  @Override
+  public Selector selector() {
+    return spec().selector();
+  }
+
+  @Override
+  public Template template() {
+    return spec().template();
+  }
+
+  @Override
+  public List<Pod> pods() {
+    return dependents(Pod.class);
+  }
+}
