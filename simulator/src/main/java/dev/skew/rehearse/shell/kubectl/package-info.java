@@ -1,4 +1,4 @@
-/** The simulated kubectl. */
+/** What a system provides so that kubectl can change its machines. */
 @NullMarked
 package dev.skew.rehearse.shell.kubectl;
 

@@ -7,33 +7,50 @@ import java.util.stream.Stream;
 
 /** The kinds of objects that are simulated. */
 public enum ObjectKind {
-  NAMESPACE("Namespace", ""),
-  NODE("Node", ""),
-  QUOTA("ResourceQuota", ""),
-  CONFIG_MAP("ConfigMap", ""),
-  SECRET("Secret", ""),
-  CLAIM("PersistentVolumeClaim", ""),
-  SERVICE("Service", ""),
-  POD("Pod", ""),
-  REPLICA_SET("ReplicaSet", "apps"),
-  DEPLOYMENT("Deployment", "apps"),
-  STATEFUL_SET("StatefulSet", "apps"),
-  JOB("Job", "batch"),
-  CRON_JOB("CronJob", "batch"),
-  DISRUPTION_BUDGET("PodDisruptionBudget", "policy"),
-  AUTOSCALER("HorizontalPodAutoscaler", "autoscaling");
+  NAMESPACE("Namespace", "", "ns"),
+  NODE("Node", "", "no"),
+  QUOTA("ResourceQuota", "", "quota"),
+  CONFIG_MAP("ConfigMap", "", "cm"),
+  SECRET("Secret", "", ""),
+  CLAIM("PersistentVolumeClaim", "", "pvc"),
+  SERVICE("Service", "", "svc"),
+  POD("Pod", "", "po"),
+  REPLICA_SET("ReplicaSet", "apps", "rs"),
+  DEPLOYMENT("Deployment", "apps", "deploy"),
+  STATEFUL_SET("StatefulSet", "apps", "sts"),
+  JOB("Job", "batch", ""),
+  CRON_JOB("CronJob", "batch", "cj"),
+  DISRUPTION_BUDGET("PodDisruptionBudget", "policy", "pdb"),
+  AUTOSCALER("HorizontalPodAutoscaler", "autoscaling", "hpa");
 
   private final String title;
   private final String group;
+  private final String shortName;
 
-  ObjectKind(String title, String group) {
+  ObjectKind(String title, String group, String shortName) {
     this.title = title;
     this.group = group;
+    this.shortName = shortName;
   }
 
   /** Finds a kind by its title, in any case. */
   public static Optional<ObjectKind> titled(String title) {
     return Stream.of(values()).filter(kind -> kind.title.equalsIgnoreCase(title)).findFirst();
+  }
+
+  /** Finds a kind by a name that kubectl accepts, such as {@code deploy} or {@code jobs.batch}. */
+  public static Optional<ObjectKind> named(String typed) {
+    String name =
+        typed
+            .toLowerCase(Locale.ROOT)
+            .replaceFirst("\\.(v\\d\\.)?(apps|batch|policy|autoscaling)$", "");
+    return Stream.of(values())
+        .filter(
+            kind ->
+                !name.isEmpty()
+                    && List.of(kind.singular(), kind.singular() + "s", kind.shortName)
+                        .contains(name))
+        .findFirst();
   }
 
   public static List<String> titles() {
@@ -43,6 +60,11 @@ public enum ObjectKind {
   /** As in the field {@code kind}. */
   public String title() {
     return title;
+  }
+
+  /** Empty if it has none. */
+  public String shortName() {
+    return shortName;
   }
 
   public String singular() {

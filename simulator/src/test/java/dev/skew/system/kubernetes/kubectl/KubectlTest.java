@@ -1,4 +1,4 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

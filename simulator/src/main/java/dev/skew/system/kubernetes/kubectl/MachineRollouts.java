@@ -1,16 +1,14 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.monitor.KubePod;
 import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Options;
-import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.rehearse.shell.kubectl.Workload.Revision;
+import dev.skew.system.kubernetes.kubectl.Workload.Revision;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.UnitAct;
 import dev.skew.world.fault.grammar.FaultGrammar;
@@ -27,12 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * {@code kubectl rollout} and {@code kubectl set}.
+ * {@code kubectl rollout} and {@code kubectl set} for machines that appear as pods.
  *
  * @param restarted for each pod, how many processes had ended before this session's latest rolling
  *     restart
  */
-record Rollouts(Request request, Map<NodeId, Integer> restarted) {
+record MachineRollouts(Request request, Map<NodeId, Integer> restarted) {
 
   static final Options OPTIONS =
       Request.GLOBAL
@@ -66,38 +64,16 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
   }
 
   private Turn status(Resource target) {
-    Duration timeout = request.duration("--timeout", Duration.ZERO);
-    long limit =
-        timeout.isZero()
-            ? Request.MAX_WATCH.toNanos()
-            : Math.min(timeout.toNanos(), 60 * SimTime.MINUTE);
-    return watch(target, "", request.nowNanos() + limit);
+    return RolloutWatch.run(request, Request.MAX_WATCH, () -> progress(workload(target)));
   }
 
-  private Turn watch(Resource target, String shown, long deadlineNanos) {
-    Workload workload = workload(target);
-    Optional<String> waiting = waiting(workload);
-    if (waiting.isEmpty()) {
-      return Turn.print(
-          workload.kind() == Kind.DEPLOYMENT
-              ? "deployment \"" + workload.name() + "\" successfully rolled out"
-              : "partitioned roll out complete: "
-                  + workload.pods().size()
-                  + " new pods have been updated...");
-    }
-    String line = waiting.get();
-    return request.args().isOff("-w")
-        ? Turn.print(line)
-        : new Turn.Output(
-            ShellAnswer.of(line.equals(shown) ? "" : line),
-            () ->
-                request.poll(
-                    deadlineNanos,
-                    "error: timed out waiting for the condition",
-                    () -> watch(target, line, deadlineNanos)));
+  private RolloutWatch.Progress progress(Workload workload) {
+    return workload.kind() == Kind.DEPLOYMENT
+        ? RolloutWatch.ofDeployment(workload.name(), workload.pods().size(), counts(workload))
+        : RolloutWatch.ofStatefulSet(workload.pods().size(), 0, counts(workload));
   }
 
-  private Optional<String> waiting(Workload workload) {
+  private RolloutWatch.Counts counts(Workload workload) {
     List<KubePod> pods = workload.pods();
     String image = workload.image();
     long ready =
@@ -111,22 +87,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
                     pod.image().equals(image)
                         && server(pod).life() > restarted.getOrDefault(pod.id(), -1))
             .count();
-    if (ready == pods.size() && updated == pods.size()) {
-      return Optional.empty();
-    }
-    if (workload.kind() == Kind.DEPLOYMENT) {
-      String progress =
-          updated < pods.size()
-              ? updated + " out of " + pods.size() + " new replicas have been updated..."
-              : ready + " of " + updated + " updated replicas are available...";
-      return Optional.of(
-          "Waiting for deployment \"" + workload.name() + "\" rollout to finish: " + progress);
-    }
-    return Optional.of(
-        ready < pods.size()
-            ? "Waiting for " + (pods.size() - ready) + " pods to be ready..."
-            : "Waiting for partitioned roll out to finish: %d out of %d new pods have been updated..."
-                .formatted(updated, pods.size()));
+    return new RolloutWatch.Counts(pods.size(), updated, ready);
   }
 
   private NodeHandle server(KubePod pod) {
@@ -177,7 +138,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
             .findFirst()
             .flatMap(pod -> ToolProvider.of(request.hosts().machine(pod.id())).rollbackCommand());
     if (own.isPresent()) {
-      return Changes.change(own.get(), success);
+      return MachineChanges.change(own.get(), success);
     }
     Map.Entry<Integer, Revision> previous =
         workload.revisions().lowerEntry(workload.revisions().lastKey());
@@ -194,7 +155,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
             .flatMap(
                 each -> workload.provider().undoCommand(request.hosts(), workload.name(), each));
     if (line.isPresent()) {
-      return Changes.change(line.get(), success);
+      return MachineChanges.change(line.get(), success);
     }
     if (!revision.variables().equals(workload.revisions().lastEntry().getValue().variables())) {
       throw KubectlException.unsupported("rolling out a withdrawn revision");
@@ -218,7 +179,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
             .provider()
             .deployCommand(request.hosts(), workload.name(), Version.parse(tag))
             .orElseThrow(() -> KubectlException.unsupported("rolling out " + image));
-    return Changes.change(line, success);
+    return MachineChanges.change(line, success);
   }
 
   /** Pods on dead machines are skipped. */
@@ -232,7 +193,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
     }
     return pods.isEmpty()
         ? Turn.print(success)
-        : Changes.change(
+        : MachineChanges.change(
             pods.stream()
                 .map(pod -> chaos(new UnitAct.Restart()).on(pod.id()))
                 .reduce((first, next) -> first.then(Duration.ofSeconds(10), next))
@@ -245,7 +206,7 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
     if (!command.matches("env|image")) {
       throw KubectlException.error("only set env and set image are supported in the simulation");
     }
-    Predicate<String> isChange = word -> word.contains("=") || word.endsWith("-");
+    Predicate<String> isChange = Request::isAssignment;
     List<String> changes =
         Stream.concat(words.stream().filter(isChange), request.args().values("-e").stream())
             .toList();
@@ -289,10 +250,11 @@ record Rollouts(Request request, Map<NodeId, Integer> restarted) {
                   .collect(Collectors.joining()));
     }
     changes.forEach(change -> commands(workload, change)); // nothing changes unless all are valid
-    return Changes.then(
+    return Request.then(
         Request.each(
             changes,
-            change -> Request.each(commands(workload, change), line -> Changes.change(line, ""))),
+            change ->
+                Request.each(commands(workload, change), line -> MachineChanges.change(line, ""))),
         () -> Turn.print(target.reference() + " env updated"));
   }
 

@@ -1,6 +1,5 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
-import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Options;
@@ -15,8 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,11 +25,6 @@ record Get(Request request) {
           .values("-o --output", "--sort-by", "-L --label-columns", "--for", "--types", "--raw")
           .flags("--no-headers", "--show-labels", "--ignore-not-found", "-w --watch")
           .unsupported("--template --watch-only --show-kind -f");
-
-  /** Fields of real objects that the simulated ones may lack. */
-  private static final Pattern USUAL_FIELD =
-      Pattern.compile(
-          "\\.(resources|volumes|volumeMounts|ownerReferences|qosClass|uid|annotations|tolerations|affinity|ports|\\w+Probe|command|args|\\w+Revision|updateStrategy|strategy|finishedAt|last\\w+Time|message|resourceVersion|\\w*[gG]eneration)\\b");
 
   Turn get(List<String> words) {
     if (request.args().has("--raw")) {
@@ -57,6 +49,7 @@ record Get(Request request) {
                 request.selected(Kind.EVENT).stream()
                     .filter(each -> object.isEmpty() || each.cells().contains(object.get()))
                     .filter(each -> types.contains(each.text("type").toLowerCase(Locale.ROOT)))
+                    .sorted(Comparator.comparing(each -> each.text("lastTimestamp")))
                     .toList(),
                 List.of(),
                 false));
@@ -70,7 +63,8 @@ record Get(Request request) {
         found.isSingle() && resources.isEmpty()
             ? ""
             : format(resources, found.isSingle(), !args.has("--no-headers"));
-    ShellAnswer printed = new ShellAnswer(out, fieldHint(resources), 0);
+    ShellAnswer printed =
+        new ShellAnswer(out, request.view().fieldHint(args.value("-o", ""), resources), 0);
     if (!args.has("--ignore-not-found") && !found.missing().isEmpty()) {
       return Turn.done(printed.then(ShellAnswer.failure(1, String.join("\n", found.missing()))));
     }
@@ -85,25 +79,10 @@ record Get(Request request) {
     String scope = args.has("-A") ? "" : " in " + request.namespace() + " namespace.";
     String hint =
         request.namespace().equals("kube-system")
-            ? "hint: the simulated pods are in the namespace " + KubernetesApi.NAMESPACE + "\n"
+            ? "hint: the simulated pods are in the namespace " + request.view().namespace() + "\n"
             : "";
     return Turn.done(
         isEmptyTable ? printed.withHints("No resources found" + scope + "\n" + hint) : printed);
-  }
-
-  /** A missing field prints nothing, which must not look like a finding. */
-  private String fieldHint(List<Resource> resources) {
-    Matcher field = USUAL_FIELD.matcher(request.args().value("-o", ""));
-    while (field.find()) {
-      String key = '"' + field.group(1) + "\":";
-      if (!resources.isEmpty()
-          && resources.stream().noneMatch(each -> Documents.json(each.body()).contains(key))) {
-        return "hint: the field "
-            + field.group(1)
-            + " is not simulated; -o yaml shows all fields\n";
-      }
-    }
-    return "";
   }
 
   private Turn watch(Supplier<Request.Found> query, List<Resource> before, long deadlineNanos) {
@@ -136,7 +115,7 @@ record Get(Request request) {
         .toList();
   }
 
-  private String format(List<Resource> resources, boolean isSingle, boolean hasHeader) {
+  String format(List<Resource> resources, boolean isSingle, boolean hasHeader) {
     String[] format = request.args().value("-o", "").split("=", 2);
     String argument = format.length > 1 ? format[1] : "";
     List<?> items = resources.stream().map(Resource::body).toList();
@@ -152,7 +131,7 @@ record Get(Request request) {
       case "name" ->
           resources.stream().map(each -> each.reference() + "\n").collect(Collectors.joining());
       case "json" -> Documents.json(document);
-      case "yaml" -> Documents.yaml(document);
+      case "yaml" -> request.view().yaml().write(document);
       case "jsonpath" -> JsonPath.render(argument, document);
       case "custom-columns" -> customColumns(resources, argument, hasHeader);
       default ->
@@ -173,22 +152,25 @@ record Get(Request request) {
             .toList();
     List<String> tables = new ArrayList<>();
     for (Kind kind : kinds) {
+      String titles =
+          request.view().columns(kind).replaceFirst(isWide ? "\\|" : "\\|.*", isWide ? "," : "");
+      List<String> columns = List.of(titles.split(",", -1));
       List<List<String>> rows = new ArrayList<>();
       rows.add(
           row(
               kind,
-              kind.columns(isWide),
+              columns,
               "NAMESPACE",
               labels.stream().map(each -> each.replaceFirst(".*/", "").toUpperCase(Locale.ROOT)),
               "LABELS"));
       for (Resource each : resources.stream().filter(one -> one.kind() == kind).toList()) {
-        List<String> cells = new ArrayList<>(each.cells().subList(0, kind.columns(isWide).size()));
+        List<String> cells = new ArrayList<>(each.cells().subList(0, columns.size()));
         cells.set(0, kinds.size() > 1 && kind != Kind.EVENT ? each.reference() : cells.get(0));
         rows.add(
             row(
                 kind,
                 cells,
-                KubernetesApi.NAMESPACE,
+                each.namespace(),
                 labels.stream().map(label -> each.labels().getOrDefault(label, "")),
                 each.labelText(",")));
       }

@@ -1,6 +1,5 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
-import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Turn;
 import java.util.List;
@@ -12,7 +11,7 @@ final class Access {
 
   private Access() {}
 
-  static Turn config(List<String> words) {
+  static Turn config(View view, List<String> words) {
     return switch (String.join(" ", words)) {
       case "current-context" -> Turn.print(CONTEXT);
       case "use-context " + CONTEXT -> Turn.print("Switched to context \"" + CONTEXT + "\".");
@@ -21,7 +20,7 @@ final class Access {
               Get.table(
                   List.of(
                       List.of("CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"),
-                      List.of("*", CONTEXT, CONTEXT, "oncall", KubernetesApi.NAMESPACE)),
+                      List.of("*", CONTEXT, CONTEXT, "oncall", view.namespace())),
                   true));
       default -> throw KubectlException.unsupported("kubectl config " + String.join(" ", words));
     };
@@ -34,9 +33,9 @@ final class Access {
     return Turn.print("yes");
   }
 
-  static Turn resources() {
+  static Turn resources(View view) {
     Columns table = new Columns("NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND");
-    for (Kind kind : Kind.values()) {
+    for (Kind kind : view.kinds()) {
       table.add(
           kind.plural(),
           kind.shortName(),

@@ -1,4 +1,4 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Options;
@@ -36,12 +36,15 @@ record Wait(Request request) {
       Resource target, Predicate<Resource> test, boolean isDeletion, long deadlineNanos) {
     Optional<Resource> now =
         request.list(target.kind()).stream()
-            .filter(each -> each.name().equals(target.name()))
+            .filter(
+                each ->
+                    each.name().equals(target.name())
+                        && each.namespace().equals(target.namespace()))
             .findFirst();
-    String created = "metadata.creationTimestamp";
+    String identity = "{.metadata.creationTimestamp}{.metadata.uid}";
     boolean isMet =
         isDeletion
-            ? now.filter(each -> each.text(created).equals(target.text(created))).isEmpty()
+            ? now.filter(each -> each.render(identity).equals(target.render(identity))).isEmpty()
             : now.filter(test).isPresent();
     return isMet
         ? Turn.print(target.reference() + " condition met")

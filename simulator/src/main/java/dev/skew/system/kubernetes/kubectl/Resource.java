@@ -1,7 +1,9 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
+import dev.skew.system.kubernetes.api.Trees;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -14,6 +16,8 @@ import java.util.stream.Stream;
  * @param cells its row in {@code kubectl get -o wide}
  */
 record Resource(Kind kind, String name, Map<String, Object> body, List<String> cells) {
+
+  static final String NONE = "<none>";
 
   /** A map of alternating keys and values. Empty maps, lists and optionals are left out. */
   static Map<String, Object> map(Object... pairs) {
@@ -64,6 +68,18 @@ record Resource(Kind kind, String name, Map<String, Object> body, List<String> c
     return JsonPath.render(template, body);
   }
 
+  /** Empty for a kind that has none. */
+  String namespace() {
+    return Objects.toString(Trees.get(body, "metadata", "namespace"), "");
+  }
+
+  /** The names of the containers of a pod. */
+  List<String> containers() {
+    return JsonPath.select(".spec.containers[*].name", body).stream()
+        .map(Object::toString)
+        .toList();
+  }
+
   Map<String, String> labels() {
     Map<String, String> labels = new TreeMap<>();
     for (Object found : JsonPath.select(".metadata.labels", body)) {
@@ -75,7 +91,7 @@ record Resource(Kind kind, String name, Map<String, Object> body, List<String> c
 
   String labelText(String separator) {
     return labels().isEmpty()
-        ? "<none>"
+        ? NONE
         : labels().entrySet().stream().map(Object::toString).collect(Collectors.joining(separator));
   }
 

@@ -1,4 +1,4 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,20 +1,12 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.log.LogRecord;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.world.host.HostEvent;
-import dev.skew.world.host.TicketEvent;
-import dev.skew.world.node.ChronydLogged;
-import dev.skew.world.node.ClockStepped;
-import dev.skew.world.node.NodeHandle;
-import dev.skew.world.node.NtpdLogged;
-import dev.skew.world.node.UnitFailed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -31,6 +23,8 @@ record Logs(Request request) {
           .flags("-p --previous", "--timestamps", "--prefix", "--all-containers", "-f --follow")
           .unsupported("--limit-bytes --all-pods");
 
+  private record Output(Resource pod, String container, ContainerLog log) {}
+
   Turn run(String name) {
     Arguments args = request.args();
     String tail = args.value("--tail", args.has("-l") ? "10" : "-1");
@@ -43,12 +37,17 @@ record Logs(Request request) {
       return request.nothingFound();
     }
     int lines = tail.equals("-1") ? Integer.MAX_VALUE : Integer.parseInt(tail);
-    Turn printed = Request.each(pods, pod -> print(pod, sinceNanos, lines));
+    Turn printed =
+        Request.each(
+            pods,
+            pod -> Request.each(outputs(pod).toList(), each -> print(each, sinceNanos, lines)));
     long deadlineNanos = request.nowNanos() + Request.MAX_WATCH.toNanos();
     return printed.andThen(
         answer ->
             args.has("-f") && answer.exitCode() == 0
-                ? new Turn.Output(answer, () -> follow(pods, deadlineNanos))
+                ? new Turn.Output(
+                    answer,
+                    () -> follow(pods.stream().flatMap(this::outputs).toList(), deadlineNanos))
                 : Turn.done(answer));
   }
 
@@ -71,13 +70,24 @@ record Logs(Request request) {
     return request.hosts().premises().dateNanos(null);
   }
 
-  private Turn print(Resource pod, long sinceNanos, int tail) {
-    request.checkContainer(pod);
+  private Stream<Output> outputs(Resource pod) {
+    List<String> names =
+        request.args().has("--all-containers") && !request.args().has("-c")
+            ? pod.containers()
+            : List.of(request.container(pod));
+    return names.stream().map(name -> new Output(pod, name, request.view().log(pod, name)));
+  }
+
+  private Turn print(Output output, long sinceNanos, int tail) {
+    Resource pod = output.pod();
     List<LogRecord> lines =
-        container(pod).stream().filter(each -> each.ingestedNanos() >= sinceNanos).toList();
+        output.log().ofRun(request.args().has("-p")).stream()
+            .filter(each -> each.ingestedNanos() >= sinceNanos)
+            .toList();
     long dropped = request.hosts().premises().droppedLogLines(pod.name());
     String hints =
-        (request.isPowered(pod)
+        (request.args().has("--all-containers") ? "" : request.containerHint(pod))
+            + (output.log().isReachable()
                 ? ""
                 : "hint: the kubelet does not answer; these lines are from the log pipeline\n")
             + (dropped == 0
@@ -87,63 +97,34 @@ record Logs(Request request) {
                     + (dropped == 1 ? " older line of this pod is" : " older lines of this pod are")
                     + " no longer retained\n");
     return Turn.done(
-        ShellAnswer.of(text(pod, lines.subList(Math.max(0, lines.size() - tail), lines.size())))
+        ShellAnswer.of(text(output, lines.subList(Math.max(0, lines.size() - tail), lines.size())))
             .withHints(hints));
   }
 
-  /** The lines of the latest container, or with {@code --previous} of the latest that has ended. */
-  private List<LogRecord> container(Resource pod) {
-    List<LogRecord> lines = lines(pod);
-    int latest = lastStart(lines);
-    NodeHandle server = request.machine(pod).handle();
-    if (!request.args().has("-p") || server == null || server.isDown()) {
-      return lines.subList(latest, lines.size());
-    }
-    if (server.life() == 0) {
-      throw new KubectlException(
-          "Error from server (BadRequest): previous terminated container \"%s\" in pod \"%s\" not found"
-              .formatted(request.machine(pod).role(), pod.name()));
-    }
-    return lines.subList(lastStart(lines.subList(0, latest)), latest);
-  }
-
-  private static int lastStart(List<LogRecord> lines) {
-    int at = lines.size() - 1;
-    while (at > 0 && !lines.get(at).line().kind().equals("process-starting")) {
-      at--;
-    }
-    return Math.max(0, at);
-  }
-
-  private List<LogRecord> lines(Resource pod) {
-    return request.hosts().premises().log().stream()
-        .filter(each -> each.node().equals(pod.name()) && !isMachineEvent(each.line().event()))
-        .toList();
-  }
-
-  private Turn follow(List<Resource> pods, long deadlineNanos) {
+  private Turn follow(List<Output> outputs, long deadlineNanos) {
     long shownNanos = date();
     return request.poll(
         deadlineNanos,
         "hint: following ends after 5 minutes",
         () -> {
           StringBuilder text = new StringBuilder();
-          for (Resource pod : pods) {
+          for (Output output : outputs) {
             Stream<LogRecord> added =
-                lines(pod).stream().filter(each -> each.ingestedNanos() > shownNanos);
-            text.append(text(pod, added.toList()));
+                output.log().all().stream().filter(each -> each.ingestedNanos() > shownNanos);
+            text.append(text(output, added.toList()));
           }
-          boolean isRunning = pods.stream().anyMatch(pod -> request.machine(pod).process() != null);
+          boolean isRunning = outputs.stream().anyMatch(each -> each.log().isRunning());
           return isRunning
-              ? new Turn.Output(ShellAnswer.of(text.toString()), () -> follow(pods, deadlineNanos))
+              ? new Turn.Output(
+                  ShellAnswer.of(text.toString()), () -> follow(outputs, deadlineNanos))
               : Turn.print(text.toString());
         });
   }
 
-  private String text(Resource pod, List<LogRecord> lines) {
+  private String text(Output output, List<LogRecord> lines) {
     String prefix =
         request.args().has("--prefix")
-            ? "[" + pod.reference() + "/" + request.machine(pod).role() + "] "
+            ? "[" + output.pod().reference() + "/" + output.container() + "] "
             : "";
     StringBuilder out = new StringBuilder();
     for (LogRecord each : lines) {
@@ -160,17 +141,5 @@ record Logs(Request request) {
                   each.line().fields()));
     }
     return out.toString();
-  }
-
-  private static boolean isMachineEvent(TraceEvent event) {
-    if (event instanceof HostEvent.Exhausted exhausted) {
-      return exhausted.resource() != HostEvent.Resource.SERVER_FILES; // the server logs that one
-    }
-    return event instanceof ClockStepped
-        || event instanceof NtpdLogged
-        || event instanceof ChronydLogged
-        || event instanceof HostEvent
-        || event instanceof UnitFailed
-        || event instanceof TicketEvent;
   }
 }

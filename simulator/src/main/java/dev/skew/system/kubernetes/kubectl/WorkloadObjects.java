@@ -1,12 +1,13 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
-import static dev.skew.rehearse.shell.kubectl.ApiObjects.NAME_LABEL;
-import static dev.skew.rehearse.shell.kubectl.ApiObjects.NONE;
-import static dev.skew.rehearse.shell.kubectl.Resource.map;
+import static dev.skew.system.kubernetes.kubectl.MachineObjects.NAME_LABEL;
+import static dev.skew.system.kubernetes.kubectl.Resource.NONE;
+import static dev.skew.system.kubernetes.kubectl.Resource.map;
 
 import dev.skew.rehearse.monitor.KubePod;
 import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.world.host.HostSpec;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The objects that follow from the workloads: services, replica sets and volumes. */
-record WorkloadObjects(Hosts hosts, ApiObjects objects) {
+record WorkloadObjects(Hosts hosts, MachineObjects objects) {
 
   /** The number of addresses that kubectl lists in a table. */
   private static final int SHOWN_ADDRESSES = 3;
@@ -29,7 +30,13 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
         .set("spec.type", "ClusterIP")
         .set("spec.clusterIP", "None")
         .set("spec.selector", map(NAME_LABEL, owner.name()))
-        .row("ClusterIP", "None", NONE, NONE, objects.age(0), NAME_LABEL + "=" + owner.name());
+        .row(
+            "ClusterIP",
+            "None",
+            NONE,
+            NONE,
+            objects.times().age(0),
+            NAME_LABEL + "=" + owner.name());
   }
 
   Stream<Resource> endpoints() {
@@ -52,7 +59,7 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
     return ownedBy(workload, Kind.ENDPOINTS, workload.name(), 0)
         .set("subsets", pods.isEmpty() ? List.of() : List.of(subset))
         .row(ready.isEmpty() ? NONE : shown + (more > 0 ? " + " + more + " more..." : ""))
-        .row(objects.age(0));
+        .row(objects.times().age(0));
   }
 
   private static List<Map<String, Object>> addresses(List<KubePod> pods) {
@@ -103,12 +110,12 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
         WorkloadProvider.of(pod.container()).isVolumeTerminating(hosts, pod.id());
     return objects
         .resource(Kind.CLAIM, name, 0)
-        .set("metadata.labels", ApiObjects.labels(pod.container(), pod.owner()))
+        .set("metadata.labels", MachineObjects.labels(pod.container(), pod.owner()))
         .set("spec", map("accessModes", List.of("ReadWriteOnce"), "volumeName", volumeName(pod)))
         .set("status.phase", "Bound")
         .set("status.capacity.storage", capacity(pod))
         .row(name, isTerminating ? "Terminating" : "Bound", volumeName(pod), capacity(pod))
-        .row("RWO", objects.age(0), "Filesystem");
+        .row("RWO", objects.times().age(0), "Filesystem");
   }
 
   Stream<Resource> volumes() {
@@ -126,7 +133,7 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
         .set("spec.local.path", path)
         .set("status.phase", "Bound")
         .row(volumeName(pod), capacity(pod), "RWO", "Bound", KubernetesApi.NAMESPACE + "/" + claim)
-        .row(objects.age(0), "Filesystem");
+        .row(objects.times().age(0), "Filesystem");
   }
 
   private static String volumeName(KubePod pod) {
@@ -154,7 +161,7 @@ record WorkloadObjects(Hosts hosts, ApiObjects objects) {
   private Resource ownedBy(Workload owner, Kind kind, String name, long createdNanos) {
     return objects
         .resource(kind, name, createdNanos)
-        .set("metadata.labels", ApiObjects.labels(owner.container(), owner.name()))
+        .set("metadata.labels", MachineObjects.labels(owner.container(), owner.name()))
         .row(name);
   }
 }

@@ -1,4 +1,4 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.rehearse.monitor.AddedClients;
 import dev.skew.rehearse.monitor.KubePod;
@@ -6,6 +6,8 @@ import dev.skew.rehearse.monitor.KubeWorkload;
 import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.kubectl.PodTemplate;
+import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.world.version.Version;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,46 +1,29 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.rehearse.monitor.KubernetesApi;
-import dev.skew.rehearse.shell.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code kubectl describe}. */
-record Describe(Request request) {
+/** The text of {@code kubectl describe} for machines that appear as pods. */
+record MachineDescriptions(Request request) {
 
-  Turn run(List<String> words) {
-    List<Resource> found = find(words);
-    return found.isEmpty()
-        ? request.nothingFound()
-        : Turn.print(found.stream().map(this::text).collect(Collectors.joining("\n\n")));
-  }
-
-  /** A name that matches no object is taken as a prefix. */
-  private List<Resource> find(List<String> words) {
-    Request.Found exact = request.find(words);
-    if (exact.isSingle() && exact.resources().isEmpty()) {
-      String[] name = String.join("/", words).split("/", 2);
-      List<Resource> prefixed =
-          request.list(Kind.named(name[0])).stream()
-              .filter(each -> each.name().startsWith(name[1]))
-              .toList();
-      if (!name[1].isEmpty() && !prefixed.isEmpty()) {
-        return prefixed;
-      }
-    }
-    return exact.all();
-  }
-
-  private String text(Resource resource) {
+  String text(Resource resource) {
     String body =
         switch (resource.kind()) {
           case POD -> pod(resource);
           case NODE -> node(resource);
           case DEPLOYMENT, STATEFUL_SET -> workload(resource);
-          case JOB, CRON_JOB, DAEMON_SET, AUTOSCALER, DISRUPTION_BUDGET, QUOTA -> "";
+          case JOB,
+              CRON_JOB,
+              DAEMON_SET,
+              AUTOSCALER,
+              DISRUPTION_BUDGET,
+              QUOTA,
+              CONFIG_MAP,
+              SECRET ->
+              "";
           case SERVICE ->
               line("Selector", resource.cells().get(6))
                   + line("Type", resource.text("spec.type"))

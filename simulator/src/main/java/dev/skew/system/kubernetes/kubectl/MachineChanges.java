@@ -1,4 +1,4 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
@@ -9,6 +9,7 @@ import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.RunbookAct;
 import dev.skew.world.fault.UnitAct;
@@ -17,15 +18,11 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The commands that change pods, nodes and the number of replicas. */
-record Changes(Request request) {
-
-  static final List<String> COMMANDS =
-      List.of("cordon", "uncordon", "drain", "delete", "patch", "scale");
+/** The commands that change machines as pods and nodes, and the number of replicas. */
+record MachineChanges(Request request, MachineView machines) {
 
   static final Options OPTIONS =
       Request.GLOBAL
@@ -52,21 +49,22 @@ record Changes(Request request) {
     return change(chaos(action).on(node.name()), node.reference() + " " + verb);
   }
 
-  /** The nodes of {@code NAME...} or of the selector. */
-  private List<Resource> nodes(List<String> words) {
-    if (words.isEmpty() && !request.args().has("-l")) {
-      throw KubectlException.error("USAGE: a node name is required, such as etcd-0");
+  Turn run(String command, List<String> words) {
+    if (!request.args().value("--dry-run", "none").equals("none")) {
+      return dryRun(command, words);
     }
-    return request.targets(
-        words.isEmpty()
-            ? List.of("nodes")
-            : words.stream()
-                .map(each -> "nodes/" + each.replaceFirst("^(nodes?|no)/", ""))
-                .toList());
+    return switch (command) {
+      case "cordon" -> cordon(words);
+      case "uncordon" -> uncordon(words);
+      case "drain" -> drain(words);
+      case "delete" -> delete(words);
+      case "patch" -> patch(words);
+      default -> scale(words, request.args().value("--replicas", ""), "scaled");
+    };
   }
 
   /** Checks only that the objects exist, as the client does. */
-  Turn dryRun(String command, List<String> words) {
+  private Turn dryRun(String command, List<String> words) {
     if (!request.args().value("--dry-run", "").matches("|client")
         || command.matches("patch|scale")) {
       throw KubectlException.error(
@@ -74,7 +72,7 @@ record Changes(Request request) {
     }
     boolean deletes = command.equals("delete");
     return Request.each(
-        deletes ? request.targets(words) : nodes(words),
+        deletes ? request.targets(words) : request.nodes(words),
         each ->
             Turn.print(
                 (deletes
@@ -83,43 +81,35 @@ record Changes(Request request) {
                     + " (dry run)"));
   }
 
-  Turn cordon(List<String> words) {
-    return Request.each(nodes(words), node -> setCordon(node, "cordon"));
+  private Turn cordon(List<String> words) {
+    return Request.each(request.nodes(words), node -> setCordon(node, "cordon"));
   }
 
   /** Also brings back the pod that a drain has evicted. */
-  Turn uncordon(List<String> words) {
+  private Turn uncordon(List<String> words) {
     return Request.each(
-        nodes(words),
+        request.nodes(words),
         node -> {
-          Machine machine = request.machine(node);
+          Machine machine = machines.machine(node);
           Optional<String> readmit =
               WorkloadProvider.of(machine.role()).readmitCommand(request.hosts(), machine.id());
-          return then(
+          return Request.then(
               setCordon(node, "uncordon"),
               () -> readmit.map(line -> change(line, "")).orElse(Turn.print("")));
         });
   }
 
   private Turn setCordon(Resource node, String command) {
-    boolean isCordoned = request.hosts().premises().isCordoned(request.machine(node).id());
+    boolean isCordoned = request.hosts().premises().isCordoned(machines.machine(node).id());
     return isCordoned == command.equals("cordon")
         ? Turn.print(node.reference() + " already " + command + "ed")
         : changeCordon(node, !isCordoned, command + "ed");
   }
 
-  /** Runs the second step if the first succeeds. */
-  static Turn then(Turn first, Supplier<Turn> second) {
-    return first.andThen(
-        done ->
-            done.exitCode() != 0
-                ? Turn.done(done)
-                : KubectlException.guard(second).andThen(rest -> Turn.done(done.then(rest))));
-  }
-
-  Turn drain(List<String> words) {
+  private Turn drain(List<String> words) {
     return Request.each(
-        nodes(words), node -> then(setCordon(node, "cordon"), () -> evict(request.machine(node))));
+        request.nodes(words),
+        node -> Request.then(setCordon(node, "cordon"), () -> evict(machines.machine(node))));
   }
 
   private Turn evict(Machine node) {
@@ -134,7 +124,7 @@ record Changes(Request request) {
   }
 
   /** Volumes go first, so that a pod that is deleted with its volume starts without it. */
-  Turn delete(List<String> words) {
+  private Turn delete(List<String> words) {
     List<Resource> targets =
         request.args().has("--ignore-not-found") && words.size() > 1
             ? request.find(words).resources()
@@ -168,19 +158,19 @@ record Changes(Request request) {
    * would still look ready. On a dead machine, there is no new pod.
    */
   private Turn deletePod(Resource pod, String success) {
-    if (!request.isPowered(pod)) {
+    if (!machines.isPowered(pod)) {
       String warning =
           "warning: node %s is unreachable, so the pod is not replaced until the node returns"
               .formatted(pod.name());
       int status = request.args().has("--force") ? 0 : 1;
       return Turn.done(ShellAnswer.of(success).then(ShellAnswer.failure(status, warning)));
     }
-    return then(
+    return Request.then(
         change(chaos(new UnitAct.Restart()).on(pod.name()), success),
         () -> new Turn.Sleep(Duration.ofSeconds(1), () -> Turn.print("")));
   }
 
-  Turn patch(List<String> words) {
+  private Turn patch(List<String> words) {
     String text = request.args().value("-p", "").replaceAll("\\s", "");
     if (text.matches("\\{\"spec\":\\{\"unschedulable\":(true|false|null)}}")) {
       return Request.each(request.targets(words), node -> patchNode(node, text.contains("true")));
@@ -197,7 +187,7 @@ record Changes(Request request) {
     if (node.kind() != Kind.NODE) {
       throw KubectlException.error("only a node has the field spec.unschedulable");
     }
-    return request.hosts().premises().isCordoned(request.machine(node).id()) == isUnschedulable
+    return request.hosts().premises().isCordoned(machines.machine(node).id()) == isUnschedulable
         ? Turn.print(node.reference() + " patched (no change)")
         : changeCordon(node, isUnschedulable, "patched");
   }
@@ -207,7 +197,7 @@ record Changes(Request request) {
    *
    * @param verb for the success message, such as {@code scaled}
    */
-  Turn scale(List<String> words, String replicas, String verb) {
+  private Turn scale(List<String> words, String replicas, String verb) {
     if (!replicas.matches("\\d{1,4}")) {
       throw KubectlException.error(
           replicas.isEmpty()

@@ -1,4 +1,4 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.rehearse.shell.Turn;
 import java.util.function.Supplier;
@@ -22,6 +22,16 @@ final class KubectlException extends RuntimeException {
 
   static KubectlException unsupported(String what) {
     return error(what + " is not supported in the simulation");
+  }
+
+  /** The kubelet at an address does not answer. */
+  static KubectlException unreachable(String ip) {
+    return new KubectlException(
+        "Error from server: error dialing backend: dial tcp " + ip + ":10250: i/o timeout");
+  }
+
+  static KubectlException notRunning(String container) {
+    return error("unable to upgrade connection: container not found (\"" + container + "\")");
   }
 
   /** Runs a step, and prints its failure. */

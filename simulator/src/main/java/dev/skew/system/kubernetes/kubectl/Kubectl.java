@@ -1,33 +1,27 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.kernel.text.Suggestions;
-import dev.skew.observe.table.Machine;
-import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
-import dev.skew.rehearse.shell.Input;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.Tool;
-import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.topology.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** {@code kubectl}, on the machines of the sandbox and what runs on them. */
+/** {@code kubectl}, on a simulated cluster or else on the machines of the sandbox. */
 final class Kubectl implements Tool {
 
-  static final List<String> COMMANDS =
-      List.of(
-          "get events describe top logs exec wait cordon uncordon drain delete patch scale rollout set version config auth api-resources"
-              .split(" "));
-
+  private static final List<String> QUERIES =
+      List.of("get events describe top logs exec wait".split(" "));
+  private static final List<String> ACCESS = List.of("version", "config", "auth", "api-resources");
   private static final String UNSIMULATED =
       "create|expose|run|explain|edit|autoscale|certificate|taint|attach|port-forward|proxy|cp|debug|diff|apply|replace|kustomize|label|annotate|completion|api-versions|plugin";
-
   private static final Options EXEC =
       Request.GLOBAL.values("-c --container").flags("-i --stdin", "-t --tty", "-q --quiet");
 
@@ -51,30 +45,40 @@ final class Kubectl implements Tool {
     if (command.equals("cluster-info")) {
       throw global.error("kubectl cluster-info" + KubectlException.NO_CONTROL_PLANE);
     }
-    if (!COMMANDS.contains(command)) {
+    View view = view(session, restarted);
+    if (!commands(view).contains(command)) {
       throw global.error(
           command.matches(UNSIMULATED)
               ? "kubectl " + command + " is not supported in the simulation; see man kubectl"
               : "unknown command \"%s\" for \"kubectl\"%s"
-                  .formatted(command, Suggestions.hint(command, COMMANDS)));
+                  .formatted(command, Suggestions.hint(command, commands(view))));
     }
     Options.Handler handler =
-        args ->
-            KubectlException.guard(() -> run(command, new Request(session.hosts(), call, args)));
-    return options(command).run(call, handler);
+        args -> KubectlException.guard(() -> run(command, new Request(session, view, call, args)));
+    return options(view, command).run(call, handler);
   }
 
-  static Options options(String command) {
+  /**
+   * @param restarted see {@link MachineRollouts}
+   */
+  static View view(ToolSpec.Session session, Map<NodeId, Integer> restarted) {
+    return new MachineView(session.hosts(), restarted);
+  }
+
+  static List<String> commands(View view) {
+    return Stream.of(QUERIES, view.changes(), ACCESS).flatMap(List::stream).toList();
+  }
+
+  static Options options(View view, String command) {
     return switch (command) {
       case "get", "events" -> Get.OPTIONS;
       case "top" -> Top.OPTIONS;
       case "logs" -> Logs.OPTIONS;
       case "exec" -> EXEC;
       case "wait" -> Wait.OPTIONS;
-      case "rollout", "set" -> Rollouts.OPTIONS;
       case "describe", "config", "auth", "api-resources" -> Request.GLOBAL;
       case "version" -> Request.GLOBAL.flags("--client");
-      default -> Changes.OPTIONS;
+      default -> view.options(command);
     };
   }
 
@@ -85,37 +89,24 @@ final class Kubectl implements Tool {
       throw KubectlException.error(
           "context \"" + context + "\" does not exist; the only one is " + Access.CONTEXT);
     }
-    Changes changes = new Changes(request);
-    if (Changes.COMMANDS.contains(command)
-        && !request.args().value("--dry-run", "none").equals("none")) {
-      return changes.dryRun(command, words);
-    }
+    View view = request.view();
     return switch (command) {
       case "get" -> new Get(request).get(words);
-      case "config" -> Access.config(words);
+      case "config" -> Access.config(view, words);
       case "auth" -> Access.auth(words);
-      case "api-resources" -> Access.resources();
+      case "api-resources" -> Access.resources(view);
       case "events" -> new Get(request).events();
       case "describe" -> new Describe(request).run(words);
       case "top" -> new Top(request).run(words);
       case "logs" -> new Logs(request).run(request.args().operand(1));
       case "exec" -> exec(request);
       case "wait" -> new Wait(request).run(words);
-      case "cordon" -> changes.cordon(words);
-      case "uncordon" -> changes.uncordon(words);
-      case "drain" -> changes.drain(words);
-      case "delete" -> changes.delete(words);
-      case "patch" -> changes.patch(words);
-      case "scale" -> changes.scale(words, request.args().value("--replicas", ""), "scaled");
-      case "rollout" -> new Rollouts(request, restarted).rollout(words);
-      case "set" -> new Rollouts(request, restarted).set(words);
-      default ->
+      case "version" ->
           Turn.print(
               "Client Version: "
-                  + ApiObjects.VERSION
-                  + (request.args().has("--client")
-                      ? ""
-                      : "\nServer Version: " + ApiObjects.VERSION));
+                  + view.version()
+                  + (request.args().has("--client") ? "" : "\nServer Version: " + view.version()));
+      default -> view.change(request, command, words);
     };
   }
 
@@ -126,29 +117,11 @@ final class Kubectl implements Tool {
         request.pods(args.beforeDashes().size() > 1 ? args.operand(1) : "").stream()
             .findFirst()
             .orElseThrow(() -> KubectlException.error("no matching resources found"));
-    Machine pod = request.machine(target);
     List<String> command = args.afterDashes().isEmpty() ? args.operandsFrom(2) : args.afterDashes();
-    request.checkContainer(target);
+    String container = request.container(target);
     if (command.isEmpty()) {
       throw KubectlException.error("you must specify at least one command for the container");
     }
-    if (!request.isPowered(target)) {
-      return Turn.fail(
-          1,
-          "Error from server: error dialing backend: dial tcp "
-              + KubeNode.address(pod.id())
-              + ":10250: i/o timeout");
-    }
-    if (pod.process() == null) {
-      throw KubectlException.error(
-          "unable to upgrade connection: container not found (\"" + pod.role() + "\")");
-    }
-    if (command.get(0).equals("kill")) {
-      return command.get(command.size() - 1).equals("1")
-          ? Changes.change(ToolProvider.of(pod).terminateCommand(pod), "")
-          : Turn.fail(1, "kill: no such process; the container runs only PID 1");
-    }
-    return session.run(
-        request.call(), pod.id(), command, args.has("-i") ? request.call().stdin() : Input.of(""));
+    return request.view().exec(request, target, container, command);
   }
 }

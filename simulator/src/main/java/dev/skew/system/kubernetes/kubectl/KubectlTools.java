@@ -1,10 +1,10 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Toolbox;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
 
 /** The simulated kubectl. */
 public final class KubectlTools implements Toolbox {
@@ -52,16 +52,12 @@ public final class KubectlTools implements Toolbox {
   }
 
   private static List<String> candidates(ToolSpec.Session session, List<String> before) {
+    View view = Kubectl.view(session, Map.of());
     if (before.isEmpty()) {
-      return Kubectl.COMMANDS;
+      return Kubectl.commands(view);
     }
-    List<String> words = new ArrayList<>(Kubectl.options(before.get(0)).names());
-    for (Workload each : Workload.all(session.hosts())) {
-      words.add(each.kind().singular() + "/" + each.name());
-      if (before.stream().anyMatch(word -> word.matches("(.*/)?" + Pattern.quote(each.name())))) {
-        words.addAll(each.environment().keySet());
-      }
-    }
+    List<String> words = new ArrayList<>(Kubectl.options(view, before.get(0)).names());
+    words.addAll(view.candidates(before));
     return words;
   }
 }

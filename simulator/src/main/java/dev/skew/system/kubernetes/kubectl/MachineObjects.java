@@ -1,15 +1,15 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
-import static dev.skew.rehearse.shell.kubectl.Resource.map;
+import static dev.skew.system.kubernetes.kubectl.Resource.NONE;
+import static dev.skew.system.kubernetes.kubectl.Resource.map;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.KubeEvents;
 import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.rehearse.monitor.KubePod;
 import dev.skew.rehearse.monitor.KubeWorkload;
 import dev.skew.rehearse.monitor.KubernetesApi;
-import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,11 +19,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds the current objects of the {@link KubernetesApi}. */
-record ApiObjects(Hosts hosts) {
+record MachineObjects(Hosts hosts, Times times) {
 
   static final String VERSION = "v1.31.4";
-  private static final String SYSTEM = "Debian GNU/Linux 12 (bookworm)";
-  static final String NONE = "<none>";
+  static final String SYSTEM = "Debian GNU/Linux 12 (bookworm)";
   static final String NAME_LABEL = "app.kubernetes.io/name";
 
   /** Sorted by name, except for events, which are sorted by time. */
@@ -38,7 +37,15 @@ record ApiObjects(Hosts hosts) {
                   Workload.all(hosts).stream()
                       .filter(each -> each.role().isEmpty())
                       .map(this::clientPod));
-          case JOB, CRON_JOB, DAEMON_SET, AUTOSCALER, DISRUPTION_BUDGET, QUOTA -> Stream.empty();
+          case JOB,
+              CRON_JOB,
+              DAEMON_SET,
+              AUTOSCALER,
+              DISRUPTION_BUDGET,
+              QUOTA,
+              CONFIG_MAP,
+              SECRET ->
+              Stream.empty();
           case SERVICE -> derived.services();
           case ENDPOINTS -> derived.endpoints();
           case REPLICA_SET -> derived.replicaSets();
@@ -51,7 +58,7 @@ record ApiObjects(Hosts hosts) {
               Stream.of(
                   resource(kind, KubernetesApi.NAMESPACE, 0)
                       .set("status.phase", "Active")
-                      .row(KubernetesApi.NAMESPACE, "Active", age(0)));
+                      .row(KubernetesApi.NAMESPACE, "Active", times.age(0)));
           case EVENT -> api.events().list(hosts.premises().nowNanos()).stream().map(this::event);
         };
     return (kind == Kind.EVENT ? all : all.sorted(Comparator.comparing(Resource::name))).toList();
@@ -62,7 +69,7 @@ record ApiObjects(Hosts hosts) {
     return new Resource(
             kind, name, map("apiVersion", kind.apiVersion(), "kind", kind.title()), List.of())
         .set("metadata.name", name)
-        .set("metadata.creationTimestamp", time(createdNanos))
+        .set("metadata.creationTimestamp", times.time(createdNanos))
         .set("metadata.namespace", namespace(kind));
   }
 
@@ -78,14 +85,14 @@ record ApiObjects(Hosts hosts) {
         .set("metadata.labels", labels(pod.container(), pod.owner()))
         .set(
             "metadata.deletionTimestamp",
-            pod.deletionNanos().stream().mapToObj(this::time).findFirst())
+            pod.deletionNanos().stream().mapToObj(times::time).findFirst())
         .set("spec.nodeName", name)
         .set("spec.restartPolicy", "Always")
         .set("spec.containers", containers(pod.container(), pod.image(), environment))
         .set("status.phase", pod.phase())
         .set("status.podIP", pod.address())
         .set("status.hostIP", KubeNode.address(pod.id()))
-        .set("status.startTime", time(pod.createdNanos()))
+        .set("status.startTime", times.time(pod.createdNanos()))
         .set("status.containerStatuses", List.of(containerStatus(pod)))
         .set(
             "status.conditions",
@@ -94,7 +101,7 @@ record ApiObjects(Hosts hosts) {
                 condition("ContainersReady", pod.isContainerReady()),
                 condition("PodScheduled", true)))
         .row(name, pod.isReady() ? "1/1" : "0/1", podStatus(pod), pod.restarts())
-        .row(age(pod.createdNanos()), pod.address(), name, NONE, NONE);
+        .row(times.age(pod.createdNanos()), pod.address(), name, NONE, NONE);
   }
 
   private Map<String, Object> containerStatus(KubePod pod) {
@@ -104,7 +111,7 @@ record ApiObjects(Hosts hosts) {
         "ready", pod.isContainerReady(),
         "restartCount", pod.restarts(),
         "state", state(pod),
-        "lastState", pod.lastTermination().map(ApiObjects::terminated));
+        "lastState", pod.lastTermination().map(MachineObjects::terminated));
   }
 
   /** The pod of a client program, which runs on no simulated machine. */
@@ -119,7 +126,7 @@ record ApiObjects(Hosts hosts) {
         .set("status.phase", "Running")
         .set("status.containerStatuses", List.of(container))
         .set("status.conditions", List.of(condition("Ready", true)))
-        .row(name, "1/1", "Running", 0, age(owner.createdNanos()), NONE, NONE, NONE, NONE);
+        .row(name, "1/1", "Running", 0, times.age(owner.createdNanos()), NONE, NONE, NONE, NONE);
   }
 
   static Map<String, Object> labels(String container, String owner) {
@@ -153,11 +160,11 @@ record ApiObjects(Hosts hosts) {
             .mapToLong(KubeEvents.Event::atNanos)
             .max()
             .orElse(pod.createdNanos());
-    return pod.termination().map(ApiObjects::terminated).orElseGet(() -> running(started));
+    return pod.termination().map(MachineObjects::terminated).orElseGet(() -> running(started));
   }
 
   private Map<String, Object> running(long startedNanos) {
-    return map("running", map("startedAt", time(startedNanos)));
+    return map("running", map("startedAt", times.time(startedNanos)));
   }
 
   private static Map<String, Object> terminated(KubePod.Termination end) {
@@ -210,7 +217,7 @@ record ApiObjects(Hosts hosts) {
         .set("status.conditions", conditions)
         .set("status.addresses", addresses)
         .set("status.nodeInfo", map("kubeletVersion", VERSION, "osImage", SYSTEM))
-        .row(name, summary, node.role(), age(0), VERSION, address, NONE, SYSTEM);
+        .row(name, summary, node.role(), times.age(0), VERSION, address, NONE, SYSTEM);
   }
 
   private static String reason(KubeNode.Condition condition, KubeNode.Status status) {
@@ -261,7 +268,7 @@ record ApiObjects(Hosts hosts) {
               .row(now.updated(), now.ready());
     }
     return resource.row(
-        age(workload.createdNanos()),
+        times.age(workload.createdNanos()),
         workload.container(),
         workload.image(),
         NAME_LABEL + "=" + name);
@@ -276,35 +283,12 @@ record ApiObjects(Hosts hosts) {
         .set("reason", event.cause().reason())
         .set("message", event.message())
         .set("count", 1)
-        .set("firstTimestamp", time(event.atNanos()))
-        .set("lastTimestamp", time(event.atNanos()))
+        .set("firstTimestamp", times.time(event.atNanos()))
+        .set("lastTimestamp", times.time(event.atNanos()))
         .set("involvedObject.kind", kind.title())
         .set("involvedObject.name", event.name())
         .set("involvedObject.namespace", namespace(kind))
-        .row(age(event.atNanos()), event.cause().type(), event.cause().reason())
+        .row(times.age(event.atNanos()), event.cause().type(), event.cause().reason())
         .row(kind.singular() + "/" + event.name(), event.message(), name);
-  }
-
-  private String time(long virtualNanos) {
-    return Dates.format(
-        hosts.premises().dateNanos(null) - hosts.premises().nowNanos() + virtualNanos, "%FT%TZ");
-  }
-
-  /** As {@code duration.HumanDuration} of Kubernetes writes it. */
-  String age(long createdNanos) {
-    long seconds = (hosts.premises().nowNanos() - createdNanos) / SimTime.SECOND;
-    long minutes = seconds / 60;
-    long hours = minutes / 60;
-    if (minutes < 10) {
-      return seconds < 120
-          ? seconds + "s"
-          : minutes + "m" + (seconds % 60 == 0 ? "" : seconds % 60 + "s");
-    }
-    if (hours < 8) {
-      return minutes < 180
-          ? minutes + "m"
-          : hours + "h" + (minutes % 60 == 0 ? "" : minutes % 60 + "m");
-    }
-    return hours < 48 ? hours + "h" : hours / 24 + "d" + (hours % 24 == 0 ? "" : hours % 24 + "h");
   }
 }

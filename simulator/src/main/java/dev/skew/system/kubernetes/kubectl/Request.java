@@ -1,27 +1,23 @@
-package dev.skew.rehearse.shell.kubectl;
+package dev.skew.system.kubernetes.kubectl;
 
-import dev.skew.observe.table.Machine;
-import dev.skew.rehearse.monitor.KubePod;
-import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.Steps;
+import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.Quantities;
-import dev.skew.world.host.OperatingSystem;
-import dev.skew.world.node.NodeHandle;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One call of kubectl: finds the objects that its arguments name. */
-record Request(Hosts hosts, Call call, Arguments args) {
+record Request(ToolSpec.Session session, View view, Call call, Arguments args) {
 
   /**
    * The objects of a call.
@@ -50,12 +46,23 @@ record Request(Hosts hosts, Call call, Arguments args) {
   /** How long a command that would wait forever runs. */
   static final Duration MAX_WATCH = Duration.ofMinutes(5);
 
+  /** The longest wait that a timeout can ask for. */
+  private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
+
+  Hosts hosts() {
+    return session.hosts();
+  }
+
   String namespace() {
-    return args.value("-n", KubernetesApi.NAMESPACE);
+    return args.value("-n", view.namespace());
+  }
+
+  Kind kind(String typed) {
+    return Kind.named(typed, view.kinds());
   }
 
   long nowNanos() {
-    return hosts.premises().nowNanos();
+    return hosts().premises().nowNanos();
   }
 
   /** Reads {@code TYPE[,TYPE] [NAME...]} or {@code TYPE/NAME...}. */
@@ -63,7 +70,7 @@ record Request(Hosts hosts, Call call, Arguments args) {
     if (words.isEmpty()) {
       throw KubectlException.error(
           "you must specify the type of resource; expected one of "
-              + String.join(", ", Kind.plurals()));
+              + String.join(", ", view.kinds().stream().map(Kind::plural).toList()));
     }
     boolean hasSlashes = words.get(0).contains("/");
     if (words.stream().anyMatch(each -> each.contains("/") != hasSlashes)) {
@@ -73,32 +80,37 @@ record Request(Hosts hosts, Call call, Arguments args) {
     if (hasSlashes) {
       return named(words);
     }
-    String all = "pods,services,deployments,replicasets,statefulsets";
+    String all = "pods,services,deployments,replicasets,statefulsets,hpa,cronjobs,jobs";
     List<String> types = List.of(words.get(0).replaceFirst("^all$", all).split(",", -1));
     if (words.size() > 1) {
       List<String> names = words.subList(1, words.size());
       return named(
           types.stream().flatMap(type -> names.stream().map(name -> type + "/" + name)).toList());
     }
-    Stream<Kind> kinds = types.stream().map(Kind::named).distinct();
+    Stream<Kind> kinds = types.stream().map(this::kind).distinct();
     return new Found(kinds.flatMap(kind -> selected(kind).stream()).toList(), List.of(), false);
   }
 
-  /** The objects to change. A whole type requires a selector or {@code --all}. */
+  /** The objects to change, of which there must be some. */
   List<Resource> targets(List<String> words) {
+    List<Resource> found = findTargets(words).all();
+    if (found.isEmpty()) {
+      throw KubectlException.error("no matching resources found");
+    }
+    return found;
+  }
+
+  /** As {@link #find}, but a whole type requires a selector or {@code --all}. */
+  Found findTargets(List<String> words) {
     if (words.size() == 1
         && !words.get(0).contains("/")
         && !args.has("--all")
         && args.value("-l", "").isBlank()
         && !args.has("--field-selector")) {
-      Kind.named(words.get(0));
+      List.of(words.get(0).replaceFirst("^all$", "pods").split(",", -1)).forEach(this::kind);
       throw KubectlException.error("resource(s) were provided, but no name was specified");
     }
-    List<Resource> found = find(words).all();
-    if (found.isEmpty()) {
-      throw KubectlException.error("no matching resources found");
-    }
-    return found;
+    return find(words);
   }
 
   /**
@@ -107,24 +119,22 @@ record Request(Hosts hosts, Call call, Arguments args) {
   List<Resource> pods(String word) {
     if (word.isEmpty() && !args.has("-l")) {
       throw KubectlException.error(
-          "pod, type/name or --filename must be specified\nhint: kubectl get pods lists the pods; set $POD with POD=etcd-0");
+          "pod, type/name or --filename must be specified\nhint: kubectl get pods lists the pods; set $POD with POD="
+              + view.example(Kind.POD));
     }
     List<Resource> found =
         find(List.of(word.isEmpty() ? "pods" : word.contains("/") ? word : "pods/" + word)).all();
     if (found.isEmpty() || found.get(0).kind() == Kind.POD) {
       return found;
     }
-    KubePod pod =
-        Workload.of(hosts, found.get(0)).pods().stream()
-            .min(Comparator.comparing(each -> !each.isReady()))
-            .orElseThrow(() -> KubectlException.unsupported("a pod of " + word));
-    return list(Kind.POD).stream().filter(each -> each.name().equals(pod.id().name())).toList();
+    return List.of(view.podOf(found.get(0), word));
   }
 
   List<Resource> list(Kind kind) {
-    boolean isVisible =
-        !kind.isNamespaced() || args.has("-A") || namespace().equals(KubernetesApi.NAMESPACE);
-    return isVisible ? new ApiObjects(hosts).list(kind) : List.of();
+    return view.list(kind).stream()
+        .filter(
+            each -> !kind.isNamespaced() || args.has("-A") || each.namespace().equals(namespace()))
+        .toList();
   }
 
   List<Resource> selected(Kind kind) {
@@ -141,10 +151,15 @@ record Request(Hosts hosts, Call call, Arguments args) {
     List<Resource> found = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     for (String reference : references) {
-      Kind kind = Kind.named(reference.substring(0, reference.indexOf('/')));
+      Kind kind = kind(reference.substring(0, reference.indexOf('/')));
       String name = reference.substring(reference.indexOf('/') + 1);
-      list(kind).stream()
-          .filter(each -> each.name().equals(name))
+      List<Resource> matches =
+          list(kind).stream().filter(each -> each.name().equals(name)).toList();
+      if (matches.size() > 1) {
+        throw KubectlException.error(
+            "a resource cannot be retrieved by name across all namespaces");
+      }
+      matches.stream()
           .findFirst()
           .ifPresentOrElse(found::add, () -> missing.add(notFound(kind, name)));
     }
@@ -161,38 +176,33 @@ record Request(Hosts hosts, Call call, Arguments args) {
         .formatted(kind.resource(), name, hint);
   }
 
-  /** The machine of a node or a pod. */
-  Machine machine(Resource resource) {
-    return hosts
-        .named(resource.name())
-        .orElseThrow(
-            () ->
-                KubectlException.error(
-                    "only get and describe are supported for "
-                        + resource.reference()
-                        + "; to stop it, scale its deployment to 0"));
-  }
-
-  OperatingSystem host(Resource resource) {
-    return hosts.premises().operatingSystem(machine(resource).id());
-  }
-
   /** The answer of a command that selects nothing. */
   Turn nothingFound() {
     return Turn.fail(0, "No resources found in " + namespace() + " namespace.");
   }
 
-  boolean isPowered(Resource resource) {
-    NodeHandle handle = machine(resource).handle();
-    return handle != null && handle.isPowered();
-  }
-
-  /** Checks {@code -c}, which must name the only container. */
-  void checkContainer(Resource pod) {
-    String name = args.value("-c", machine(pod).role());
-    if (!name.equals(machine(pod).role())) {
+  /** The container of a pod that {@code -c} names, or else the first. */
+  String container(Resource pod) {
+    String name = args.value("-c", pod.containers().get(0));
+    if (!pod.containers().contains(name)) {
       throw KubectlException.error("container " + name + " is not valid for pod " + pod.name());
     }
+    return name;
+  }
+
+  /** Tells which of several containers was chosen; empty if there was no choice. */
+  String containerHint(Resource pod) {
+    return pod.containers().size() == 1 || args.has("-c")
+        ? ""
+        : "Defaulted container \"%s\" out of: %s\n"
+            .formatted(container(pod), String.join(", ", pod.containers()));
+  }
+
+  /** The end of a wait under {@code --timeout}, where zero stands for no limit. */
+  long deadlineNanos(Duration unlimited) {
+    Duration timeout = duration("--timeout", Duration.ZERO);
+    return nowNanos()
+        + (timeout.isZero() ? unlimited : Collections.min(List.of(timeout, MAX_TIMEOUT))).toNanos();
   }
 
   Duration duration(String option, Duration fallback) {
@@ -215,5 +225,33 @@ record Request(Hosts hosts, Call call, Arguments args) {
     return nowNanos() >= deadlineNanos
         ? Turn.fail(1, timeoutError)
         : new Turn.Sleep(Duration.ofSeconds(1), () -> KubectlException.guard(again));
+  }
+
+  /** Runs the second step if the first succeeds. */
+  static Turn then(Turn first, Supplier<Turn> second) {
+    return first.andThen(
+        done ->
+            done.exitCode() != 0
+                ? Turn.done(done)
+                : KubectlException.guard(second).andThen(rest -> Turn.done(done.then(rest))));
+  }
+
+  /** The nodes of {@code NAME...} or of the selector. */
+  List<Resource> nodes(List<String> words) {
+    if (words.isEmpty() && !args.has("-l")) {
+      throw KubectlException.error(
+          "USAGE: a node name is required, such as " + view.example(Kind.NODE));
+    }
+    return targets(
+        words.isEmpty()
+            ? List.of("nodes")
+            : words.stream()
+                .map(each -> "nodes/" + each.replaceFirst("^(nodes?|no)/", ""))
+                .toList());
+  }
+
+  /** Whether an operand sets or removes something, rather than naming an object. */
+  static boolean isAssignment(String word) {
+    return word.contains("=") || word.endsWith("-");
   }
 }

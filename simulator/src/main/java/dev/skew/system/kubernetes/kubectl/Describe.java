@@ -1,0 +1,35 @@
+package dev.skew.system.kubernetes.kubectl;
+
+import dev.skew.rehearse.shell.Turn;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** {@code kubectl describe}. */
+record Describe(Request request) {
+
+  Turn run(List<String> words) {
+    List<Resource> found = find(words);
+    return found.isEmpty()
+        ? request.nothingFound()
+        : Turn.print(
+            found.stream()
+                .map(each -> request.view().describe(request, each))
+                .collect(Collectors.joining("\n\n")));
+  }
+
+  /** A name that matches no object is taken as a prefix. */
+  private List<Resource> find(List<String> words) {
+    Request.Found exact = request.find(words);
+    if (exact.isSingle() && exact.resources().isEmpty()) {
+      String[] name = String.join("/", words).split("/", 2);
+      List<Resource> prefixed =
+          request.list(request.kind(name[0])).stream()
+              .filter(each -> each.name().startsWith(name[1]))
+              .toList();
+      if (!name[1].isEmpty() && !prefixed.isEmpty()) {
+        return prefixed;
+      }
+    }
+    return exact.all();
+  }
+}

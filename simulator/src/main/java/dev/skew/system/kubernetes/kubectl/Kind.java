@@ -1,0 +1,143 @@
+package dev.skew.system.kubernetes.kubectl;
+
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.system.kubernetes.api.ObjectKind;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The resource types, with their names and the columns of {@code kubectl get}. */
+enum Kind {
+  POD(ObjectKind.POD, "NAME,READY,STATUS,RESTARTS,AGE|IP,NODE,NOMINATED NODE,READINESS GATES"),
+  NODE(
+      ObjectKind.NODE,
+      "NAME,STATUS,ROLES,AGE,VERSION|INTERNAL-IP,EXTERNAL-IP,OS-IMAGE,KERNEL-VERSION,CONTAINER-RUNTIME"),
+  DEPLOYMENT(
+      ObjectKind.DEPLOYMENT, "NAME,READY,UP-TO-DATE,AVAILABLE,AGE|CONTAINERS,IMAGES,SELECTOR"),
+  STATEFUL_SET(ObjectKind.STATEFUL_SET, "NAME,READY,AGE|CONTAINERS,IMAGES"),
+  CLAIM(
+      ObjectKind.CLAIM,
+      "NAME,STATUS,VOLUME,CAPACITY,ACCESS MODES,STORAGECLASS,VOLUMEATTRIBUTESCLASS,AGE|VOLUMEMODE"),
+  VOLUME(
+      "PersistentVolume",
+      "v1",
+      "pv",
+      "NAME,CAPACITY,ACCESS MODES,RECLAIM POLICY,STATUS,CLAIM,STORAGECLASS,VOLUMEATTRIBUTESCLASS,REASON,AGE|VOLUMEMODE"),
+  REPLICA_SET(ObjectKind.REPLICA_SET, "NAME,DESIRED,CURRENT,READY,AGE|CONTAINERS,IMAGES,SELECTOR"),
+  SERVICE(ObjectKind.SERVICE, "NAME,TYPE,CLUSTER-IP,EXTERNAL-IP,PORT(S),AGE|SELECTOR"),
+  ENDPOINTS("Endpoints", "v1", "ep", "NAME,ENDPOINTS,AGE"),
+  DISRUPTION_BUDGET(
+      ObjectKind.DISRUPTION_BUDGET, "NAME,MIN AVAILABLE,MAX UNAVAILABLE,ALLOWED DISRUPTIONS,AGE"),
+  QUOTA(ObjectKind.QUOTA, "NAME,REQUEST,LIMIT,AGE"),
+  NAMESPACE(ObjectKind.NAMESPACE, "NAME,STATUS,AGE"),
+  EVENT("Event", "v1", "ev", "LAST SEEN,TYPE,REASON,OBJECT,MESSAGE|SOURCE,FIRST SEEN,COUNT,NAME"),
+  JOB(ObjectKind.JOB, "NAME,STATUS,COMPLETIONS,DURATION,AGE|CONTAINERS,IMAGES,SELECTOR"),
+  CRON_JOB(
+      ObjectKind.CRON_JOB,
+      "NAME,SCHEDULE,TIMEZONE,SUSPEND,ACTIVE,LAST SCHEDULE,AGE|CONTAINERS,IMAGES,SELECTOR"),
+  DAEMON_SET("DaemonSet", "apps/v1", "ds", "NAME"),
+  AUTOSCALER(ObjectKind.AUTOSCALER, "NAME,REFERENCE,TARGETS,MINPODS,MAXPODS,REPLICAS,AGE"),
+  CONFIG_MAP(ObjectKind.CONFIG_MAP, "NAME,DATA,AGE"),
+  SECRET(ObjectKind.SECRET, "NAME,TYPE,DATA,AGE");
+
+  private static final String UNSIMULATED =
+      "(configmap|cm|secret|endpointslice|ingress(e)?|ing|storageclass(e)?|sc|serviceaccount|sa|networkpolic(y|ie)|netpol|lease|crd|controllerrevision)s?";
+
+  private final String title;
+  private final String apiVersion;
+  private final String shortName;
+  private final String columns;
+
+  Kind(ObjectKind stored, String columns) {
+    this(stored.title(), stored.apiVersion(), stored.shortName(), columns);
+  }
+
+  Kind(String title, String apiVersion, String shortName, String columns) {
+    this.title = title;
+    this.apiVersion = apiVersion;
+    this.shortName = shortName;
+    this.columns = columns;
+  }
+
+  static Kind of(ObjectKind stored) {
+    return valueOf(stored.name());
+  }
+
+  static Kind named(String typed, List<Kind> known) {
+    String name =
+        ObjectKind.named(typed)
+            .map(ObjectKind::singular)
+            .orElse(typed.toLowerCase(Locale.ROOT).replaceFirst("\\.(v1\\.)?apps$", ""));
+    for (Kind kind : known) {
+      if (!name.isEmpty()
+          && List.of(kind.singular(), kind.plural(), kind.shortName).contains(name)) {
+        return kind;
+      }
+    }
+    if (name.matches("cs|componentstatus(es)?")) {
+      throw KubectlException.error(
+          "the resource type \"" + typed + "\"" + KubectlException.NO_CONTROL_PLANE);
+    }
+    if (name.matches(UNSIMULATED)) {
+      throw KubectlException.unsupported("the resource type \"" + typed + "\"");
+    }
+    throw KubectlException.error(
+        "the server doesn't have a resource type \""
+            + typed
+            + "\""
+            + Suggestions.hint(name, known.stream().map(Kind::plural).toList()));
+  }
+
+  /** Empty if its objects are derived from others. */
+  Optional<ObjectKind> stored() {
+    return ObjectKind.titled(title);
+  }
+
+  String title() {
+    return title;
+  }
+
+  /** Empty if it has none. */
+  String shortName() {
+    return shortName;
+  }
+
+  String singular() {
+    return title.toLowerCase(Locale.ROOT);
+  }
+
+  String plural() {
+    return this == ENDPOINTS ? singular() : singular() + "s";
+  }
+
+  /** As in {@code deployment.apps/web}. */
+  String qualified() {
+    return singular() + group();
+  }
+
+  /** As in the errors of the API server. */
+  String resource() {
+    return plural() + group();
+  }
+
+  private String group() {
+    return apiVersion.contains("/") ? "." + apiVersion.substring(0, apiVersion.indexOf('/')) : "";
+  }
+
+  String apiVersion() {
+    return apiVersion;
+  }
+
+  boolean isNamespaced() {
+    return this != NODE && this != NAMESPACE && this != VOLUME;
+  }
+
+  boolean isWorkload() {
+    return this == DEPLOYMENT || this == STATEFUL_SET;
+  }
+
+  /** The titles, separated by commas. Those after a bar are only in {@code -o wide}. */
+  String columns() {
+    return columns;
+  }
+}

@@ -1,0 +1,46 @@
+package dev.skew.system.kubernetes.kubectl;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.Premises;
+import dev.skew.rehearse.shell.Dates;
+
+/** Formats virtual times as kubectl does. */
+record Times(Premises premises) {
+
+  /** In nanoseconds since the Unix epoch. */
+  long date(long virtualNanos) {
+    return premises.dateNanos(null) - premises.nowNanos() + virtualNanos;
+  }
+
+  /** As in objects. */
+  String time(long virtualNanos) {
+    return Dates.format(date(virtualNanos), "%FT%TZ");
+  }
+
+  /** As in descriptions. */
+  String longTime(long virtualNanos) {
+    return Dates.format(date(virtualNanos), "%a, %d %b %Y %T +0000");
+  }
+
+  String age(long createdNanos) {
+    return duration(premises.nowNanos() - createdNanos);
+  }
+
+  /** As {@code duration.HumanDuration} of Kubernetes writes it. */
+  static String duration(long nanos) {
+    long seconds = nanos / SimTime.SECOND;
+    long minutes = seconds / 60;
+    long hours = minutes / 60;
+    if (minutes < 10) {
+      return seconds < 120 ? seconds + "s" : minutes + "m" + rest(seconds % 60, "s");
+    }
+    if (hours < 8) {
+      return minutes < 180 ? minutes + "m" : hours + "h" + rest(minutes % 60, "m");
+    }
+    return hours < 48 ? hours + "h" : hours / 24 + "d" + rest(hours < 8 * 24 ? hours % 24 : 0, "h");
+  }
+
+  private static String rest(long amount, String unit) {
+    return amount == 0 ? "" : amount + unit;
+  }
+}

@@ -1,0 +1,59 @@
+package dev.skew.system.kubernetes.kubectl;
+
+import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.kubernetes.api.Resources;
+import java.util.List;
+import java.util.Map;
+
+/** What kubectl operates on: the source of its objects, and the commands that change them. */
+interface View {
+
+  String version();
+
+  /** The namespace of the context. */
+  String namespace();
+
+  List<Kind> kinds();
+
+  /** The objects of all namespaces, in the order of the API server. */
+  List<Resource> list(Kind kind);
+
+  /** A name for hints. */
+  String example(Kind kind);
+
+  /** In the format of {@link Kind#columns}. */
+  String columns(Kind kind);
+
+  Yaml yaml();
+
+  /** Advice if an output format names a field that real objects have and these lack. */
+  String fieldHint(String format, List<Resource> resources);
+
+  String describe(Request request, Resource resource);
+
+  /**
+   * The pod that stands for a workload in {@code logs} and {@code exec}.
+   *
+   * @param typed the name of the workload in the command
+   */
+  Resource podOf(Resource workload, String typed);
+
+  ContainerLog log(Resource pod, String container);
+
+  /** The usage of each running container during the last second, by name. */
+  Map<String, Resources> usage(Resource pod);
+
+  Turn exec(Request request, Resource pod, String container, List<String> command);
+
+  /** The commands that change something. */
+  List<String> changes();
+
+  /** The options of one of them. */
+  Options options(String command);
+
+  Turn change(Request request, String command, List<String> words);
+
+  /** The names that can follow the words of a command. */
+  List<String> candidates(List<String> before);
+}
