@@ -24,7 +24,10 @@ import dev.skew.world.node.TimeDaemon;
 import dev.skew.world.topology.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +81,7 @@ public final class ClusterClocks {
   private final Trace trace;
   private final WallTime wallTime;
   private final List<Entry> entries = new ArrayList<>();
+  private final Map<NodeId, NodeClock> shared = new HashMap<>(); // never iterated
   private final TimeSources sources = new TimeSources();
   private long lastLeapNanos = -1;
 
@@ -119,7 +123,14 @@ public final class ClusterClocks {
   }
 
   public NodeClock of(NodeId node) {
-    return entries.get(node.index()).clock;
+    return node.index() < entries.size()
+        ? entries.get(node.index()).clock
+        : Objects.requireNonNull(shared.get(node));
+  }
+
+  /** Gives an address on a machine that machine's clock. */
+  public void share(NodeId guest, NodeId machine) {
+    shared.put(guest, of(machine));
   }
 
   /** The reference time. */

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -84,7 +86,7 @@ final class ClusterInspector {
   }
 
   private boolean isDeployed(WorkloadTarget target) {
-    return !cluster.withRole(target.role()).isEmpty();
+    return Placed.hasServers(target.role(), Names.of(cluster.scenario()));
   }
 
   /** Clients are always in service. */

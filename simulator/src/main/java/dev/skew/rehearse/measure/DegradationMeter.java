@@ -61,15 +61,9 @@ final class DegradationMeter implements Meter.OfCompletions {
   /** Nodes of one role serve one target. */
   static ToIntFunction<NodeId> byRole(Cluster cluster) {
     Map<String, Integer> roles = new TreeMap<>();
-    int[] targets = new int[cluster.members().size()];
-    cluster
-        .members()
-        .forEach(
-            member -> {
-              int next = roles.size();
-              targets[member.id().index()] = roles.computeIfAbsent(member.role(), role -> next);
-            });
-    return node -> targets[node.index()];
+    cluster.members().forEach(member -> roles.putIfAbsent(member.role(), roles.size()));
+    cluster.deployments().forEach(each -> roles.putIfAbsent(each.system().name(), roles.size()));
+    return node -> roles.getOrDefault(cluster.roleOf(node), 0);
   }
 
   @Override

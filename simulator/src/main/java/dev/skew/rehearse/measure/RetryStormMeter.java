@@ -2,6 +2,7 @@ package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Guests;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
@@ -24,9 +25,11 @@ final class RetryStormMeter {
   private final long[] completed = new long[WINDOW_SECONDS];
   private final long[] succeeded = new long[WINDOW_SECONDS];
   private final RecoveryTime recovery = new RecoveryTime();
+  private final Guests guests;
   private int samples;
 
   RetryStormMeter(Cluster cluster) {
+    guests = cluster.guests();
     cluster.deployments().stream()
         .filter(each -> each.system().runsServices())
         .flatMap(each -> each.entryPoints().stream())
@@ -40,7 +43,7 @@ final class RetryStormMeter {
   }
 
   void onCompleted(Invocation invocation, Completion completion) {
-    if (entryNodes.get(invocation.node().index())) {
+    if (guests.contains(invocation.node()) || entryNodes.get(invocation.node().index())) {
       int slot = slot(completion.atNanos());
       completed[slot]++;
       succeeded[slot] += completion.outcome() == Outcome.OK ? 1 : 0;

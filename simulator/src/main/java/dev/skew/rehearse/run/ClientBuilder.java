@@ -77,7 +77,9 @@ final class ClientBuilder {
                     cluster.queue(),
                     () -> host.client(slot)),
             system.endpoints(
-                node, new ConfiguredEndpoints(cluster, system.entryPoints(workload), node)),
+                workload,
+                node,
+                new ConfiguredEndpoints(cluster, system.entryPoints(workload), node)),
             counters);
     ActorRef<ClientActor.Command> client =
         cluster.actors().spawn(ClientActor.create(setup, cluster.actors()), "client-" + name);

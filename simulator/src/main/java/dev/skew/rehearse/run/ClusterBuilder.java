@@ -65,6 +65,7 @@ final class ClusterBuilder {
       system.connect();
     }
     installOperatingSystems();
+    systems.forEach(Deployment::prepare);
     return cluster;
   }
 

@@ -181,12 +181,29 @@ final class TopologyTable {
           .place()
           .later(
               names -> {
-                for (String service : system.services(names)) {
-                  if (names.certain() && !named.isEmpty() && !named.contains(service)) {
+                List<String> placed =
+                    Placed.ofRole(system.name(), names).stream().map(Placed::program).toList();
+                boolean hasInstances = !named.isEmpty() || !placed.isEmpty();
+                for (String service :
+                    names.certain() && Placed.areKnown(names)
+                        ? system.services(names)
+                        : List.<String>of()) {
+                  if (named.contains(service) && placed.contains(service)) {
                     values.reject(
                         GROUPS,
-                        "has no instances of %s; add { role: %s, service: %s }"
-                            .formatted(service, system.name(), service));
+                        "has machines for %s, which also runs as a workload; remove one of them"
+                            .formatted(service));
+                  } else if (hasInstances
+                      && !named.contains(service)
+                      && !placed.contains(service)) {
+                    values.reject(
+                        GROUPS,
+                        "has no instances of %s; add { role: %s, service: %s }%s"
+                            .formatted(
+                                service,
+                                system.name(),
+                                service,
+                                placed.isEmpty() ? "" : ", or a workload with its image"));
                   }
                 }
               });

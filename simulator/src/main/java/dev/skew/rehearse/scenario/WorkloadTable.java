@@ -395,7 +395,7 @@ final class WorkloadTable {
         .later(
             names -> {
               String role = values.get(TARGET).role();
-              if (names.certain() && names.withRole(role).isEmpty()) {
+              if (names.certain() && !Placed.hasServers(role, names) && Placed.areKnown(names)) {
                 values.reject(
                     TARGET, "requires nodes of role " + role + "; add them to topology.nodes");
               }

@@ -66,6 +66,7 @@ public final class Cluster {
   private final List<FaultTargets.Member> members;
   private final TreeMap<NodeId, Host> hosts = new TreeMap<>();
   private final NodeHandle[] handles;
+  private final Guests guests;
   private final TreeMap<NodeId, OperatingSystem> operatingSystems = new TreeMap<>();
   private final Deployments deployments = new Deployments();
   private final ClientRegistry clients = new ClientRegistry();
@@ -90,6 +91,7 @@ public final class Cluster {
     this.machines = new MachineProfiles(scenario.machinery().nodes(), seed);
     this.members = scenario.topology().members();
     this.handles = new NodeHandle[members.size()];
+    this.guests = new Guests(members.size() + 1, clocks);
     this.observers = new StepObservers(members.size());
     this.console = new OperatorConsole(queue, network, members.size());
     for (FaultTargets.Member member : members) {
@@ -132,6 +134,15 @@ public final class Cluster {
 
   public List<FaultTargets.Member> members() {
     return members;
+  }
+
+  public Guests guests() {
+    return guests;
+  }
+
+  /** The role of a node, or of the server at a guest's address. */
+  public String roleOf(NodeId node) {
+    return guests.contains(node) ? guests.roleOf(node) : members.get(node.index()).role();
   }
 
   /** The nodes of a role, in topology order. */
@@ -209,7 +220,7 @@ public final class Cluster {
 
   /** A node's process; null while it is down, and for clients. */
   public @Nullable NodeProcess process(NodeId node) {
-    NodeHandle handle = handles[node.index()];
+    NodeHandle handle = handle(node);
     return handle == null ? null : handle.process();
   }
 
@@ -256,24 +267,24 @@ public final class Cluster {
 
   /** A machine's external view; null for a client address. */
   public @Nullable NodeHandle handle(NodeId node) {
-    return handles[node.index()];
+    return node.index() < handles.length ? handles[node.index()] : guests.handle(node);
   }
 
   /** Whether a node's process is running; clients are always up. */
   public boolean isUp(NodeId node) {
-    NodeHandle handle = handles[node.index()];
+    NodeHandle handle = handle(node);
     return handle == null || handle.isUp();
   }
 
   /** Whether a node's process is running or starting. */
   public boolean isUpOrBooting(NodeId node) {
-    NodeHandle handle = handles[node.index()];
+    NodeHandle handle = handle(node);
     return handle == null || !handle.isDown();
   }
 
   /** Whether a supervisor is about to start a node's process again. */
   public boolean isRestarting(NodeId node) {
-    NodeHandle handle = handles[node.index()];
+    NodeHandle handle = handle(node);
     return handle != null && handle.isRestarting();
   }
 
@@ -418,6 +429,9 @@ public final class Cluster {
     for (OperatingSystem host : operatingSystems.values()) {
       bytes += host.estimatedBytes();
     }
-    return bytes + clients.estimatedBytes() + deployments.estimatedBytes();
+    return bytes
+        + guests.estimatedBytes()
+        + clients.estimatedBytes()
+        + deployments.estimatedBytes();
   }
 }

@@ -58,6 +58,9 @@ public abstract class Deployment {
   /** Called once all its machines exist, before any has started. */
   public void connect() {}
 
+  /** Called once the machines of all systems exist, before any has started. */
+  public void prepare() {}
+
   /** The metrics of a node's process. It may read only what that process knows. */
   public abstract Exporter exporter(Cluster.Host host, MachineClock clock);
 
@@ -97,6 +100,11 @@ public abstract class Deployment {
   /** How a client's driver or proxy chooses among the configured endpoints. */
   public Endpoints endpoints(Topology.Node client, Endpoints configured) {
     return configured;
+  }
+
+  /** The same for the client of a workload. */
+  public Endpoints endpoints(Workload workload, Topology.Node client, Endpoints configured) {
+    return endpoints(client, configured);
   }
 
   /** The current leader, if the system {@linkplain SystemSchema#electsLeader elects one}. */

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class StorePort {
 
   private final StoreUse use;
+  private final String writer;
   private final WorkloadTarget target;
   private final NodeContext context;
   private final ClientProtocol protocol;
@@ -60,6 +61,9 @@ public final class StorePort {
   StorePort(Cluster cluster, Topology.Node node, StoreUse use, NodeContext context) {
     Deployment store = cluster.deployment(use.store());
     this.use = use;
+    // A guest can have the name of an earlier one.
+    this.writer =
+        node.id().name() + (cluster.guests().contains(node.id()) ? "#" + node.id().index() : "");
     this.target = use.target();
     this.context = context;
     this.protocol = new ReportingProtocol(store.protocol());
@@ -111,7 +115,7 @@ public final class StorePort {
 
   /** A value that no other write has, by which the checkers recognize a write. */
   public String uniqueValue() {
-    return use.client().name() + "/" + ++valueCount;
+    return writer + "/" + ++valueCount;
   }
 
   /** The store's default read consistency; empty if it has no reads. */

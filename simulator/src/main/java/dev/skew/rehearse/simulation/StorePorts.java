@@ -23,11 +23,20 @@ public final class StorePorts implements ProcessLibrary {
 
   private final Cluster cluster;
   private final Topology.Node node;
+  private final NodeId declaredAs;
   private final Map<String, StorePort> byStore = new LinkedHashMap<>();
   private final Map<NodeId, StorePort> byServer = new HashMap<>(); // never iterated
   private @Nullable NodeContext context;
 
   public StorePorts(Cluster cluster, Topology.Node node) {
+    this(cluster, node, node.id());
+  }
+
+  /**
+   * @param declaredAs the client in its {@link StoreUse}, for a server without a machine of its own
+   */
+  public StorePorts(Cluster cluster, Topology.Node node, NodeId declaredAs) {
+    this.declaredAs = declaredAs;
     this.cluster = cluster;
     this.node = node;
   }
@@ -40,7 +49,7 @@ public final class StorePorts implements ProcessLibrary {
   private StorePort open(String store) {
     StoreUse use =
         StoreUse.of(store, cluster.scenario()).stream()
-            .filter(each -> each.client().equals(node.id()))
+            .filter(each -> each.client().equals(declaredAs))
             .findFirst()
             .orElseThrow(
                 () ->

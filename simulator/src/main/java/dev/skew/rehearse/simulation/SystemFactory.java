@@ -1,6 +1,8 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
 import java.util.List;
@@ -13,7 +15,7 @@ public interface SystemFactory extends SystemSchema {
 
   /** Whether a run of the scenario has a deployment. */
   default boolean isDeployedIn(Scenario scenario) {
-    return !scenario.topology().withRole(name()).isEmpty();
+    return Placed.hasServers(name(), Names.of(scenario));
   }
 
   /** For an added system, what a node can export, so that rules can be checked without a run. */

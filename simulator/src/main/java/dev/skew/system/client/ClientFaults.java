@@ -2,6 +2,7 @@ package dev.skew.system.client;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.cluster.WriteGate;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Fault;
@@ -149,7 +150,7 @@ final class ClientFaults {
   private static List<String> targets(ActiveFault<?> active, Front front) {
     return WorkloadTarget.all().stream()
         .filter(target -> front == Front.ALL || front.label().equals(target.name()))
-        .filter(target -> !active.targets().withRole(target.role()).isEmpty())
+        .filter(target -> Placed.hasServers(target.role(), active.targets()))
         .map(WorkloadTarget::name)
         .toList();
   }

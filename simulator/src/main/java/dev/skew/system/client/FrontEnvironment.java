@@ -3,6 +3,8 @@ package dev.skew.system.client;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.monitor.KubernetesApi;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.RunbookAct;
@@ -51,7 +53,7 @@ record FrontEnvironment(Cluster cluster) {
 
   private List<RunbookAct.Front> fronts() {
     return Stream.of(RunbookAct.Front.values())
-        .filter(each -> !cluster.withRole(each.role()).isEmpty())
+        .filter(each -> Placed.hasServers(each.role(), Names.of(cluster.scenario())))
         .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.skew.system.service;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.Located;
 import dev.skew.rehearse.scenario.Place;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.system.service.Blueprint.Declared;
 import dev.skew.system.service.Blueprint.Edge;
@@ -10,6 +11,7 @@ import dev.skew.system.service.ComponentTable.ProbeParts;
 import dev.skew.system.service.HandlerTable.EndpointParts;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Step;
+import dev.skew.world.fault.FaultScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,9 +42,10 @@ final class BlueprintCheck {
   }
 
   /**
+   * @param graph reports a problem with the list of services
    * @param edges reports a problem with the list of edges
    */
-  void run(Consumer<String> edges) {
+  void run(Consumer<String> graph, Consumer<String> edges) {
     Set<String> seen = new HashSet<>();
     for (Edge edge : blueprint.edges()) {
       checkEdge(edge, edges);
@@ -53,12 +56,30 @@ final class BlueprintCheck {
     for (Declared service : blueprint.services()) {
       ComponentTable.Parts parts = service.parts();
       service.steps().forEach(step -> checkStep(service, step));
+      place.later(scope -> checkPlacement(service, scope, graph));
       parts.probes().forEach(this::checkProbe);
       parts.messageQueue().ifPresent(queue -> checkQueue(service, queue));
       parts.ingress().stream()
           .flatMap(ingress -> ingress.routes().stream())
           .filter(route -> isService(route.value().to(), route.reporter()))
           .forEach(route -> checkCall(service, route.value().to(), route.reporter()));
+    }
+  }
+
+  /** A pod can be replaced at any time, and has no disk that the service could use. */
+  private static void checkPlacement(Declared service, FaultScope scope, Consumer<String> report) {
+    ComponentTable.Parts parts = service.parts();
+    boolean needsMachine =
+        service.service().stateful()
+            || parts.messageQueue().isPresent()
+            || parts.external().isPresent()
+            || !parts.probes().isEmpty();
+    if (needsMachine
+        && Placed.ofRole(ServiceSystem.ROLE, scope).stream()
+            .anyMatch(each -> each.program().equals(service.name()))) {
+      report.accept(
+          "cannot have %s run as a workload: stateful and external services, queues and probers need { role: %s, service: %s } in topology.nodes"
+              .formatted(service.name(), ServiceSystem.ROLE, service.name()));
     }
   }
 

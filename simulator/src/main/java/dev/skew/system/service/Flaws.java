@@ -1,5 +1,6 @@
 package dev.skew.system.service;
 
+
 import dev.skew.kernel.Reason;
 import dev.skew.world.application.Conditions;
 import dev.skew.world.application.Defect;
@@ -85,6 +86,11 @@ record Flaws(
 
   static Flaws leakingConnections(String dependency, double share) {
     return new Flaws(1, 0, 0, share, 1, Optional.empty(), "", dependency);
+  }
+
+  /** A dependency no longer accepts the credential. */
+  static Flaws rejectedBy(String dependency) {
+    return new Flaws(1, 0, 0, 0, 1, Optional.of(Defect.Mistake.CREDENTIAL), "", dependency);
   }
 
   /** Adds the flags to a command. */

@@ -61,6 +61,15 @@ final class RolloutFaults {
       }
     }
 
+    /** The active changes that it withdraws, out of all in the order of their rollout. */
+    List<ActiveFault<? extends Change>> select(List<ActiveFault<? extends Change>> active) {
+      List<ActiveFault<? extends Change>> covered =
+          active.stream()
+              .filter(each -> each.fault().service().equals(service) && covers(each.fault()))
+              .toList();
+      return covered.subList(last == 0 ? 0 : Math.max(0, covered.size() - last), covered.size());
+    }
+
     boolean covers(Change change) {
       return change instanceof Configure setting
           ? !releases && (variable.isEmpty() || variable.equals(setting.variable()))
@@ -147,9 +156,7 @@ final class RolloutFaults {
               .validate(
                   (rollback, scope) ->
                       ServiceScope.validate(scope, each -> each.checkOwned(rollback.service())))
-              .apply(
-                  active ->
-                      active.get(ServiceDeployment.class).rollouts().rollBack(active.fault())));
+              .apply(active -> active.get(ServiceDeployment.class).rollBack(active.fault())));
 
   private RolloutFaults() {}
 
@@ -188,6 +195,10 @@ final class RolloutFaults {
   }
 
   private static Optional<Reason> checkCanary(Change change, ServiceGraph graph) {
+    if (change.canary() > 0
+        && graph.instancesOf(change.service()).stream().anyMatch(ServicePlan::isStandIn)) {
+      return Optional.of(ServiceRefusal.CANARY_OF_PODS.with(change.service()));
+    }
     int instances = graph.instancesOf(change.service()).size();
     return change.canary() > instances
         ? Optional.of(ServiceRefusal.CANARY_TOO_LARGE.with(change.service(), instances))
@@ -298,6 +309,10 @@ final class RolloutFaults {
 
   private static void rollOut(ActiveFault<? extends Change> active, GraphChange change) {
     ServiceDeployment services = active.get(ServiceDeployment.class);
+    if (services.pods().has(active.fault().service())) {
+      services.pods().rollouts().start(active);
+      return;
+    }
     services.rollouts().add(active);
     Runnable revert = services.change(change);
     active.onEnd(

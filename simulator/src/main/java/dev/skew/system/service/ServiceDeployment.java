@@ -11,6 +11,9 @@ import dev.skew.rehearse.cluster.ClientProtocol;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.monitor.SignalSource;
+import dev.skew.rehearse.placement.Instance;
+import dev.skew.rehearse.placement.Programs;
+import dev.skew.rehearse.placement.Seat;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.Topology;
@@ -23,15 +26,19 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.StorePorts;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.application.Component;
+import dev.skew.world.application.Processor;
+import dev.skew.world.application.Surroundings;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import dev.skew.world.network.Latency;
 import dev.skew.world.node.ServerSoftware;
+import dev.skew.world.service.DurableState;
 import dev.skew.world.service.ServiceEvent;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceInput;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Endpoints;
 import dev.skew.world.workload.History;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,23 +49,35 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The services of one run. */
-final class ServiceDeployment extends Deployment implements SignalSource {
+final class ServiceDeployment extends Deployment implements SignalSource, Programs {
+
+  /** Gets the changes that are not limited to some machines. */
+  private static final NodeId ANY_POD = new NodeId(0, "*");
 
   private final ServiceGraph graph;
   private final ServiceObservation services;
   private final List<GraphChange> changes = new ArrayList<>();
   private final ServiceRollouts rollouts;
+  private final ServicePods pods;
   private final PoisonMessages poison;
   private final ServiceLogLines logs;
 
   ServiceDeployment(ServiceSystem system, Cluster cluster) {
     super(system, cluster);
     graph = ServicePlan.graph(cluster.scenario());
-    services = new ServiceObservation(graph, cluster);
+    pods =
+        new ServicePods(
+            cluster,
+            graph,
+            () ->
+                changedBy(changes.stream().filter(each -> each.reaches(ANY_POD)).toList())
+                    .withCordoned(cluster.cordoned()));
+    services = new ServiceObservation(graph, pods, cluster);
     rollouts = new ServiceRollouts(graph, cluster);
     poison = new PoisonMessages(cluster);
     logs =
-        new ServiceLogLines(graph.application(), cluster.scenario().model().hasApplicationLogs());
+        new ServiceLogLines(
+            graph.application(), pods, cluster.scenario().model().hasApplicationLogs());
   }
 
   /** Applies a change on top of earlier ones, and returns an action that reverts it. */
@@ -83,9 +102,7 @@ final class ServiceDeployment extends Deployment implements SignalSource {
   }
 
   Optional<TrafficCounters> traffic() {
-    return members().isEmpty()
-        ? Optional.empty()
-        : Optional.of(new ServiceTraffic(services, cluster));
+    return Optional.of(new ServiceTraffic(services, cluster));
   }
 
   /** The call graph with all changes, including those that only a canary has. */
@@ -109,19 +126,59 @@ final class ServiceDeployment extends Deployment implements SignalSource {
     return rollouts;
   }
 
+  ServicePods pods() {
+    return pods;
+  }
+
+  void rollBack(RolloutFaults.Rollback rollback) {
+    if (pods.has(rollback.service())) {
+      pods.rollouts().rollBack(rollback);
+    } else {
+      rollouts.rollBack(rollback);
+    }
+  }
+
+  @Override
+  public String role() {
+    return ServiceSystem.ROLE;
+  }
+
+  @Override
+  public Instance install(Seat seat) {
+    return pods.install(seat);
+  }
+
+  @Override
+  public void onChanged(String program, String tag, Map<String, String> variables) {
+    pods.rollouts().onChanged(program, tag, variables);
+  }
+
+  /** The current instances of a service. */
+  List<NodeId> instancesOf(String service) {
+    return services.instancesOf(service);
+  }
+
   PoisonMessages poison() {
     return poison;
   }
 
   /** Acts on the data of all instances of a cache or a queue. */
   void intervene(String service, ServiceInput.Intervention action) {
-    for (NodeId node : graph.instancesOf(service)) {
+    for (NodeId node : instancesOf(service)) {
       software(node).intervene(action, cluster.isUp(node));
     }
   }
 
   ServiceSoftware software(NodeId node) {
-    return (ServiceSoftware) cluster.software(node);
+    return pod(node)
+        .map(ServicePod::software)
+        .orElseGet(() -> (ServiceSoftware) cluster.software(node));
+  }
+
+  private Optional<ServicePod> pod(NodeId node) {
+    return pods.of(services.serviceOf(node)).stream()
+        .filter(each -> each.address().equals(node))
+        .findFirst();
   }
 
   /** Gives each instance its configuration and its version. */
@@ -135,6 +192,7 @@ final class ServiceDeployment extends Deployment implements SignalSource {
       software(node).configure(changed, cluster.isUp(node));
       rollouts.onConfigured(node, changed);
     }
+    graph.services().forEach(each -> pods.of(each.name()).forEach(ServicePod::reconfigure));
   }
 
   @Override
@@ -152,12 +210,14 @@ final class ServiceDeployment extends Deployment implements SignalSource {
         graph,
         image -> cluster.newDisk(id, none, none, image),
         cluster.seed().fork("service", id.name()),
-        new StorePorts(cluster, node));
+        new StorePorts(cluster, node),
+        new Surroundings(pods, Processor.UNLIMITED),
+        new DurableState());
   }
 
   @Override
   public RecoveryCheck recoveryCheck() {
-    return members().isEmpty() ? super.recoveryCheck() : new ServiceRecoveryCheck(this, cluster);
+    return new ServiceRecoveryCheck(this, cluster);
   }
 
   @Override
@@ -169,8 +229,13 @@ final class ServiceDeployment extends Deployment implements SignalSource {
   public void collect(Cluster.Host host, MachineClock clock, SignalSink sink) {
     if (host.handle().process() instanceof ServiceServer server) {
       server.node().collect(clock.virtualNanos(), sink);
-      sink.value(Signal.BUILD_INFO, List.of(rollouts.versionOf(host.id()).toString()), 1);
-      sink.value(Signal.CONFIG_REVISION, List.of(), rollouts.configRevisionOf(host.id()));
+      if (cluster.guests().contains(host.id())) {
+        sink.value(Signal.BUILD_INFO, List.of(pods.tagOf(host.id())), 1);
+        sink.value(Signal.CONFIG_REVISION, List.of(), 0);
+      } else {
+        sink.value(Signal.BUILD_INFO, List.of(rollouts.versionOf(host.id()).toString()), 1);
+        sink.value(Signal.CONFIG_REVISION, List.of(), rollouts.configRevisionOf(host.id()));
+      }
     }
   }
 
@@ -201,12 +266,22 @@ final class ServiceDeployment extends Deployment implements SignalSource {
 
   @Override
   public List<NodeId> entryPoints() {
-    return members().stream().filter(services::isEntry).toList();
+    return graph.instances().values().stream()
+        .flatMap(List::stream)
+        .filter(services::isEntry)
+        .sorted()
+        .toList();
   }
 
   @Override
   public List<NodeId> entryPoints(Workload workload) {
     return services.entryPoints(workload);
+  }
+
+  @Override
+  public Endpoints endpoints(Workload workload, Topology.Node client, Endpoints configured) {
+    String entry = services.entryOf(workload);
+    return pods.has(entry) ? Endpoints.following(() -> pods.entryPoints(entry)) : configured;
   }
 
   @Override

@@ -2,6 +2,8 @@ package dev.skew.system.service;
 
 import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.world.application.Component;
@@ -26,6 +28,8 @@ final class ServiceFootprint implements Footprint {
     scenario.topology().withRole(ServiceSystem.ROLE).stream()
         .map(node -> ServicePlan.serviceOf(node.id().name()))
         .forEach(service -> instances.merge(service, 1, Integer::sum));
+    Placed.ofRole(ServiceSystem.ROLE, Names.of(scenario))
+        .forEach(each -> instances.put(each.program(), each.replicas()));
     return instances.entrySet().stream()
         .mapToDouble(each -> each.getValue() * seriesOf(scenario, each.getKey(), instances))
         .sum();

@@ -5,6 +5,7 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.world.application.Application;
+import dev.skew.world.application.Directory;
 import dev.skew.world.application.Kind;
 import dev.skew.world.service.ServiceEvent;
 import dev.skew.world.service.ServiceEvent.AttemptEnded;
@@ -20,7 +21,7 @@ import java.util.Optional;
  *
  * @param logsResponses whether a caller logs the error responses of a service
  */
-record ServiceLogLines(Application application, boolean logsResponses) {
+record ServiceLogLines(Application application, Directory directory, boolean logsResponses) {
   private static final String UNRESOLVED = "unresolved";
   private static final String UNREACHABLE = "unreachable";
   private static final String TIMEOUT = "timeout";
@@ -213,7 +214,7 @@ record ServiceLogLines(Application application, boolean logsResponses) {
    */
   private Optional<LogLine> line(
       NodeId node, TraceEvent event, Level level, String message, int count) {
-    String service = ServicePlan.serviceOf(node.name());
+    String service = ServicePlan.serviceOf(directory.configuredAs(node).name());
     String text = count == 1 ? message : message + " (repeated " + count + " times)";
     return kindOf(service) instanceof Kind.External
         ? Optional.empty()

@@ -19,7 +19,6 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -202,9 +201,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
       @Override
       public void begin(long atNanos) {
         sinceNanos = atNanos;
-        for (List<NodeId> instances : services.graph().instances().values()) {
-          instances.forEach(this::addOpenBreakers);
-        }
+        services.instances().forEach(this::addOpenBreakers);
       }
 
       private void addOpenBreakers(NodeId instance) {

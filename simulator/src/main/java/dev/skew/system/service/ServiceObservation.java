@@ -8,30 +8,33 @@ import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceNode;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Invocation;
-import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An external, global view of the state of all services. */
 final class ServiceObservation {
 
   private final ServiceGraph graph;
+  private final ServicePods pods;
   private final Cluster cluster;
-  private final BitSet entries = new BitSet(); // by node index; queried for every operation
+  private final Set<NodeId> entries = new HashSet<>(); // never iterated
   private final Map<NodeId, Double> weights = new HashMap<>(); // by client; never iterated
 
   /**
    * @param graph the graph as configured, without later changes
    */
-  ServiceObservation(ServiceGraph graph, Cluster cluster) {
+  ServiceObservation(ServiceGraph graph, ServicePods pods, Cluster cluster) {
+    this.pods = pods;
     this.graph = graph;
     this.cluster = cluster;
-    graph.instancesOf(graph.entry()).forEach(node -> entries.set(node.index()));
+    entries.addAll(graph.instancesOf(graph.entry()));
     for (Workload workload : cluster.scenario().workloads()) {
-      entryPoints(workload).forEach(node -> entries.set(node.index()));
+      entries.addAll(entryPoints(workload));
       for (NodeId address : cluster.withRole(Topology.CLIENT)) {
         weights.put(WorkloadScope.clientId(workload.name(), address), workload.weight());
       }
@@ -40,7 +43,27 @@ final class ServiceObservation {
 
   /** The instances that a workload calls. */
   List<NodeId> entryPoints(Workload workload) {
-    return graph.instancesOf(Objects.requireNonNullElse(workload.entry(), graph.entry()));
+    return graph.instancesOf(entryOf(workload));
+  }
+
+  String entryOf(Workload workload) {
+    return Objects.requireNonNullElse(workload.entry(), graph.entry());
+  }
+
+  /** The current instances of a service, whether or not they are ready. */
+  List<NodeId> instancesOf(String service) {
+    return pods.has(service)
+        ? pods.of(service).stream().map(ServicePod::address).toList()
+        : graph.instancesOf(service);
+  }
+
+  /** Those of all services. */
+  List<NodeId> instances() {
+    return graph.instances().keySet().stream().flatMap(each -> instancesOf(each).stream()).toList();
+  }
+
+  String serviceOf(NodeId instance) {
+    return ServicePlan.serviceOf(pods.configuredAs(instance).name());
   }
 
   /** The mean number of real requests that an operation stands for. */
@@ -59,17 +82,15 @@ final class ServiceObservation {
 
   /** Whether this node receives user requests. */
   boolean isEntry(NodeId node) {
-    return entries.get(node.index());
+    return entries.contains(pods.configuredAs(node));
   }
 
   /** The longest request queue of any instance. */
   int longestQueue() {
     int longest = 0;
-    for (List<NodeId> instances : graph.instances().values()) {
-      for (NodeId instance : instances) {
-        ServiceNode node = node(instance);
-        longest = node == null ? longest : Math.max(longest, node.queueLength());
-      }
+    for (NodeId instance : instances()) {
+      ServiceNode node = node(instance);
+      longest = node == null ? longest : Math.max(longest, node.queueLength());
     }
     return longest;
   }

@@ -2,9 +2,12 @@ package dev.skew.system.service;
 
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.application.Conditions;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.service.Backoff;
 import dev.skew.world.service.CircuitBreaker;
@@ -19,6 +22,7 @@ import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceSettings;
 import dev.skew.world.service.Trouble;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.topology.Region;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,12 +32,34 @@ import java.util.Set;
 /** Converts a scenario's service settings to the configuration of the instances. */
 final class ServicePlan {
 
+  private static final String STAND_IN = "-*";
+
   private ServicePlan() {}
 
   /** The graph of a scenario whose topology has instances of services. */
   static ServiceGraph graph(Scenario scenario) {
-    return graph(scenario.machinery().services(), scenario.topology().members())
+    return graph(scenario.machinery().services(), instances(Names.of(scenario)))
         .withApplication(application -> application.withConditions(none -> conditions(scenario)));
+  }
+
+  /**
+   * The machines of all services, and a stand-in for each service on shared nodes. Stand-ins have
+   * the index of the operator console, which calls no service.
+   */
+  static List<FaultTargets.Member> instances(FaultScope scope) {
+    List<FaultTargets.Member> all = new ArrayList<>(scope.withRole(ServiceSystem.ROLE));
+    for (Placed each : Placed.ofRole(ServiceSystem.ROLE, scope)) {
+      if (all.stream()
+          .noneMatch(machine -> serviceOf(machine.id().name()).equals(each.program()))) {
+        NodeId standIn = new NodeId(scope.members().size(), each.program() + STAND_IN);
+        all.add(new FaultTargets.Member(standIn, ServiceSystem.ROLE, new Region("shared")));
+      }
+    }
+    return all;
+  }
+
+  static boolean isStandIn(NodeId instance) {
+    return instance.name().endsWith(STAND_IN);
   }
 
   /** The graph without the conditions of a run. */

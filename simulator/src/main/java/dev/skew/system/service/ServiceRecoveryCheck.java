@@ -83,6 +83,15 @@ final class ServiceRecoveryCheck implements RecoveryCheck {
       checkBacklog(node, atNanos, problems);
       checkLeaks(node, problems);
     }
+    for (ServiceSettings service : current.services()) {
+      List<ServicePod> pods = services.pods().of(service.name());
+      if (pods.stream().anyMatch(ServicePod::isFlawed)) {
+        problems.add(
+            RecoveryProblem.state(
+                "instances of " + service.name() + " still run a bad release or setting"));
+      }
+      pods.forEach(pod -> checkLeaks(pod.address(), problems));
+    }
     current.services().forEach(service -> checkJobs(service, current, problems));
     return problems;
   }

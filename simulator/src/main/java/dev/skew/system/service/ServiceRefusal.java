@@ -15,6 +15,8 @@ enum ServiceRefusal implements ReasonCode {
   SERVICE_HAS_NO_POOL("{0} has no connection pool{1}; give the edge a pool in services.edges"),
   POOL_DEPENDENCY(" to {0}"),
   CANARY_TOO_LARGE("--canary must be at most {1}, the number of instances of {0}"),
+  CANARY_OF_PODS(
+      "{0} runs as a workload, whose strategy decides which instances get a change; remove --canary"),
   INVALID_SETTING_VALUE("invalid value for {0}: {1}");
 
   private final String template;

@@ -147,15 +147,9 @@ final class ServiceRollouts {
   }
 
   void rollBack(Rollback rollback) {
-    List<ActiveFault<? extends Change>> covered =
-        active.stream()
-            .filter(each -> each.fault().service().equals(rollback.service()))
-            .filter(each -> rollback.covers(each.fault()))
-            .toList();
     Optional.ofNullable(histories.get(rollback.service()))
         .ifPresent(each -> each.withdrawnNanos = -1);
-    int kept = rollback.last() == 0 ? 0 : Math.max(0, covered.size() - rollback.last());
-    covered.subList(kept, covered.size()).forEach(ActiveFault::end);
+    rollback.select(active).forEach(ActiveFault::end);
   }
 
   /** The command that returns to a template, if withdrawing changes leads there. */

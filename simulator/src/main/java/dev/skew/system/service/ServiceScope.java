@@ -3,6 +3,7 @@ package dev.skew.system.service;
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.world.application.Component;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Step;
@@ -27,7 +28,9 @@ record ServiceScope(ServiceGraph graph) {
   /** Runs a check, unless errors in the scenario hide its services. */
   static Optional<Reason> validate(
       FaultScope scope, Function<ServiceScope, Optional<Reason>> check) {
-    if (scope.isTopologyValid() && scope.withRole(ServiceSystem.ROLE).isEmpty()) {
+    if (scope.isTopologyValid()
+        && !Placed.hasServers(ServiceSystem.ROLE, scope)
+        && Placed.areKnown(scope)) {
       return Optional.of(Refusal.NO_SERVICES.with());
     }
     return of(scope).flatMap(check);
@@ -39,10 +42,10 @@ record ServiceScope(ServiceGraph graph) {
   }
 
   static Optional<ServiceScope> of(FaultScope scope) {
-    List<FaultTargets.Member> instances = scope.withRole(ServiceSystem.ROLE);
+    List<FaultTargets.Member> instances = ServicePlan.instances(scope);
     return scope
         .find(CallGraph.class)
-        .filter(calls -> !instances.isEmpty())
+        .filter(calls -> !instances.isEmpty() && Placed.areKnown(scope))
         .map(calls -> new ServiceScope(ServicePlan.graph(calls, complete(instances, calls))));
   }
 

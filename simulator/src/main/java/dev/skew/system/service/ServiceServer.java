@@ -7,23 +7,30 @@ import dev.skew.world.node.NodeProcess;
 import dev.skew.world.node.ProcessUsage;
 import dev.skew.world.node.WalDisk;
 import dev.skew.world.service.Dependency;
+import dev.skew.world.service.Envelope;
 import dev.skew.world.service.ServiceEffect;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceInput;
 import dev.skew.world.service.ServiceMessage;
 import dev.skew.world.service.ServiceNode;
+import dev.skew.world.service.ServiceRequest;
 import dev.skew.world.service.ServiceTimer;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /** The process of a service instance, which executes the effects of its {@link ServiceNode}. */
 final class ServiceServer implements NodeProcess {
 
   private static final int ROW_BYTES = 200;
+  private static final ServiceRequest PROBE = new ServiceRequest(-1, "", "key-0", false, true);
 
   /**
    * Resident memory of the idle process, of a worker thread, a queued request and a cache entry.
@@ -39,9 +46,11 @@ final class ServiceServer implements NodeProcess {
   private final WalDisk<Long> disk;
   private final Connections connections;
   private final StoreQueries queries;
+  private final Map<Long, IntConsumer> probes = new HashMap<>(); // never iterated
   private final long startedNanos;
   private final Supplier<Optional<Version>> version;
   private final Deque<ServiceInput.Intervention> interventions;
+  private long lastProbeId;
 
   ServiceServer(
       NodeContext context,
@@ -86,6 +95,20 @@ final class ServiceServer implements NodeProcess {
     context.setTimer(0, interventions.getLast());
   }
 
+  /**
+   * Sends it a request from its own machine, which waits while the process is paused.
+   *
+   * @param path that of an endpoint, or empty for a health check
+   */
+  void probe(String path, IntConsumer answer) {
+    probes.put(++lastProbeId, answer);
+    Envelope envelope =
+        path.isEmpty()
+            ? new Envelope(Envelope.Purpose.HEALTH_CHECK, "", 1)
+            : new Envelope(Envelope.Purpose.PROBE, "GET " + path, 1);
+    context.setTimer(0, new ServiceMessage.Call(lastProbeId, PROBE, 1, 0, envelope));
+  }
+
   private void runInterventions() {
     while (!interventions.isEmpty()) {
       step(interventions.removeFirst());
@@ -121,6 +144,8 @@ final class ServiceServer implements NodeProcess {
       step(new ServiceInput.TimerFired(timer));
     } else if (token instanceof ServiceInput.Intervention) {
       runInterventions();
+    } else if (token instanceof ServiceMessage.Call probe) {
+      step(new ServiceInput.Received(context.self(), probe));
     }
   }
 
@@ -157,6 +182,9 @@ final class ServiceServer implements NodeProcess {
     if (effect instanceof ServiceEffect.Ask ask) {
       connections.onRequestSent(ask.to(), ask.message().sizeBytes(), context.nowNanos());
       context.send(ask.to(), Channel.SERVICE_REQUEST, ask.message());
+    } else if (effect instanceof ServiceEffect.Answer answer
+        && answer.to().equals(context.self())) {
+      Objects.requireNonNull(probes.remove(answer.reply().id())).accept(answer.reply().code());
     } else if (effect instanceof ServiceEffect.Answer answer) {
       connections.onReplySent(answer.reply().sizeBytes());
       context.send(answer.to(), Channel.SERVICE_REPLY, answer.reply());
@@ -173,14 +201,20 @@ final class ServiceServer implements NodeProcess {
     }
   }
 
-  @Override
-  public ProcessUsage usage() {
-    long bytes = IDLE_BYTES + node.inHand() * WORKER_BYTES + node.queueLength() * QUEUED_BYTES;
-    bytes += node.leakedBytes();
+  /** The memory that it holds beyond that of an idle process. */
+  long grownBytes() {
+    long bytes =
+        node.inHand() * WORKER_BYTES + node.queueLength() * QUEUED_BYTES + node.leakedBytes();
     for (Dependency dependency : node.dependencies()) {
       bytes += dependency.cachedEntries() * CACHED_BYTES;
     }
-    return new ProcessUsage(bytes, ProcessUsage.MINIMAL.openFiles(), connections.active());
+    return bytes;
+  }
+
+  @Override
+  public ProcessUsage usage() {
+    return new ProcessUsage(
+        IDLE_BYTES + grownBytes(), ProcessUsage.MINIMAL.openFiles(), connections.active());
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.skew.system.service;
 
 import dev.skew.kernel.Seed;
 import dev.skew.rehearse.simulation.StorePorts;
+import dev.skew.world.application.Surroundings;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.ProcessLibrary;
 import dev.skew.world.node.ServerSoftware;
@@ -26,7 +27,8 @@ final class ServiceSoftware implements ServerSoftware {
   private final WalDisk<Long> disk;
   private final StorePorts ports;
   private final EffectLedger ledger = new EffectLedger();
-  private final DurableState durable = new DurableState();
+  private final DurableState durable;
+  private final Surroundings surroundings;
 
   /** The interventions that wait for a running process. */
   private final ArrayDeque<ServiceInput.Intervention> pending = new ArrayDeque<>();
@@ -44,7 +46,11 @@ final class ServiceSoftware implements ServerSoftware {
       ServiceGraph graph,
       Function<WalDisk.Image<Long>, WalDisk<Long>> disk,
       Seed seed,
-      StorePorts ports) {
+      StorePorts ports,
+      Surroundings surroundings,
+      DurableState durable) {
+    this.surroundings = surroundings;
+    this.durable = durable;
     this.ports = ports;
     this.self = self;
     this.graph = graph;
@@ -61,13 +67,14 @@ final class ServiceSoftware implements ServerSoftware {
             ledger,
             durable,
             context.clock(),
-            seed.fork("life", Integer.toString(incarnation)).random());
+            seed.fork("life", Integer.toString(incarnation)).random(),
+            surroundings);
     ServiceServer server =
         new ServiceServer(
             context,
             node,
             disk,
-            new StoreQueries(self, ports, () -> graph),
+            new StoreQueries(node.service(), ports, () -> graph),
             () -> Optional.ofNullable(version),
             pending);
     current = server;
@@ -92,7 +99,7 @@ final class ServiceSoftware implements ServerSoftware {
   /** Whether the service stores data on disk. */
   @Override
   public boolean isStateful() {
-    return graph.serviceOf(self).stateful();
+    return graph.serviceOf(surroundings.directory().configuredAs(self)).stateful();
   }
 
   /**

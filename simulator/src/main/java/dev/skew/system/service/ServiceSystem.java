@@ -7,6 +7,7 @@ import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.StoreUse;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Services that call each other. */
-public final class ServiceSystem implements SimulatedSystem, ServiceTuning, WorkloadProvider {
+public final class ServiceSystem
+    implements SimulatedSystem, ServiceTuning, WorkloadProvider, Placed.Guest {
 
   static final String ROLE = "service";
 
@@ -87,6 +89,14 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
   @Override
   public List<String> services(FaultScope scope) {
     return scope.find(CallGraph.class).map(CallGraph::serviceNames).orElse(List.of());
+  }
+
+  /** A workload that happens to be named like a service of the default graph does not run it. */
+  @Override
+  public List<String> programs(FaultScope scope) {
+    return scope.find(CallGraph.class).filter(ServiceTable.DEFAULT_GRAPH::equals).isPresent()
+        ? List.of()
+        : services(scope);
   }
 
   @Override
@@ -146,15 +156,17 @@ public final class ServiceSystem implements SimulatedSystem, ServiceTuning, Work
       @Override
       public void listenTo(Trace trace) {
         // The client of a data store logs its own requests.
-        Set<String> services =
-            site.machines().stream()
-                .filter(machine -> machine.role().equals(ROLE))
-                .map(machine -> ServicePlan.serviceOf(machine.id().name()))
+        Set<String> stores =
+            WorkloadTarget.all().stream()
+                .map(WorkloadTarget::role)
+                .filter(
+                    role ->
+                        site.machines().stream().anyMatch(machine -> machine.role().equals(role)))
                 .collect(Collectors.toSet());
         trace.on(
             ServiceEvent.AttemptEnded.class,
             (atNanos, ended) -> {
-              if (services.contains(ended.edge().to())) {
+              if (!stores.contains(ended.edge().to())) {
                 site.requests()
                     .onCallEnded(
                         atNanos, ended.node(), ended.edge().to(), ended.attempt(), ended.outcome());

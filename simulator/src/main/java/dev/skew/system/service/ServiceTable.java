@@ -301,7 +301,9 @@ final class ServiceTable {
   private static void checkReferences(Values values) {
     if (values.isGiven(SERVICES)) {
       new BlueprintCheck(blueprint(values), values.place())
-          .run(problem -> values.reject(EDGES, problem));
+          .run(
+              problem -> values.reject(SERVICES, problem),
+              problem -> values.reject(EDGES, problem));
     } else if (values.isGiven(EDGES)) {
       values.reject(EDGES, "requires graph, which defines the services");
     }

@@ -3,6 +3,7 @@ package dev.skew.system.service;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scene.TrafficCounters;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.application.Component;
 import dev.skew.world.application.Kind;
 import dev.skew.world.service.CallCounters;
 import dev.skew.world.service.EdgeName;
@@ -37,7 +38,11 @@ final class ServiceTraffic implements TrafficCounters {
     for (ServiceSettings service : graph.services()) {
       Kind kind = graph.application().kindOf(service.name());
       List<NodeId> nodes =
-          kind instanceof Kind.External ? List.of() : graph.instancesOf(service.name());
+          kind instanceof Kind.External
+              ? List.of()
+              : graph.instancesOf(service.name()).stream()
+                  .filter(each -> !ServicePlan.isStandIn(each))
+                  .toList();
       components.add(new Component(service.name(), label(kind), nodes));
     }
     graph.edges().stream()
@@ -59,7 +64,7 @@ final class ServiceTraffic implements TrafficCounters {
   @Override
   public void read(Sink sink) {
     for (ServiceSettings service : graph.services()) {
-      for (NodeId instance : graph.instancesOf(service.name())) {
+      for (NodeId instance : services.instancesOf(service.name())) {
         ServiceNode node = services.node(instance);
         if (node != null) {
           node.dependencies()

@@ -1,5 +1,7 @@
 package dev.skew.system.service;
 
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.simulation.StorePort;
@@ -13,7 +15,6 @@ import dev.skew.world.service.ServiceEffect;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceInput;
 import dev.skew.world.service.ServiceRequest;
-import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +34,15 @@ final class StoreQueries {
   private final Supplier<ServiceGraph> graph;
   private final String service;
 
-  StoreQueries(NodeId self, StorePorts ports, Supplier<ServiceGraph> graph) {
+  StoreQueries(String service, StorePorts ports, Supplier<ServiceGraph> graph) {
     this.ports = ports;
     this.graph = graph;
-    this.service = ServicePlan.serviceOf(self.name());
+    this.service = service;
   }
 
   /** A use for each instance of each edge whose callee is not a service. */
   static List<StoreUse> uses(Scenario scenario) {
-    if (scenario.topology().withRole(ServiceSystem.ROLE).isEmpty()) {
+    if (!Placed.hasServers(ServiceSystem.ROLE, Names.of(scenario))) {
       return List.of();
     }
     ServiceGraph graph = ServicePlan.graph(scenario);

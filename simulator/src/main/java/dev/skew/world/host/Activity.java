@@ -47,11 +47,11 @@ public final class Activity {
    *
    * @param server the CPU time that the server used
    * @param serverIo the time for which the server waited for the disk
-   * @param threads other threads that were runnable throughout
+   * @param threads the mean number of other threads that were runnable
    * @param readers other processes that waited for the disk throughout
    * @param shortage see {@link Memory#shortage}
    */
-  void record(double server, double serverIo, int threads, int readers, double shortage) {
+  void record(double server, double serverIo, double threads, int readers, double shortage) {
     serverCpu = Math.min(1, server);
     serverIoWait = serverIo;
     faultsPerSecond = MAX_FAULTS * shortage;

@@ -122,6 +122,10 @@ final class Limits {
             .filter(each -> each.isProcess() && each.residentBytes() > serverBytes)
             .max(Comparator.comparingLong(Neighbor::residentBytes))
             .orElse(null);
+    if (host.tenants().killLargest(largest == null ? 0 : largest.residentBytes())) {
+      host.onOomKill(null);
+      return;
+    }
     if (largest != null) {
       setup
           .trace()

@@ -40,6 +40,7 @@ public final class OperatingSystem {
   private final Limits limits;
   private final Firewall firewall;
   private final Qdisc qdisc = new Qdisc();
+  private Tenants tenants = Tenants.NONE;
   private Activity activity;
   private DiskCounters diskOffset = DiskCounters.ZERO;
   private long countedCpuNanos;
@@ -86,6 +87,15 @@ public final class OperatingSystem {
     return Collections.unmodifiableList(neighbors);
   }
 
+  /** Counts the containers of the host in its memory and CPU time. */
+  public void setTenants(Tenants containers) {
+    tenants = containers;
+  }
+
+  Tenants tenants() {
+    return tenants;
+  }
+
   public Storage storage() {
     return storage;
   }
@@ -114,6 +124,7 @@ public final class OperatingSystem {
     long anonymous =
         Memory.SYSTEM_BYTES
             + server().usage().residentBytes()
+            + tenants.residentBytes()
             + sum(each -> each.isInServer() ? 0 : each.residentBytes());
     return new Memory(
         spec().memoryBytes(),
@@ -213,7 +224,11 @@ public final class OperatingSystem {
     countedIoNanos += ioNanos;
     int readers = (int) sum(each -> Math.min(1, each.ioDepth()));
     activity.record(
-        cpuNanos / 1e9, ioNanos / 1e9, (int) sum(Neighbor::threads), readers, limits.shortage());
+        cpuNanos / 1e9,
+        ioNanos / 1e9,
+        sum(Neighbor::threads) + tenants.cpuSeconds(),
+        readers,
+        limits.shortage());
     if (!neighbors.isEmpty() || activity.faultsPerSecond() > 0) {
       countOtherIo(ioNanos);
     }

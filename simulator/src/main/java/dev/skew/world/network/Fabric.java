@@ -6,6 +6,7 @@ import dev.skew.kernel.Seed;
 import dev.skew.world.network.LinkSelector.Site;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * memory grows with traffic rather than with the square of the node count.
  */
 final class Fabric {
+  /** Between two addresses of one machine. */
+  private static final LinkProfile BRIDGE = LinkProfile.constant(Duration.ofNanos(20_000));
 
   private final Seed seed;
   private @Nullable NetworkHost[] hosts = new NetworkHost[8];
@@ -108,27 +111,33 @@ final class Fabric {
       row = row == null ? new Link[hosts.length] : Arrays.copyOf(row, hosts.length);
       links[source] = row;
     }
-    Link link = new Link(seed, from.site, to.site, profile(from.site, to.site));
+    Link link = new Link(seed, from.site, to.site, profile(from, to));
     row[target] = link;
     linkCount++;
+    if (!isLocal(from, to) && (from.isGuest() || to.isGuest())) {
+      from.machine.guestLinksOut.add(link);
+      to.machine.guestLinksIn.add(link);
+    }
     if (source != target && !(overlays.isEmpty() && partitions.isEmpty())) {
       overlays.forEach(
           (id, overlay) -> {
-            if (overlay.links().selects(from.site, to.site)) {
+            if (selects(overlay.links(), from, to)) {
               link.addOverlay(id, overlay.streamName(), overlay.profile());
             }
           });
       partitions.values().stream()
-          .filter(partition -> partition.cutLinks().selects(from.site, to.site))
+          .filter(partition -> selects(partition.cutLinks(), from, to))
           .forEach(partition -> link.cut());
     }
     return link;
   }
 
-  private LinkProfile profile(Site from, Site to) {
-    if (from.node().equals(to.node())) {
-      return LinkProfile.CLEAN;
+  private LinkProfile profile(NetworkHost source, NetworkHost target) {
+    if (isLocal(source, target)) {
+      return source == target ? LinkProfile.CLEAN : BRIDGE;
     }
+    Site from = source.machine.site;
+    Site to = target.machine.site;
     if (linkProfiles.isEmpty() && regionProfiles.isEmpty()) {
       return defaultProfile;
     }
@@ -161,7 +170,7 @@ final class Fabric {
   }
 
   private void refreshProfiles() {
-    forEachLink(link -> link.setProfile(profile(link.from, link.to)));
+    forEachLink(link -> link.setProfile(profile(host(link.from.node()), host(link.to.node()))));
   }
 
   OverlayId addOverlay(String name, LinkSelector selector, LinkProfile profile) {
@@ -224,7 +233,7 @@ final class Fabric {
       return true;
     }
     for (Partition partition : partitions.values()) {
-      if (partition.cutLinks().selects(from.site, to.site)) {
+      if (selects(partition.cutLinks(), from, to)) {
         return false;
       }
     }
@@ -248,7 +257,7 @@ final class Fabric {
     List<NetworkHost> all = new ArrayList<>(hostCount);
     for (int i = 0; i < hostCount; i++) {
       NetworkHost host = hosts[i];
-      if (host != null) {
+      if (host != null && !host.isGuest()) {
         all.add(host);
       }
     }
@@ -260,7 +269,9 @@ final class Fabric {
     if (!(overlays.isEmpty() && partitions.isEmpty())) {
       forEachLink(
           link -> {
-            if (link.isAffected()) {
+            if (link.isAffected()
+                && !host(link.from.node()).isGuest()
+                && !host(link.to.node()).isGuest()) {
               affected.add(link.describeFaults());
             }
           });
@@ -281,8 +292,17 @@ final class Fabric {
     }
   }
 
-  private static boolean selects(LinkSelector selector, Link link) {
-    return !link.isLoopback() && selector.selects(link.from, link.to);
+  private boolean selects(LinkSelector selector, Link link) {
+    return selects(selector, host(link.from.node()), host(link.to.node()));
+  }
+
+  /** A fault selects the links between machines, and with them those of their guests. */
+  private static boolean selects(LinkSelector selector, NetworkHost from, NetworkHost to) {
+    return !isLocal(from, to) && selector.selects(from.machine.site, to.machine.site);
+  }
+
+  private static boolean isLocal(NetworkHost from, NetworkHost to) {
+    return from.machine == to.machine;
   }
 
   /** The groups of nodes connected by two-way links, in the order of their first members. */

@@ -10,6 +10,7 @@ import dev.skew.world.network.NetworkEvent.PartitionHealed;
 import dev.skew.world.network.NetworkEvent.PartitionStarted;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,21 @@ public final class VirtualNetwork {
     if (!host.running) {
       processUp(node);
     }
+  }
+
+  /**
+   * Adds an address on a machine, such as that of a pod. It has its own connections, over links
+   * with the profiles and faults of the machine's. Until it is attached, it refuses connections.
+   */
+  public void addGuest(NodeId guest, NodeId machine) {
+    NetworkHost host = fabric.host(machine);
+    fabric.addHost(guest, host.site.region()).machine = host;
+  }
+
+  /** The used links that leave a machine, or reach it, and have a guest at either end. */
+  public List<? extends LinkCounters> guestLinks(NodeId machine, boolean isOutgoing) {
+    NetworkHost host = fabric.host(machine);
+    return Collections.unmodifiableList(isOutgoing ? host.guestLinksOut : host.guestLinksIn);
   }
 
   /** Removes a node: its process ends and its endpoint is released. */

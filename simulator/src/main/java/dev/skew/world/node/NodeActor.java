@@ -103,7 +103,7 @@ public final class NodeActor {
   private NodeActor() {}
 
   /** Tests the most common types first, which is cheaper per message than a list of matchers. */
-  private static Behavior<Command> onCommand(Machine machine, Command command) {
+  static Behavior<Command> onCommand(Machine machine, Command command) {
     if (command instanceof Deliver
         || command instanceof TimerFired
         || command instanceof DiskDone

@@ -75,7 +75,7 @@ final class ApplicationServer implements Behavior {
   }
 
   private Job.Tally messageTally(NodeId broker) {
-    String queue = context.graph().serviceOf(broker).name();
+    String queue = context.serviceOf(broker);
     return (count, result, nanos) ->
         context
             .signals

@@ -41,7 +41,11 @@ final class Balancer {
 
   /** Whether any instance passes its health checks. */
   boolean hasInstances() {
-    return health == null || health.upCount() > 0;
+    return upCount() > 0;
+  }
+
+  long upCount() {
+    return health == null ? context.instancesOf(service).size() : health.upCount();
   }
 
   /**
@@ -50,7 +54,7 @@ final class Balancer {
    * @param previous the instance of their last attempt, if any
    */
   Optional<NodeId> pick(ServiceRequest request, int count, @Nullable NodeId previous) {
-    List<NodeId> all = context.graph().instancesOf(service);
+    List<NodeId> all = context.instancesOf(service);
     if (routesByKey) { // only the owner has the key's state, even if cordoned
       return Optional.of(all.get(Digests.slot(request.key(), all.size())));
     }
@@ -60,7 +64,8 @@ final class Balancer {
     }
     NodeId chosen = next(instances, count);
     // A proxy retries elsewhere. So does round robin mostly, but not its form for sampled traffic.
-    if (chosen.equals(previous) && (health != null || context.isSampled())) {
+    if (chosen.equals(previous)
+        && (health != null || context.isSampled() || context.isPlaced(service))) {
       chosen = instances.get((instances.indexOf(chosen) + 1) % instances.size());
     }
     return Optional.of(chosen);
@@ -82,7 +87,8 @@ final class Balancer {
   }
 
   private List<NodeId> inRotation(List<NodeId> all) {
-    List<NodeId> balanced = context.graph().balancedInstancesOf(service);
+    List<NodeId> balanced =
+        context.isPlaced(service) ? all : context.graph().balancedInstancesOf(service);
     HealthChecks checks = health;
     if (checks == null) {
       return balanced;

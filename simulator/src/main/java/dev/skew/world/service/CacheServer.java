@@ -34,8 +34,7 @@ final class CacheServer implements Behavior {
     this.context = context;
     this.settings = settings;
     this.durable = durable;
-    this.keys =
-        Math.max(1, settings.keys() / context.graph().instancesOf(context.service().name()).size());
+    this.keys = Math.max(1, settings.keys() / context.replicas());
   }
 
   /** The cache was in use before the run, but a restart empties it. */

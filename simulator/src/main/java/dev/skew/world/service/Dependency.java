@@ -51,8 +51,14 @@ public final class Dependency {
     configurePool();
   }
 
-  /** An ingress checks its backends, and a queue sends heartbeats to its consumers. */
+  /**
+   * An ingress checks its backends, and a queue sends heartbeats to its consumers, unless their
+   * host knows which of them are ready.
+   */
   private static @Nullable HealthChecks healthChecks(ServiceContext context, EdgeName edge) {
+    if (context.isPlaced(edge.to())) {
+      return null;
+    }
     Kind caller = context.application().kindOf(edge.from());
     if (caller instanceof Kind.Ingress ingress) {
       return new HealthChecks(context, edge, ingress.healthCheck());
@@ -85,7 +91,7 @@ public final class Dependency {
 
   /** The instances of the service; empty for a data store, whose client library finds its nodes. */
   public List<NodeId> instances() {
-    return context.graph().instancesOf(peer());
+    return context.instancesOf(peer());
   }
 
   /** How many of them are neither cordoned nor ejected. */
@@ -121,7 +127,7 @@ public final class Dependency {
   }
 
   boolean isDataStore() {
-    return instances().isEmpty();
+    return context.graph().instancesOf(peer()).isEmpty();
   }
 
   /** The maximum number of attempts in flight. */

@@ -13,7 +13,26 @@ public final class DurableState {
   final List<Partition> partitions = new ArrayList<>();
 
   /** By job name, when its last successful run ended on the machine's clock; never iterated. */
-  final Map<String, Long> lastSuccessNanos = new HashMap<>();
+  final Map<String, Long> lastSuccessNanos;
+
+  public DurableState() {
+    this(new HashMap<>());
+  }
+
+  private DurableState(Map<String, Long> lastSuccessNanos) {
+    this.lastSuccessNanos = lastSuccessNanos;
+  }
+
+  /**
+   * The state of one of several instances that share the record of their jobs.
+   *
+   * @param isEstablished whether it was running before the start of the run
+   */
+  public DurableState forInstance(boolean isEstablished) {
+    DurableState own = new DurableState(lastSuccessNanos);
+    own.hasStarted = !isEstablished;
+    return own;
+  }
 
   /** Whether its queue holds a message that no consumer can process. */
   public boolean holdsPoison() {

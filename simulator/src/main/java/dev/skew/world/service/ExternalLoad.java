@@ -29,17 +29,15 @@ final class ExternalLoad {
     return context.service().trouble().extraPerSecond();
   }
 
-  private int instances() {
-    return context.graph().instancesOf(context.service().name()).size();
-  }
-
   private int weight() {
-    return context.isSampled() ? (int) Math.ceil(rate() / instances() / SAMPLES_PER_SECOND) : 1;
+    return context.isSampled()
+        ? (int) Math.ceil(rate() / context.replicas() / SAMPLES_PER_SECOND)
+        : 1;
   }
 
   private void scheduleNext() {
     double spacing = weight() > 1 ? weight() : context.random.nextExponential();
-    context.after((long) (spacing * NANOS_PER_SECOND * instances() / rate()), this::send);
+    context.after((long) (spacing * NANOS_PER_SECOND * context.replicas() / rate()), this::send);
   }
 
   private void send() {

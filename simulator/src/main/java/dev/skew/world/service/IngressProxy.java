@@ -12,7 +12,6 @@ import dev.skew.world.topology.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -66,7 +65,7 @@ final class IngressProxy implements Behavior {
   @Override
   public void start() {
     for (String backend : backends) {
-      for (NodeId server : context.graph().instancesOf(backend)) {
+      for (NodeId server : context.instancesOf(backend)) {
         context.signals.add(Signal.INGRESS_SERVER_CONNECTION_ERRORS, 0, backend, server.name());
       }
     }
@@ -140,16 +139,19 @@ final class IngressProxy implements Behavior {
   public void collect(SignalSink sink) {
     for (String backend : backends) {
       Dependency dependency = steps.dependency(backend);
-      HealthChecks health = Objects.requireNonNull(dependency.health);
+      HealthChecks health = dependency.health;
       List<String> name = List.of(backend);
       sink.value(Signal.INGRESS_IN_FLIGHT, name, dependency.underWay());
       sink.value(Signal.INGRESS_RETRIES, name, (double) dependency.counters().get(Counter.RETRIES));
-      sink.value(Signal.INGRESS_SERVERS_UP, name, (double) health.upCount());
+      sink.value(Signal.INGRESS_SERVERS_UP, name, (double) dependency.balancer.upCount());
       for (NodeId instance : dependency.instances()) {
         List<String> server = List.of(backend, instance.name());
-        sink.value(Signal.INGRESS_SERVER_UP, server, health.isUp(instance) ? 1 : 0);
         sink.value(
-            Signal.INGRESS_SERVER_CHECK_FAILURES, server, (double) health.failures(instance));
+            Signal.INGRESS_SERVER_UP, server, health == null || health.isUp(instance) ? 1 : 0);
+        sink.value(
+            Signal.INGRESS_SERVER_CHECK_FAILURES,
+            server,
+            health == null ? 0 : (double) health.failures(instance));
       }
     }
     ownExpiryNanos()

@@ -80,6 +80,10 @@ final class Job {
     return call.envelope().purpose();
   }
 
+  boolean isInternal() {
+    return caller == null && !handler.isEmpty();
+  }
+
   boolean isFromUser() {
     return representative >= 0;
   }

@@ -58,7 +58,7 @@ final class JobSchedule {
 
   void collect(SignalSink sink) {
     Long successNanos = durable.lastSuccessNanos.get(settings.name());
-    if (successNanos != null) {
+    if (successNanos != null && context.directory.runsJobs(context.self)) {
       List<String> name = List.of(settings.name());
       sink.value(Signal.JOB_RUNNING, name, isRunning ? 1 : 0);
       sink.value(
@@ -82,7 +82,9 @@ final class JobSchedule {
 
   private void run(long dueNanos) {
     scheduleNext();
-    if (isRunning || context.wallNanos() < dueNanos - MARGIN_NANOS) {
+    if (isRunning
+        || context.wallNanos() < dueNanos - MARGIN_NANOS
+        || !context.directory.runsJobs(context.self)) {
       return;
     }
     isRunning = true;

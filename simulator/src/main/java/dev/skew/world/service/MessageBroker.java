@@ -6,7 +6,6 @@ import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * A queue that pushes the messages of each partition to a consumer in order, one at a time. A
@@ -96,7 +95,7 @@ final class MessageBroker implements Behavior {
       oldestNanos = Math.max(oldestNanos, courier.partition.ageNanos(context.nowNanos()));
     }
     sink.value(Signal.QUEUE_OLDEST_AGE, List.of(name), (double) oldestNanos / SimTime.SECOND);
-    long consumers = Objects.requireNonNull(consumer.health).upCount();
+    long consumers = consumer.balancer.upCount();
     sink.value(Signal.QUEUE_CONSUMERS, List.of(name), (double) consumers);
   }
 

@@ -54,7 +54,7 @@ final class RequestProcessor {
   void onCall(@Nullable NodeId caller, ServiceMessage.Call call) {
     Job job = new Job(caller, call, context.nowNanos());
     int count = job.unanswered;
-    if (caller != null && !instances.get(caller.index())) {
+    if (caller != null && !instances.get(context.directory.configuredAs(caller).index())) {
       job.representative = count == 1 ? 0 : context.random.nextInt(count);
     }
     if (job.isFromUser() && ownName.resolve() != null) {

@@ -6,6 +6,9 @@ import dev.skew.kernel.Counts;
 import dev.skew.kernel.RandomSource;
 import dev.skew.world.application.Application;
 import dev.skew.world.application.Conditions;
+import dev.skew.world.application.Directory;
+import dev.skew.world.application.Processor;
+import dev.skew.world.application.Surroundings;
 import dev.skew.world.clock.NodeClock;
 import dev.skew.world.meter.Signals;
 import dev.skew.world.topology.NodeId;
@@ -15,6 +18,12 @@ import java.util.List;
 /** The state that all parts of an instance share: identity, clock and pending effects. */
 final class ServiceContext {
   final NodeId self;
+
+  /** The instance that it is in the graph. */
+  final NodeId configuredAs;
+
+  final Directory directory;
+  final Processor cpu;
   final RandomSource random;
   final ServiceCounters counters = new ServiceCounters();
   final Signals signals = new Signals();
@@ -27,13 +36,21 @@ final class ServiceContext {
   private long nowNanos;
   private long lastCallId;
 
-  ServiceContext(NodeId self, ServiceGraph graph, NodeClock clock, RandomSource random) {
+  ServiceContext(
+      NodeId self,
+      ServiceGraph graph,
+      NodeClock clock,
+      RandomSource random,
+      Surroundings surroundings) {
     this.self = self;
+    this.directory = surroundings.directory();
+    this.cpu = surroundings.cpu();
+    this.configuredAs = directory.configuredAs(self);
     this.clock = clock;
     this.random = random;
     this.graph = graph;
-    this.service = graph.serviceOf(self);
-    this.defects = Defects.of(self, conditions());
+    this.service = graph.serviceOf(configuredAs);
+    this.defects = Defects.of(configuredAs, conditions());
   }
 
   void begin(long now) {
@@ -51,8 +68,8 @@ final class ServiceContext {
 
   void configure(ServiceGraph newGraph) {
     graph = newGraph;
-    service = newGraph.serviceOf(self);
-    defects = Defects.of(self, conditions());
+    service = newGraph.serviceOf(configuredAs);
+    defects = Defects.of(configuredAs, conditions());
   }
 
   long nowNanos() {
@@ -75,6 +92,26 @@ final class ServiceContext {
 
   ServiceGraph graph() {
     return graph;
+  }
+
+  /** The instances of a service; of one on shared nodes, only those that are ready. */
+  List<NodeId> instancesOf(String name) {
+    List<NodeId> ready = directory.endpoints(name);
+    return ready == null ? graph.instancesOf(name) : ready;
+  }
+
+  /** Whether a service runs on shared nodes. */
+  boolean isPlaced(String name) {
+    return directory.endpoints(name) != null;
+  }
+
+  String serviceOf(NodeId instance) {
+    return graph.serviceOf(directory.configuredAs(instance)).name();
+  }
+
+  /** The number of instances of its own service. */
+  int replicas() {
+    return Math.max(1, instancesOf(service.name()).size());
   }
 
   ServiceSettings service() {

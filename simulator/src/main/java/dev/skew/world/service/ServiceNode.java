@@ -7,6 +7,7 @@ import dev.skew.world.application.Component;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.ScheduledJob;
 import dev.skew.world.application.Step;
+import dev.skew.world.application.Surroundings;
 import dev.skew.world.clock.NodeClock;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
@@ -45,7 +46,7 @@ public final class ServiceNode {
    */
   public ServiceNode(
       NodeId self, ServiceGraph graph, EffectLedger ledger, NodeClock clock, RandomSource random) {
-    this(self, graph, ledger, new DurableState(), clock, random);
+    this(self, graph, ledger, new DurableState(), clock, random, Surroundings.ALONE);
   }
 
   /** Creates a new incarnation of any component. */
@@ -55,8 +56,9 @@ public final class ServiceNode {
       EffectLedger ledger,
       DurableState durable,
       NodeClock clock,
-      RandomSource random) {
-    this.context = new ServiceContext(self, graph, clock, random);
+      RandomSource random,
+      Surroundings surroundings) {
+    this.context = new ServiceContext(self, graph, clock, random, surroundings);
     this.durable = durable;
     String service = context.service().name();
     List<Step> calls = new ArrayList<>();
@@ -71,7 +73,7 @@ public final class ServiceNode {
     this.behavior = behaviorOf(context, component, steps, durable);
     this.processor = new RequestProcessor(context, ledger, workbench, behavior);
     this.externalLoad = new ExternalLoad(context, processor);
-    if (graph.instancesOf(service).get(0).equals(self)) {
+    if (graph.instancesOf(service).get(0).equals(context.configuredAs)) {
       for (ScheduledJob job : component.jobs()) {
         schedules.add(new JobSchedule(context, job, workbench, steps, durable));
       }
@@ -153,7 +155,7 @@ public final class ServiceNode {
 
   /** The service of another instance. */
   public String serviceOf(NodeId instance) {
-    return context.graph().serviceOf(instance).name();
+    return context.serviceOf(instance);
   }
 
   /** The state of each dependency's circuit breaker. */

@@ -34,7 +34,12 @@ final class Workbench {
     double slowdown =
         context.service().trouble().slowness() * context.defects().slowdown(job.handler);
     long workNanos = Math.round(duration.sampleNanos(context.random.nextDouble()) * slowdown);
-    context.after(workNanos, () -> onDone(job, count, workNanos, passed, failed));
+    // A scheduled job spends its time waiting, and would otherwise hold up the requests.
+    long elapsedNanos =
+        job.isInternal()
+            ? workNanos
+            : context.cpu.elapsedNanos(context.nowNanos(), workNanos, count);
+    context.after(elapsedNanos, () -> onDone(job, count, workNanos, passed, failed));
   }
 
   private void onDone(Job job, int count, long workNanos, IntConsumer passed, Continuation failed) {

@@ -3,6 +3,7 @@ package dev.skew.world.workload;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A client's view of the store's nodes, which may be out of date. */
 public interface Endpoints {
@@ -24,10 +25,15 @@ public interface Endpoints {
   /** Equivalent nodes without a leader. */
   static Endpoints of(List<NodeId> nodes) {
     List<NodeId> copy = List.copyOf(nodes);
+    return following(() -> copy);
+  }
+
+  /** The same for nodes that a load balancer replaces over time. */
+  static Endpoints following(Supplier<List<NodeId>> nodes) {
     return new Endpoints() {
       @Override
       public List<NodeId> all() {
-        return copy;
+        return nodes.get();
       }
 
       @Override
@@ -37,7 +43,7 @@ public interface Endpoints {
 
       @Override
       public List<NodeId> nearest() {
-        return copy;
+        return nodes.get();
       }
     };
   }

@@ -1,0 +1,28 @@
+package dev.skew.rehearse.placement;
+
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The deployment of a system that runs the servers of others on its machines. */
+public interface Placement {
+  /** The instances that receive the traffic of a program. */
+  List<NodeId> endpoints(String program);
+
+  /** An address that refuses connections, as a program without endpoints does. */
+  NodeId closedAddress(String program);
+
+  /**
+   * Rolls out a release of a program.
+   *
+   * @param tag null for the one that the run began with
+   */
+  void setRelease(String program, @Nullable String tag);
+
+  /**
+   * Rolls out an environment variable.
+   *
+   * @param value null for the one that the run began with
+   */
+  void setVariable(String program, String name, @Nullable String value);
+}

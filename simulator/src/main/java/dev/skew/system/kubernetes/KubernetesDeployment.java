@@ -1,0 +1,46 @@
+package dev.skew.system.kubernetes;
+
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.exporter.MetricWriter;
+import dev.skew.observe.exporter.ProcessMetrics;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.system.kubernetes.api.Event;
+import dev.skew.system.kubernetes.cluster.KubernetesCluster;
+
+/** What shared code sees of the Kubernetes cluster of one run. */
+final class KubernetesDeployment extends KubernetesCluster {
+  KubernetesDeployment(KubernetesSystem system, Cluster cluster) {
+    super(system, cluster);
+  }
+
+  @Override
+  public Exporter exporter(Cluster.Host host, MachineClock clock) {
+    ProcessMetrics process = new ProcessMetrics(host.handle(), clock);
+    return sink -> process.collect(new MetricWriter(sink));
+  }
+
+  @Override
+  public HealthCheck health() {
+    return new HealthCheck() {
+      @Override
+      public long estimatedBytes() {
+        return KubernetesDeployment.this.estimatedBytes();
+      }
+    };
+  }
+
+  @Override
+  public void narrate(TimelineSink timeline) {
+    KubernetesTimeline lines = new KubernetesTimeline(store());
+    cluster
+        .trace()
+        .on(
+            Event.class,
+            (atNanos, event) ->
+                lines.of(event).ifPresent(line -> timeline.add(atNanos, Report.Level.NOTE, line)));
+  }
+}

@@ -1,0 +1,81 @@
+package dev.skew.system.kubernetes;
+
+import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.log.LogLine;
+import dev.skew.rehearse.scenario.Placed;
+import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.system.kubernetes.api.Event;
+import dev.skew.system.kubernetes.cluster.KubernetesSettings;
+import dev.skew.system.kubernetes.cluster.KubernetesTable;
+import dev.skew.system.kubernetes.node.PodLogged;
+import dev.skew.world.fault.FaultScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Kubernetes. Its machines are nodes, on which workloads run as pods. */
+public final class KubernetesSystem implements SimulatedSystem, Placed.Host {
+  @Override
+  public String name() {
+    return KubernetesSettings.ROLE;
+  }
+
+  @Override
+  public int order() {
+    return 50;
+  }
+
+  @Override
+  public String unit() {
+    return "kubelet";
+  }
+
+  @Override
+  public int metricsPort() {
+    return 10250;
+  }
+
+  @Override
+  public Optional<Section<?>> section() {
+    return Optional.of(KubernetesTable.SECTION);
+  }
+
+  @Override
+  public List<Placed> programs(FaultScope scope) {
+    return scope.find(KubernetesSettings.class).map(KubernetesSettings::programs).orElse(List.of());
+  }
+
+  @Override
+  public Map<String, List<String>> events() {
+    return Map.of(
+        "kube-event", List.of("namespace", "object", "reason", "message"),
+        "pod-logged", List.of("pod", "container", "message"));
+  }
+
+  @Override
+  public Deployment deploy(Cluster cluster) {
+    return new KubernetesDeployment(this, cluster);
+  }
+
+  @Override
+  public Optional<LogLine> logLine(TraceEvent event) {
+    if (event instanceof PodLogged line) {
+      return Optional.of(
+          new LogLine(line.node(), line.level(), line.container(), line.message(), event));
+    }
+    if (event instanceof Event each) {
+      LogLine.Level level = each.isWarning() ? LogLine.Level.WARN : LogLine.Level.INFO;
+      return Optional.of(
+          new LogLine(
+              null,
+              level,
+              each.source(),
+              each.object() + " " + each.reason() + ": " + each.message(),
+              event));
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,46 @@
+package dev.skew.system.kubernetes;
+
+import dev.skew.system.kubernetes.api.Event;
+import dev.skew.system.kubernetes.api.ObjectKey;
+import dev.skew.system.kubernetes.api.ObjectStore;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Converts events to timeline entries. A problem of a workload's pods is reported once. */
+final class KubernetesTimeline {
+  private static final Set<String> NOTABLE =
+      Set.of(
+          "ScalingReplicaSet",
+          "SuccessfulRescale",
+          "NodeNotReady",
+          "NodeReady",
+          "NodeHasDiskPressure",
+          "NodeHasInsufficientMemory");
+
+  private final ObjectStore store;
+  private final Set<String> reported = new HashSet<>(); // never iterated
+
+  KubernetesTimeline(ObjectStore store) {
+    this.store = store;
+  }
+
+  Optional<String> of(Event event) {
+    ObjectKey subject =
+        store
+            .find(event.object())
+            .<ObjectKey>map(each -> each.workload().key())
+            .orElse(event.object());
+    boolean isRestart = event.reason().equals("Killing") && event.message().contains("probe");
+    boolean isProblem =
+        event.isWarning() || isRestart || event.reason().equals("TaintManagerEviction");
+    // A new pod fails its probes until it listens.
+    boolean isRoutine =
+        event.reason().equals("Unhealthy") && event.message().endsWith("connection refused");
+    boolean isShown =
+        isProblem
+            ? !isRoutine && reported.add(subject + " " + event.reason())
+            : NOTABLE.contains(event.reason());
+    return isShown ? Optional.of(event.object() + ": " + event.message()) : Optional.empty();
+  }
+}

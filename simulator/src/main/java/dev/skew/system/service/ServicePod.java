@@ -1,0 +1,152 @@
+package dev.skew.system.service;
+
+import dev.skew.rehearse.placement.Instance;
+import dev.skew.rehearse.placement.Seat;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.node.NodeHandle;
+import dev.skew.world.service.ServiceGraph;
+import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** An instance of a service on a shared node. Its release and its environment configure it. */
+final class ServicePod implements Instance {
+  private final Seat seat;
+  private final ServiceSoftware software;
+  private final Cluster cluster;
+  private final ServiceGraph configured;
+  private final Supplier<ServiceGraph> current;
+  private final PodRollouts rollouts;
+  private final Consumer<ServicePod> onRemoved;
+  private List<Fault> settings = List.of();
+  private List<Flaws> flaws = List.of();
+  private List<String> rejectedBy = List.of();
+
+  ServicePod(
+      Seat seat,
+      ServiceSoftware software,
+      Cluster cluster,
+      ServiceGraph configured,
+      Supplier<ServiceGraph> current,
+      PodRollouts rollouts,
+      Consumer<ServicePod> onRemoved) {
+    this.seat = seat;
+    this.software = software;
+    this.cluster = cluster;
+    this.configured = configured;
+    this.current = current;
+    this.rollouts = rollouts;
+    this.onRemoved = onRemoved;
+  }
+
+  NodeId address() {
+    return seat.node().id();
+  }
+
+  boolean isResponsive() {
+    NodeHandle handle = cluster.handle(address());
+    return handle != null && handle.isUp() && !handle.isPaused();
+  }
+
+  /** Whether its release or its environment has a defect. */
+  boolean isFlawed() {
+    return flaws.stream().anyMatch(each -> !each.isHarmless());
+  }
+
+  @Override
+  public ServiceSoftware software() {
+    return software;
+  }
+
+  @Override
+  public void configure(Map<String, String> environment) {
+    List<Fault> all = new ArrayList<>();
+    ServiceGraph graph = configured;
+    for (Map.Entry<String, String> variable : environment.entrySet()) {
+      try {
+        List<Fault> own =
+            new ServiceEnvironment(configured, graph, seat.program())
+                .settings(variable.getKey(), variable.getValue());
+        graph = withSettings(graph, own);
+        all.addAll(own);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            "invalid value for " + variable.getKey() + ": " + e.getMessage(), e);
+      }
+    }
+    settings = all;
+    flaws = rollouts.flawsOf(seat.program(), seat.tag(), environment);
+    reconfigure();
+  }
+
+  private static ServiceGraph withSettings(ServiceGraph graph, List<Fault> commands) {
+    ServiceGraph changed = graph;
+    for (Fault command : commands) {
+      changed = ServiceControl.apply(changed, command);
+    }
+    return changed;
+  }
+
+  /** Its own variables override the settings that commands have changed for all instances. */
+  void reconfigure() {
+    ServiceGraph graph = withSettings(current.get(), settings);
+    List<NodeId> self = configured.instancesOf(seat.program());
+    for (Flaws each :
+        Stream.concat(flaws.stream(), rejectedBy.stream().map(Flaws::rejectedBy)).toList()) {
+      graph =
+          graph.withApplication(
+              application ->
+                  application.withConditions(conditions -> each.addTo(conditions, self)));
+    }
+    software.configure(graph, cluster.isUp(address()));
+  }
+
+  @Override
+  public void setRejectedBy(List<String> dependencies) {
+    if (!dependencies.equals(rejectedBy)) {
+      rejectedBy = dependencies;
+      reconfigure();
+    }
+  }
+
+  @Override
+  public boolean handles(String path) {
+    return configured.application().endpointsOf(seat.program()).stream()
+        .anyMatch(each -> each.name().equals("GET " + path));
+  }
+
+  @Override
+  public void probe(String path, IntConsumer answer) {
+    server().ifPresent(server -> server.probe(path, answer));
+  }
+
+  @Override
+  public boolean isIdle() {
+    return server()
+        .map(server -> server.node().inHand() + server.node().queueLength() == 0)
+        .orElse(true);
+  }
+
+  @Override
+  public long grownBytes() {
+    return server().map(ServiceServer::grownBytes).orElse(0L);
+  }
+
+  private Optional<ServiceServer> server() {
+    return cluster.process(address()) instanceof ServiceServer server
+        ? Optional.of(server)
+        : Optional.empty();
+  }
+
+  @Override
+  public void remove() {
+    onRemoved.accept(this);
+  }
+}

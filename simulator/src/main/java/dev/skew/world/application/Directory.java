@@ -1,0 +1,29 @@
+package dev.skew.world.application;
+
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The instances of the services that run on shared nodes, where they come and go. In the
+ * configuration, one stand-in represents all instances of such a service.
+ */
+public interface Directory {
+  /** For services that all have their own machines. */
+  Directory NONE = new Directory() {};
+
+  /** The instances that receive the traffic of a service; null if it has its own machines. */
+  default @Nullable List<NodeId> endpoints(String service) {
+    return null;
+  }
+
+  /** The stand-in of an instance on a shared node, even a former one; otherwise the argument. */
+  default NodeId configuredAs(NodeId instance) {
+    return instance;
+  }
+
+  /** Whether an instance that has scheduled jobs is the one that runs them. */
+  default boolean runsJobs(NodeId instance) {
+    return true;
+  }
+}

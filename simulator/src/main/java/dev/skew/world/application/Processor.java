@@ -1,0 +1,13 @@
+package dev.skew.world.application;
+
+/** The CPUs that a process may use. */
+@FunctionalInterface
+public interface Processor {
+  /** CPUs that never delay work. */
+  Processor UNLIMITED = (nowNanos, workNanos, count) -> workNanos;
+
+  /**
+   * Starts a number of equal pieces of work, each on one thread, and returns how long they take.
+   */
+  long elapsedNanos(long nowNanos, long workNanos, int count);
+}
