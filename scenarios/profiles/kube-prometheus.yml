@@ -7,10 +7,10 @@ evaluation_interval: 30s
 static_targets: false
 labels:
   region: ""
-  namespace: default
+  namespace: ${namespace}
   service: ${job}
-  pod: ${node}
-  container: ${role}
+  pod: ${pod}
+  container: ${container}
   endpoint: metrics
 jobs:
   node:
@@ -37,3 +37,23 @@ jobs:
       pod: ""
       container: kube-rbac-proxy-main
       endpoint: ""
+  # The kubernetes-mixin selects job="cadvisor". For the rules of kube-prometheus itself, extend this
+  # profile with `jobs: { cadvisor: kubelet }`.
+  kubelet:
+    labels:
+      namespace: kube-system
+      service: kubelet
+      pod: ""
+      container: ""
+      endpoint: https-metrics
+      node: ${node}
+      metrics_path: /metrics
+  cadvisor:
+    labels:
+      namespace: kube-system
+      service: kubelet
+      pod: ""
+      container: ""
+      endpoint: https-metrics
+      node: ${node}
+      metrics_path: /metrics/cadvisor

@@ -37,10 +37,10 @@ final class AppQueries {
         .collect(Collectors.joining(", ", "{", "}"));
   }
 
-  /** Adds the label app, which is the instance without its number and port. */
+  /** Adds the label app, which is the instance without its port and its number or pod suffix. */
   static String withApp(String query) {
-    return "label_replace(%s,\n  \"app\", \"$1\", \"instance\", \"(.+?)(-[0-9]+)?(:.*)?\")"
-        .formatted(query);
+    return "label_replace(%s,\n  \"app\", \"$1\", \"instance\", \"(.+?)(%s)?(:.*)?\")"
+        .formatted(query, "-[0-9]+|-[4-9bcdf]+-[a-z0-9]{5}");
   }
 
   static String sum(String labels, String query) {

@@ -30,7 +30,8 @@ public final class Dashboards {
               "logical-clocks", "Logical Clock Inspector", LogicalClocksDashboard::panels),
           new Dashboard("retry-storm", "Retry Storm Radar", RetryStormDashboard::panels),
           new Dashboard("services", "Services", ServicesDashboard::panels),
-          new Dashboard("slo", "SLO", SloDashboard::panels));
+          new Dashboard("slo", "SLO", SloDashboard::panels),
+          new Dashboard("workloads", "Workloads", WorkloadsDashboard::panels));
 
   private final PromqlEngine engine;
   private final UnaryOperator<String> rewriteQuery;

@@ -13,9 +13,11 @@ import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.LongToDoubleFunction;
 
@@ -30,6 +32,7 @@ public final class ScrapedHistory implements SeriesSource {
   private final Resampling resampling;
   private final long firstMillis;
   private final PastIndex index = new PastIndex();
+  private final Set<Labels> added = new HashSet<>(); // never iterated
   private long joinMillis;
   private long estimatedBytes;
 
@@ -63,7 +66,8 @@ public final class ScrapedHistory implements SeriesSource {
   }
 
   /**
-   * Adds the past of a target, if it was always up in the healthy run.
+   * Adds the past of a target, if it was always up in the healthy run. A successor with the same
+   * identity has none.
    *
    * @param clock the time of the current scrape, since the epoch
    * @return the target to scrape instead, which continues that past
@@ -71,7 +75,7 @@ public final class ScrapedHistory implements SeriesSource {
   public ScrapeTarget add(
       ScrapeTarget target, ScheduledMetrics schedule, Scraper scraper, LongSupplier clock) {
     HealthyRun.Target healthy = own.targets().get(target.identity());
-    if (healthy == null || !healthy.isAlwaysUp()) {
+    if (healthy == null || !healthy.isAlwaysUp() || !added.add(target.identity())) {
       return target;
     }
 

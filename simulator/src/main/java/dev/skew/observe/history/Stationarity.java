@@ -33,6 +33,16 @@ public final class Stationarity {
     return Optional.empty();
   }
 
+  /** Describes a target that only a run at another load has, such as an added replica. */
+  public static Optional<String> missingTarget(HealthyRun own, HealthyRun other) {
+    return other.targets().keySet().stream()
+        .filter(each -> !own.targets().containsKey(each))
+        .findFirst()
+        .map(
+            each ->
+                each.get("instance") + " exists only at other times of the day, and has no past");
+  }
+
   /** Histograms describe the work that is done, and some gauges the work that is left. */
   private static boolean isUnsteady(Reading reading) {
     if (reading.isHistogram()) {

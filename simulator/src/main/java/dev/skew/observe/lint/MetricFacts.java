@@ -1,8 +1,10 @@
 package dev.skew.observe.lint;
 
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.world.plugin.Plugin;
 import dev.skew.world.plugin.Plugins;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Information about a system's metrics, for linting rules and adapting built-in queries. */
@@ -26,6 +28,15 @@ public interface MetricFacts extends Plugin {
   /** The exporter's labels that built-in queries group by, and a target label may displace. */
   default List<String> groupingLabels() {
     return List.of();
+  }
+
+  /**
+   * Why a selector may match nothing, such as what a scenario needs for it.
+   *
+   * @param wanted the metric name and, if that is known, the labels that none of its series has
+   */
+  default Optional<String> explainAbsence(Labels wanted) {
+    return Optional.empty();
   }
 
   /** The name of a metric in the latest version of its exporter, which may have renamed it. */

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,8 +33,23 @@ final class SelectorDiagnosis {
         Suggestions.closest(name, known.stream().filter(other -> isTypo(name, other)).toList());
     String detail =
         (name.contains(":") ? "no rule records this metric" : "no target exports this metric")
-            + typo.map(other -> "; did you mean " + other + "?").orElse("");
+            + hint(Labels.of(Labels.NAME, name))
+                .or(() -> typo.map(other -> "; did you mean " + other + "?"))
+                .orElse("");
     return new Gap(Gap.Cause.UNKNOWN_METRIC, selector, detail);
+  }
+
+  private static Optional<String> hint(VectorSelector selector, List<Gap.Mismatch> mismatches) {
+    Map<String, String> wanted = new TreeMap<>(Map.of(Labels.NAME, selector.metric()));
+    mismatches.forEach(each -> wanted.put(each.matcher().name(), each.matcher().value()));
+    return hint(Labels.of(wanted));
+  }
+
+  private static Optional<String> hint(Labels wanted) {
+    return Plugins.of(MetricFacts.class).stream()
+        .flatMap(each -> each.explainAbsence(wanted).stream())
+        .findFirst()
+        .map(text -> "; " + text);
   }
 
   private static boolean isTypo(String name, String other) {
@@ -61,7 +78,8 @@ final class SelectorDiagnosis {
       }
     }
     String detail =
-        mismatches.stream().map(SelectorDiagnosis::describe).collect(Collectors.joining("; "));
+        mismatches.stream().map(SelectorDiagnosis::describe).collect(Collectors.joining("; "))
+            + hint(selector, mismatches).orElse("");
     return new Gap(Gap.Cause.LABEL_MISMATCH, selector, List.of(), mismatches, detail);
   }
 

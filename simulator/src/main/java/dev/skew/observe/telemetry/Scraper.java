@@ -64,8 +64,12 @@ public final class Scraper {
       if (!existing.isRemoved()) {
         throw new IllegalArgumentException("target " + target.labels() + " already exists");
       }
-      existing.replaceTarget(target);
-      return;
+      if (existing.status().labels().equals(target.labels())) {
+        existing.replaceTarget(target);
+        return;
+      }
+      existing.end(startMillis + nowNanos / SimTime.MILLISECOND);
+      due.remove(existing);
     }
     TargetLoop loop = new TargetLoop(target, store, settings, added++, isRead);
     loop.setDueNanos(firstAfter(nowNanos, loop.config()));

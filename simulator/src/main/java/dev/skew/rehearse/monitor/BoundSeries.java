@@ -28,7 +28,7 @@ final class BoundSeries {
     return new BoundExporter(
         scenario.monitoring().metrics().bindingsOf(target.service(), scenario.model()),
         target.service(),
-        target.node(),
+        target.host(),
         sink -> source.accept(new ProbeFilter(target.probe().url(), sink)));
   }
 

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -287,7 +288,11 @@ public record Calibration(
   private static List<String> doubts(List<HealthyRun> runs, List<Workload.Arrival.Open> arrivals) {
     List<String> warnings = new ArrayList<>();
     runs.stream()
-        .flatMap(run -> Stationarity.violation(run).stream())
+        .flatMap(
+            run ->
+                Stationarity.missingTarget(runs.get(0), run)
+                    .or(() -> Stationarity.violation(run))
+                    .stream())
         .findFirst()
         .map("history may be unrealistic: even without faults, %s"::formatted)
         .ifPresent(warnings::add);
@@ -333,7 +338,7 @@ public record Calibration(
   /** Takes the snapshots of a run, and ends it after the last one. */
   private static final class Observer implements RunListener, Onlooker {
     private final HealthyRun run;
-    private List<TelemetryTargets.Candidate> candidates = List.of();
+    private Supplier<List<Candidate>> candidates = List::of;
     private boolean isOverloaded;
     private long events;
 
@@ -350,8 +355,8 @@ public record Calibration(
 
     @Override
     public List<Onlooker> onlookers(Cluster cluster) {
-      Discovery discovery = Discovery.of(cluster, cluster.scenario());
-      candidates = discovery.candidates();
+      Discovery discovery = new Discovery(cluster, true, cluster.scenario().monitoring());
+      candidates = discovery::candidates;
       return Stream.concat(discovery.onlookers().stream(), Stream.of(this)).toList();
     }
 
@@ -363,10 +368,7 @@ public record Calibration(
     @Override
     public void look(long atNanos) {
       List<ScrapeTarget> listed =
-          candidates.stream()
-              .filter(each -> each.isListed().getAsBoolean())
-              .map(TelemetryTargets.Candidate::target)
-              .toList();
+          candidates.get().stream().filter(Candidate::isListed).map(Candidate::lasting).toList();
       while (nextNanos() == atNanos) {
         run.snapshot(listed);
       }

@@ -1,28 +1,51 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 
-/**
- * Everything that a monitoring system can scrape in a cluster.
- *
- * @param onlookers maintain the state that some targets export, and must look before each scrape
- */
-record Discovery(List<TelemetryTargets.Candidate> candidates, List<Onlooker> onlookers) {
+/** Everything that a monitoring system can scrape in a cluster. */
+final class Discovery {
+  private final TelemetryTargets targets;
+  private final List<TargetSource.Targets> sources;
+  private final List<Candidate> fixed;
+  private IdentityHashMap<TargetSource.Guest, List<Candidate>> guests =
+      new IdentityHashMap<>(); // never iterated
 
-  /** Uses the model and the monitoring profile of a scenario. */
-  static Discovery of(Cluster cluster, Scenario scenario) {
-    List<TelemetryTargets.Candidate> candidates =
-        new ArrayList<>(TelemetryTargets.candidates(cluster, true, scenario.monitoring()));
-    if (!scenario.model().hasKubeStateMetrics()) {
-      return new Discovery(candidates, List.of());
+  /**
+   * @param includeCustom whether to include the metrics that no real exporter has
+   */
+  Discovery(Cluster cluster, boolean includeCustom, MonitoringProfile profile) {
+    targets = new TelemetryTargets(cluster, includeCustom, profile);
+    sources = Plugins.of(TargetSource.class).stream().map(each -> each.targets(cluster)).toList();
+    fixed = new ArrayList<>(targets.ofNodes());
+    for (TargetSource.Targets source : sources) {
+      source.endpoints().forEach(each -> targets.candidate(each, () -> true).ifPresent(fixed::add));
     }
+  }
 
-    KubernetesApi api = new KubernetesApi(cluster);
-    candidates.addAll(TelemetryTargets.kubeStateMetrics(cluster, api, scenario.monitoring()));
-    return new Discovery(candidates, List.of(api));
+  /** They must look before each scrape. */
+  List<Onlooker> onlookers() {
+    return sources.stream().flatMap(each -> each.onlookers().stream()).toList();
+  }
+
+  /** The targets of all nodes, listed or not, and of the pods that exist now. */
+  List<Candidate> candidates() {
+    List<Candidate> all = new ArrayList<>(fixed);
+    IdentityHashMap<TargetSource.Guest, List<Candidate>> before = guests;
+    guests = new IdentityHashMap<>();
+    for (TargetSource.Targets source : sources) {
+      for (TargetSource.Guest guest : source.guests().get()) {
+        List<Candidate> known = before.get(guest);
+        List<Candidate> own = known == null ? targets.of(guest) : known;
+        guests.put(guest, own);
+        all.addAll(own);
+      }
+    }
+    return all;
   }
 }

@@ -20,9 +20,6 @@ public final class FailureSeries {
 
   /** The series of a job's targets, before target labels are added. */
   static List<Labels> of(String job, Scenario scenario, String node) {
-    if (job.equals(ScrapeJob.KUBE_STATE.label())) {
-      return KubeStateMetrics.failureSeries(scenario);
-    }
     if (job.equals(ScrapeJob.NODE.label())) {
       return Plugins.of(MachineExporter.class).stream()
           .flatMap(exporter -> exporter.failureSeries(scenario, node).stream())

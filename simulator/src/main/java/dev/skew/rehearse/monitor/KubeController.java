@@ -48,7 +48,7 @@ final class KubeController {
     List<KubePod> present = pods.stream().filter(KubePod::exists).toList();
     return new KubeWorkload(
         name,
-        KubernetesApi.isDeployment(pods.get(0).container()),
+        pods.get(0).isOfDeployment(),
         present.size(),
         (int) present.stream().filter(KubePod::isReady).count(),
         count(present, current),

@@ -175,7 +175,8 @@ public final class KubeNode {
         host.spec().cores(), host.spec().memoryBytes() - MIN_MEMORY_BYTES, MAX_PODS);
   }
 
-  KubePod pod() {
+  /** Its pod, which does not exist while the node is a spare. */
+  public KubePod pod() {
     return pod;
   }
 

@@ -2,6 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import static dev.skew.kernel.SimTime.SECOND;
 
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.NodeProcess;
@@ -105,6 +106,16 @@ public final class KubePod {
   /** The name of its deployment or stateful set: {@code etcd} for {@code etcd-0}. */
   public String owner() {
     return owner;
+  }
+
+  /** Whether its owner is a deployment instead of a stateful set. */
+  public boolean isOfDeployment() {
+    return SystemSchema.of(machine.roleName()).runsServices();
+  }
+
+  /** The name of its revision, which is also that of a deployment's replica set. */
+  public String revision() {
+    return KubeController.revision(owner, version);
   }
 
   public String container() {

@@ -17,7 +17,7 @@ public record KubeWorkload(
     String updateRevision) {
 
   /** The condition Available of a deployment, with the default {@code maxUnavailable} of 25%. */
-  boolean isAvailable() {
+  public boolean isAvailable() {
     return ready >= replicas - replicas / 4;
   }
 }

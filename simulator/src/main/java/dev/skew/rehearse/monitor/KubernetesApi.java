@@ -2,7 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
-import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
@@ -18,6 +18,7 @@ import java.util.Map;
  * network without faults.
  *
  * <p>It observes the run at whole seconds and never affects it, so all instances for one run agree.
+ * It has no nodes if the topology has machines that run pods.
  */
 public final class KubernetesApi implements Onlooker {
 
@@ -34,10 +35,12 @@ public final class KubernetesApi implements Onlooker {
   private final KubeEvents events = new KubeEvents();
   private long nextNanos = SimTime.SECOND;
 
-  KubernetesApi(Cluster cluster) {
+  public KubernetesApi(Cluster cluster) {
     this.cluster = cluster;
     Map<String, List<KubePod>> owned = new LinkedHashMap<>();
-    for (Topology.Node machine : cluster.scenario().topology().nodes()) {
+    Topology topology = cluster.scenario().topology();
+    for (Topology.Node machine :
+        Placed.hasHosts(topology) ? List.<Topology.Node>of() : topology.nodes()) {
       if (cluster.handle(machine.id()) != null
           && DiscoveredTarget.isMonitored(cluster.scenario(), machine)) {
         KubeNode node = new KubeNode(machine, cluster);
@@ -46,11 +49,6 @@ public final class KubernetesApi implements Onlooker {
       }
     }
     owned.forEach((name, pods) -> controllers.add(new KubeController(name, pods)));
-  }
-
-  /** Whether the pods of a role belong to deployments instead of stateful sets. */
-  static boolean isDeployment(String role) {
-    return SystemSchema.of(role).runsServices();
   }
 
   public List<KubeNode> nodes() {

@@ -11,7 +11,6 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleOutputOverlay;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.RuleStatus;
-import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.exposition.MetricsPage;
 import dev.skew.observe.exposition.TextFormat;
@@ -31,9 +30,9 @@ import dev.skew.observe.telemetry.TargetStatus;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.template.TemplateFacts.Server;
 import dev.skew.rehearse.scenario.BuiltInQueries;
-import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.AlertHistory;
@@ -49,7 +48,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -124,24 +122,11 @@ public final class Monitoring implements RunListener {
     return scenario;
   }
 
-  /**
-   * Series as they would be stored under the profile, without those that it drops.
-   *
-   * @param exposed gives the series of a target, from its default labels
-   */
-  List<Labels> relabeled(Function<Labels, List<Labels>> exposed) {
-    return manager.targets().stream()
-        .flatMap(target -> scraper.storedAs(target, exposed.apply(target.identity())).stream())
+  /** The series that the current targets export only after a failure, as they would be stored. */
+  List<Labels> failureSeries() {
+    return manager.listed().stream()
+        .flatMap(each -> scraper.storedAs(each.target(), each.endpoint().failureSeries()).stream())
         .toList();
-  }
-
-  /** The signals that the process of a target may report, if it reports any. */
-  Optional<PossibleSignals> signalsOf(DiscoveredTarget target) {
-    return cluster != null
-            && !target.service().isEmpty()
-            && cluster.deployment(target.role()) instanceof SignalSource source
-        ? Optional.of(source.possibleSignals(target.service()))
-        : Optional.empty();
   }
 
   /** The profile of the scenario. */
@@ -253,12 +238,12 @@ public final class Monitoring implements RunListener {
   public List<Onlooker> onlookers(Cluster cluster) {
     this.cluster = cluster;
     history.endAtFirstCommand(cluster.trace());
-    Discovery discovery = Discovery.of(cluster, scenario);
+    Discovery discovery = new Discovery(cluster, true, profile());
     LongSupplier clock = () -> millisAt(manager.nowNanos());
     manager.start(
-        discovery.candidates(),
+        discovery::candidates,
         candidate -> history.continuing(candidate, scraper, clock),
-        scenario.model().hasDynamicDiscovery());
+        scenario.model().hasDynamicDiscovery() || Placed.hasHosts(scenario.topology()));
     return Stream.concat(discovery.onlookers().stream(), Stream.of(manager, new Evaluations()))
         .toList();
   }
@@ -317,7 +302,7 @@ public final class Monitoring implements RunListener {
 
   /** The current metrics of all targets on one page, for an external monitoring system. */
   public String page(TextFormat format) {
-    return MetricsPage.ofAll(manager.targets(), format);
+    return MetricsPage.ofAll(manager.listed().stream().map(Candidate::target).toList(), format);
   }
 
   /** The scrape schedule. */

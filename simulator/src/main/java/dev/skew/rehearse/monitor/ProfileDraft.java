@@ -38,7 +38,7 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2, Set<St
   private static final Pattern TARGET_LABEL =
       Pattern.compile(
           "(.*_)?(job|cluster|namespace|env|environment|stage|region|zone|dc|datacenter|site|team"
-              + "|tenant|project|app|application|component|service|tier|pod|container|node)(_name|_id)?");
+              + "|tenant|project|app|application|component|service|tier|pod|container|node|metrics_path)(_name|_id)?");
 
   /** The series of each job with a set of presets, of which there are only a few. */
   private static final Map<Set<String>, Map<ScrapeJob, List<Labels>>> EXPOSED =
@@ -165,11 +165,12 @@ record ProfileDraft(Map<ScrapeJob, Labels> labels, boolean isPrometheus2, Set<St
   private static Optional<String> example(LabelMatcher matcher) {
     String first = matcher.value().replaceAll("\\|[^)]*", "").replaceAll("\\(\\?:|[()^$?\\\\]", "");
     if (Set.of("pod", "node").contains(matcher.name())) {
+      String placeholder = "${" + matcher.name() + "}";
       String template =
           first.isEmpty()
-              ? "${node}"
-              : first.replaceAll("\\.[*+]", Matcher.quoteReplacement("${node}"));
-      return Optional.of(template).filter(value -> value.contains("${node}"));
+              ? placeholder
+              : first.replaceAll("\\.[*+]", Matcher.quoteReplacement(placeholder));
+      return Optional.of(template).filter(value -> value.contains(placeholder));
     }
     return Stream.of(
             matcher.kind() == LabelMatcher.Kind.EQUAL

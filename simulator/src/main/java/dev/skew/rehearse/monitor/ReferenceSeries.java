@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The series of a cluster with every simulated system, including those that appear only during a
@@ -36,11 +35,8 @@ public final class ReferenceSeries {
   private static final Scenario SCENARIO = readScenario();
   private static final List<String> SERVICES = SCENARIO.machinery().services().serviceNames();
 
-  /**
-   * Each line has a job, a metric and its labels. A label lists its values, separated by commas.
-   * Spaces and commas in values are percent-encoded.
-   */
-  private static final Map<String, List<Labels>> EXPOSED = read("reference-series.txt");
+  private static final Map<String, List<Labels>> EXPOSED =
+      SeriesListing.read(ReferenceSeries.class, "reference-series.txt");
 
   private ReferenceSeries() {}
 
@@ -62,11 +58,12 @@ public final class ReferenceSeries {
   static SelectorCoverage coverage(
       List<RuleGroup> groups, MonitoringProfile profile, List<Labels> series) {
     return new SelectorCoverage(
-        groups,
-        series,
-        RunCoverage.scrapeMillisByJob(SCENARIO.withMonitoring(profile)),
-        profile.mode(),
-        Long.MAX_VALUE);
+        groups, series, scrapeMillisByJob(profile), profile.mode(), Long.MAX_VALUE);
+  }
+
+  /** The shortest scrape interval for each value of the {@code job} label. */
+  public static Map<String, Long> scrapeMillisByJob(MonitoringProfile profile) {
+    return RunCoverage.scrapeMillisByJob(targets(profile, false), profile);
   }
 
   /** The context in which to lint rules under a profile. */
@@ -132,13 +129,15 @@ public final class ReferenceSeries {
     return stored;
   }
 
-  /** The targets of the reference cluster, and one for each added system. */
+  /** The targets of the reference cluster, and those of one node for each system that it lacks. */
   private static List<DiscoveredTarget> targets(MonitoringProfile profile, boolean hasExamples) {
     List<DiscoveredTarget> targets = new ArrayList<>(DiscoveredTarget.of(SCENARIO));
-    for (ScrapeJob job : ScrapeJob.all()) {
-      if (!EXPOSED.containsKey(job.label()) && !job.equals(ScrapeJob.BLACKBOX)) {
-        targets.add(
-            new DiscoveredTarget(job, job.label() + "-0", job.label(), "local", job.port()));
+    for (SystemSchema system : SystemSchema.all()) {
+      String role = system.name();
+      for (ScrapeJob job : ScrapeJob.ofRole(role)) {
+        if (!EXPOSED.containsKey(job.label())) {
+          targets.add(new DiscoveredTarget(job, role + "-0", role, "local", job.port()));
+        }
       }
     }
     if (hasExamples) {
@@ -198,6 +197,7 @@ public final class ReferenceSeries {
     }
     Plugins.named(SystemFactory.class, job)
         .ifPresent(system -> series.addAll(system.exportedSeries()));
+    Plugins.of(TargetSource.class).forEach(each -> series.addAll(each.exampleSeries(target.job())));
     if (!target.service().isEmpty() && !target.job().equals(ScrapeJob.NODE)) {
       boolean isExample =
           hasExamples && (isEntry(target) || profile.namedServices().contains(target.service()));
@@ -236,32 +236,5 @@ public final class ReferenceSeries {
     } catch (ScenarioException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  private static Map<String, List<Labels>> read(String resource) {
-    Map<String, List<Labels>> series = new TreeMap<>();
-    for (String line : BundledText.lines(ReferenceSeries.class, resource)) {
-      String[] words = line.split(" ", -1);
-      series.computeIfAbsent(words[0], job -> new ArrayList<>()).addAll(expand(words));
-    }
-    return series;
-  }
-
-  private static List<Labels> expand(String[] words) {
-    List<Labels> series = List.of(Labels.of(Labels.NAME, words[1]));
-    for (int i = 2; i < words.length; i++) {
-      String[] label = words[i].split("=", 2);
-      series =
-          series.stream()
-              .flatMap(
-                  each ->
-                      Stream.of(label[1].split(",", -1))
-                          .map(
-                              value ->
-                                  each.with(
-                                      label[0], value.replace("%20", " ").replace("%2C", ","))))
-              .toList();
-    }
-    return series;
   }
 }

@@ -4,8 +4,8 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +29,15 @@ public final class RunCoverage {
 
   /** The shortest scrape interval for each value of the {@code job} label. */
   public static Map<String, Long> scrapeMillisByJob(Scenario scenario) {
+    return scrapeMillisByJob(DiscoveredTarget.of(scenario), scenario.monitoring());
+  }
+
+  static Map<String, Long> scrapeMillisByJob(
+      List<DiscoveredTarget> targets, MonitoringProfile profile) {
     Map<String, Long> intervals = new TreeMap<>();
-    for (DiscoveredTarget target : DiscoveredTarget.of(scenario)) {
+    for (DiscoveredTarget target : targets) {
       target
-          .resolveIfValid(scenario.monitoring())
+          .resolveIfValid(profile)
           .ifPresent(
               each ->
                   intervals.merge(
@@ -50,26 +55,7 @@ public final class RunCoverage {
         .series()
         .select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)
         .forEach(each -> all.add(each.labels()));
-    all.addAll(
-        monitoring.relabeled(
-            target ->
-                FailureSeries.of(
-                    target.get("job"),
-                    monitoring.scenario(),
-                    target.get("instance").split(":", 2)[0])));
-    all.addAll(monitoring.relabeled(target -> boundSeries(monitoring, target)));
+    all.addAll(monitoring.failureSeries());
     return all;
-  }
-
-  private static List<Labels> boundSeries(Monitoring monitoring, Labels identity) {
-    Scenario scenario = monitoring.scenario();
-    return DiscoveredTarget.of(scenario).stream()
-        .filter(target -> !target.job().equals(ScrapeJob.NODE))
-        .filter(target -> target.defaultLabels().equals(identity))
-        .flatMap(
-            target ->
-                monitoring.signalsOf(target).stream()
-                    .flatMap(signals -> BoundSeries.of(scenario, target, signals).stream()))
-        .toList();
   }
 }

@@ -96,10 +96,10 @@ final class RunHistory {
   }
 
   /** Adds the past of a target, and returns the target that continues it. */
-  ScrapeTarget continuing(
-      TelemetryTargets.Candidate candidate, Scraper scraper, LongSupplier clock) {
+  ScrapeTarget continuing(Candidate candidate, Scraper scraper, LongSupplier clock) {
     return scraped
-        .map(each -> each.add(candidate.target(), candidate.schedule(), scraper, clock))
+        .map(each -> each.add(candidate.lasting(), candidate.endpoint().schedule(), scraper, clock))
+        .map(candidate::withRecent)
         .orElse(candidate.target());
   }
 

@@ -4,12 +4,14 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
-import dev.skew.rehearse.monitor.TelemetryTargets.Candidate;
 import dev.skew.rehearse.simulation.Onlooker;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Drives a scraper and keeps its targets in sync with service discovery. */
 final class ScrapeManager implements Onlooker {
@@ -18,11 +20,17 @@ final class ScrapeManager implements Onlooker {
 
   private final Scraper scraper;
   private final List<Monitoring.ScrapeFailure> failures = new ArrayList<>();
-  private final BitSet listed = new BitSet();
-  private List<Candidate> candidates = List.of();
-  private List<ScrapeTarget> scraped = List.of();
+  private Supplier<List<Candidate>> discovery = List::of;
+  private Function<Candidate, ScrapeTarget> asScraped = Candidate::target;
+
+  /** What discovery last reported, in its order. */
+  private Map<Candidate, Known> known = Map.of();
+
   private long nextRefreshNanos = Long.MAX_VALUE;
   private long nowNanos;
+
+  /** A candidate's target as the scraper sees it. */
+  private record Known(ScrapeTarget target, boolean isListed) {}
 
   ScrapeManager(Scraper scraper) {
     this.scraper = scraper;
@@ -31,9 +39,12 @@ final class ScrapeManager implements Onlooker {
   /**
    * @param asScraped gives the target that the scraper sees
    */
-  void start(List<Candidate> all, Function<Candidate, ScrapeTarget> asScraped, boolean isDynamic) {
-    candidates = all;
-    scraped = all.stream().map(asScraped).toList();
+  void start(
+      Supplier<List<Candidate>> discovery,
+      Function<Candidate, ScrapeTarget> asScraped,
+      boolean isDynamic) {
+    this.discovery = discovery;
+    this.asScraped = asScraped;
     nextRefreshNanos = isDynamic ? REFRESH_NANOS : Long.MAX_VALUE;
     refresh();
   }
@@ -51,8 +62,11 @@ final class ScrapeManager implements Onlooker {
     return !failures.isEmpty();
   }
 
-  List<ScrapeTarget> targets() {
-    return listed.stream().mapToObj(index -> candidates.get(index).target()).toList();
+  List<Candidate> listed() {
+    return known.entrySet().stream()
+        .filter(each -> each.getValue().isListed())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   @Override
@@ -72,23 +86,38 @@ final class ScrapeManager implements Onlooker {
 
   @Override
   public long estimatedBytes() {
-    return listed.cardinality() * 2_000L;
+    return listed().size() * 2_000L;
   }
 
+  /** Removes targets first, because a new pod can have the name of one that is gone. */
   private void refresh() {
-    for (int i = 0; i < candidates.size(); i++) {
-      boolean isListed = candidates.get(i).isListed().getAsBoolean();
-      ScrapeTarget target = scraped.get(i);
-      if (isListed && !listed.get(i)) {
-        scraper.add(
-            new ScrapeTarget(
-                target.labels(), target.exporter(), () -> respond(target), target.config()),
-            nowNanos);
-      } else if (!isListed && listed.get(i)) {
-        scraper.remove(target.identity());
-      }
-      listed.set(i, isListed);
+    Map<Candidate, Known> before = known;
+    known = new LinkedHashMap<>();
+    for (Candidate each : discovery.get()) {
+      Known old = before.get(each);
+      ScrapeTarget target = old == null ? asScraped.apply(each) : old.target();
+      known.put(each, new Known(target, each.isListed()));
     }
+    forEachListed(before, known, target -> scraper.remove(target.identity()));
+    forEachListed(known, before, this::add);
+  }
+
+  private static void forEachListed(
+      Map<Candidate, Known> in, Map<Candidate, Known> notIn, Consumer<ScrapeTarget> action) {
+    in.forEach(
+        (candidate, state) -> {
+          Known other = notIn.get(candidate);
+          if (state.isListed() && (other == null || !other.isListed())) {
+            action.accept(state.target());
+          }
+        });
+  }
+
+  private void add(ScrapeTarget target) {
+    scraper.add(
+        new ScrapeTarget(
+            target.labels(), target.exporter(), () -> respond(target), target.config()),
+        nowNanos);
   }
 
   private ScrapeAnswer respond(ScrapeTarget target) {

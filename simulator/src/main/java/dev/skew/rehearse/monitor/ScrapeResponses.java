@@ -4,7 +4,7 @@ import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.world.node.NodeHandle;
 
 /** Determines how each kind of exporter responds to a scrape now. */
-final class ScrapeResponses {
+public final class ScrapeResponses {
 
   /** The duration of a scrape of an idle target. */
   private static final long SCRAPE_NANOS = 5_000_000;
@@ -13,12 +13,12 @@ final class ScrapeResponses {
   static final ScrapeAnswer IMMEDIATE = ScrapeAnswer.page(SCRAPE_NANOS);
 
   /** An immediate connection refusal, because no process listens on the port. */
-  private static final ScrapeAnswer REFUSED = ScrapeAnswer.refusal(0);
+  static final ScrapeAnswer REFUSED = ScrapeAnswer.refusal(0);
 
   private ScrapeResponses() {}
 
   /** For a process that serves its own metrics: a paused one times out, and a busy one is slow. */
-  static ScrapeAnswer ofProcess(NodeHandle handle) {
+  public static ScrapeAnswer ofProcess(NodeHandle handle) {
     if (!handle.isPowered() || handle.isPaused()) {
       return ScrapeAnswer.SILENCE;
     }

@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Cluster;
@@ -31,8 +32,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The scrape targets of a cluster, as service discovery would find them.
@@ -46,12 +47,8 @@ public final class TelemetryTargets {
   private final boolean includeCustom;
   private final MonitoringProfile profile;
   private final Map<ScrapeJob, StaticTargets> staticLists = new TreeMap<>();
-  private final List<Candidate> candidates = new ArrayList<>();
 
-  /** A target, and whether service discovery currently lists it. */
-  record Candidate(ScrapeTarget target, BooleanSupplier isListed, ScheduledMetrics schedule) {}
-
-  private TelemetryTargets(Cluster cluster, boolean includeCustom, MonitoringProfile profile) {
+  TelemetryTargets(Cluster cluster, boolean includeCustom, MonitoringProfile profile) {
     this.profile = profile;
     this.cluster = cluster;
     this.includeCustom = includeCustom;
@@ -64,68 +61,55 @@ public final class TelemetryTargets {
    *     exporter has
    */
   public static List<ScrapeTarget> of(Cluster cluster, boolean includeCustom) {
-    return candidates(cluster, includeCustom, cluster.scenario().monitoring().onlyMetrics())
+    return new Discovery(cluster, includeCustom, cluster.scenario().monitoring().onlyMetrics())
+        .candidates().stream()
+            .filter(Candidate::isListed)
+            .map(Candidate::target)
+            .filter(each -> !each.identity().equals(DiscoveredTarget.KUBE_STATE.defaultLabels()))
+            .toList();
+  }
+
+  /** The targets of machines and clients that the profile keeps, including those of spare nodes. */
+  List<Candidate> ofNodes() {
+    List<Candidate> candidates = new ArrayList<>();
+    for (Topology.Node node : cluster.scenario().topology().nodes()) {
+      Cluster.Host host = cluster.hostIfMachine(node.id());
+      if (host == null) {
+        continue;
+      }
+      boolean hasOwnTargets = SystemSchema.of(node.roleName()) instanceof TargetSource;
+      for (DiscoveredTarget target : DiscoveredTarget.of(cluster.scenario(), node)) {
+        if (target.job().equals(ScrapeJob.NODE) || !hasOwnTargets) {
+          candidate(
+                  new Server(target, node.id(), () -> Optional.of(host)),
+                  listing(target, node.id()))
+              .ifPresent(candidates::add);
+        }
+      }
+    }
+    for (ClientProcess client : cluster.clientProcesses()) {
+      candidate(new Client(discovered(client), client), () -> true).ifPresent(candidates::add);
+    }
+    return candidates;
+  }
+
+  /** The targets of a process in a pod. */
+  List<Candidate> of(TargetSource.Guest guest) {
+    return DiscoveredTarget.of(cluster.scenario(), guest.machine(), guest.service(), guest.pod())
         .stream()
-        .filter(each -> each.isListed().getAsBoolean())
-        .map(Candidate::target)
+        .flatMap(
+            target ->
+                candidate(new Server(target, guest.machine().id(), guest.host()), () -> true)
+                    .stream())
         .toList();
   }
 
-  /** All targets that a profile keeps, including those of spare nodes. */
-  static List<Candidate> candidates(
-      Cluster cluster, boolean includeCustom, MonitoringProfile profile) {
-    TelemetryTargets targets = new TelemetryTargets(cluster, includeCustom, profile);
-    for (Topology.Node node : cluster.scenario().topology().nodes()) {
-      Cluster.Host host = cluster.hostIfMachine(node.id());
-      if (host != null) {
-        MachineClock clock = new MachineClock(cluster.queue(), cluster.clocks().of(host.id()));
-        DiscoveredTarget.of(cluster.scenario(), node)
-            .forEach(each -> targets.add(each, host, clock));
-      }
-    }
-    cluster.clientProcesses().forEach(targets::addClient);
-    return List.copyOf(targets.candidates);
-  }
-
-  /** The target of kube-state-metrics, unless the profile drops it. It runs outside the cluster. */
-  static List<Candidate> kubeStateMetrics(
-      Cluster cluster, KubernetesApi api, MonitoringProfile profile) {
-    TelemetryTargets targets = new TelemetryTargets(cluster, false, profile);
-    targets.add(
-        DiscoveredTarget.KUBE_STATE,
-        new KubeStateMetrics(api, cluster.scenario()),
-        () -> ScrapeResponses.IMMEDIATE,
-        () -> true);
-    return targets.candidates;
-  }
-
-  private void add(DiscoveredTarget target, Cluster.Host host, MachineClock clock) {
-    Deployment system = cluster.deployment(target.role());
-    List<Exporter> exporters = new ArrayList<>();
-    Function<NodeHandle, ScrapeAnswer> response;
-    if (target.job().equals(ScrapeJob.NODE)) {
-      Plugins.of(MachineExporter.class)
-          .forEach(each -> exporters.add(each.exporter(cluster, host, clock)));
-      response = ScrapeResponses::ofMachine;
-    } else {
-      if (!target.job().equals(ScrapeJob.BLACKBOX)) {
-        exporters.add(join(system.exporter(host, clock), system.inHouseExporter(host, clock)));
-      }
-      if (system instanceof SignalSource source) {
-        exporters.add(
-            BoundSeries.exporter(
-                cluster.scenario().withMonitoring(profile),
-                target,
-                sink -> source.collect(host, clock, sink)));
-      }
-      response =
-          system.hasSidecarExporter() ? ScrapeResponses::ofSidecar : ScrapeResponses::ofProcess;
-    }
-    add(
-        target,
-        sink -> exporters.forEach(each -> each.collect(sink)),
-        () -> response.apply(host.handle()),
-        listing(target, host.id()));
+  /** Empty if the profile drops the target. */
+  Optional<Candidate> candidate(ScrapeEndpoint endpoint, BooleanSupplier isListed) {
+    return endpoint
+        .target()
+        .resolveIfValid(profile)
+        .map(resolved -> new Candidate(endpoint, resolved, isListed));
   }
 
   private BooleanSupplier listing(DiscoveredTarget target, NodeId node) {
@@ -139,42 +123,6 @@ public final class TelemetryTargets {
             .orElse(cluster.scenario().model().hasStaticTargets(job))
         ? staticLists.computeIfAbsent(job, each -> new StaticTargets(cluster)).add(node)
         : () -> !cluster.isOutside(node);
-  }
-
-  private void add(
-      DiscoveredTarget target,
-      Exporter exporter,
-      Supplier<ScrapeAnswer> request,
-      BooleanSupplier isListed) {
-    target
-        .resolveIfValid(profile)
-        .map(
-            resolved ->
-                new ScrapeTarget(
-                    resolved.labels(), exporter, request, Optional.of(resolved.config())))
-        .ifPresent(kept -> candidates.add(new Candidate(kept, isListed, schedule(target))));
-  }
-
-  private ScheduledMetrics schedule(DiscoveredTarget target) {
-    Scenario scenario = cluster.scenario();
-    if (!target.service().isEmpty()
-        && !target.job().equals(ScrapeJob.NODE)
-        && cluster.deployment(target.role()) instanceof SignalSource source) {
-      return BoundSeries.schedule(scenario.withMonitoring(profile), target, source);
-    }
-    return ScheduledMetrics.NONE;
-  }
-
-  /** A sampled client exports nothing, because its counters do not show the real rate. */
-  private void addClient(ClientProcess client) {
-    String destination = client.destination();
-    Exporter exporter =
-        cluster.scenario().workload(client.workload()).filter(Workload::isSampled).isPresent()
-            ? sink -> {}
-            : join(
-                new ClientExporter(client.counters(), destination),
-                InHouseExporter.ofClient(client.counters(), client.workload(), destination));
-    add(discovered(client), exporter, () -> ScrapeResponses.IMMEDIATE, () -> true);
   }
 
   /** Combines a standard exporter with a custom one, if custom metrics are enabled. */
@@ -200,6 +148,130 @@ public final class TelemetryTargets {
         member.role(),
         member.region().name(),
         ScrapeJob.CLIENT.port() + client.place());
+  }
+
+  /** A machine, or the server of a system on a machine or in a pod. */
+  private final class Server implements ScrapeEndpoint {
+    private final DiscoveredTarget target;
+    private final Deployment system;
+    private final MachineClock clock;
+    private final Supplier<Optional<Cluster.Host>> host;
+    private final Scenario scenario = cluster.scenario().withMonitoring(profile);
+    private Cluster.@Nullable Host exported;
+    private List<Exporter> exporters = List.of();
+
+    Server(DiscoveredTarget target, NodeId machine, Supplier<Optional<Cluster.Host>> host) {
+      this.target = target;
+      this.system = cluster.deployment(target.role());
+      this.clock = new MachineClock(cluster.queue(), cluster.clocks().of(machine));
+      this.host = host;
+    }
+
+    @Override
+    public DiscoveredTarget target() {
+      return target;
+    }
+
+    @Override
+    public ScrapeAnswer respond() {
+      NodeHandle handle = host.get().map(Cluster.Host::handle).orElse(null);
+      if (handle == null) {
+        return ScrapeResponses.REFUSED;
+      }
+      if (target.job().equals(ScrapeJob.NODE)) {
+        return ScrapeResponses.ofMachine(handle);
+      }
+      return system.hasSidecarExporter()
+          ? ScrapeResponses.ofSidecar(handle)
+          : ScrapeResponses.ofProcess(handle);
+    }
+
+    @Override
+    public void collect(MetricSink sink) {
+      Cluster.Host current = host.get().orElseThrow();
+      if (!current.equals(exported)) {
+        exported = current;
+        exporters = exportersOf(current);
+      }
+      exporters.forEach(each -> each.collect(sink));
+    }
+
+    private List<Exporter> exportersOf(Cluster.Host server) {
+      List<Exporter> all = new ArrayList<>();
+      if (target.job().equals(ScrapeJob.NODE)) {
+        Plugins.of(MachineExporter.class)
+            .forEach(each -> all.add(each.exporter(cluster, server, clock)));
+        return all;
+      }
+      if (!target.job().equals(ScrapeJob.BLACKBOX)) {
+        all.add(join(system.exporter(server, clock), system.inHouseExporter(server, clock)));
+      }
+      if (system instanceof SignalSource source) {
+        all.add(
+            BoundSeries.exporter(scenario, target, sink -> source.collect(server, clock, sink)));
+      }
+      return all;
+    }
+
+    private Optional<SignalSource> signals() {
+      return !target.service().isEmpty()
+              && !target.job().equals(ScrapeJob.NODE)
+              && system instanceof SignalSource source
+          ? Optional.of(source)
+          : Optional.empty();
+    }
+
+    @Override
+    public ScheduledMetrics schedule() {
+      return signals()
+          .map(source -> BoundSeries.schedule(scenario, target, source))
+          .orElse(ScheduledMetrics.NONE);
+    }
+
+    @Override
+    public List<Labels> failureSeries() {
+      List<Labels> series =
+          new ArrayList<>(FailureSeries.of(target.job().label(), scenario, target.host()));
+      signals()
+          .ifPresent(
+              source ->
+                  series.addAll(
+                      BoundSeries.of(scenario, target, source.possibleSignals(target.service()))));
+      return series;
+    }
+  }
+
+  /** A sampled client exports nothing, because its counters do not show the real rate. */
+  private final class Client implements ScrapeEndpoint {
+    private final DiscoveredTarget target;
+    private final Exporter exporter;
+
+    Client(DiscoveredTarget target, ClientProcess client) {
+      String destination = client.destination();
+      this.target = target;
+      this.exporter =
+          cluster.scenario().workload(client.workload()).filter(Workload::isSampled).isPresent()
+              ? sink -> {}
+              : join(
+                  new ClientExporter(client.counters(), destination),
+                  InHouseExporter.ofClient(client.counters(), client.workload(), destination));
+    }
+
+    @Override
+    public DiscoveredTarget target() {
+      return target;
+    }
+
+    @Override
+    public void collect(MetricSink sink) {
+      exporter.collect(sink);
+    }
+
+    @Override
+    public List<Labels> failureSeries() {
+      return FailureSeries.of(
+          ScrapeJob.CLIENT.label(), cluster.scenario().withMonitoring(profile), target.node());
+    }
   }
 
   /** Moves custom metrics out of the way of bindings that have the same name. */

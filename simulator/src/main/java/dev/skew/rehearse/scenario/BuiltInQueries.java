@@ -44,6 +44,7 @@ public final class BuiltInQueries {
 
   private final Set<String> honoringJobs = new TreeSet<>();
 
+  private final Set<String> jobsOfPods = new TreeSet<>();
   private final Map<String, String> displacedNames;
   private long machineIntervalNanos;
   private long processIntervalNanos;
@@ -52,6 +53,9 @@ public final class BuiltInQueries {
     displacedNames = scenario.monitoring().metrics().displacedNames();
     for (DiscoveredTarget target : DiscoveredTarget.of(scenario)) {
       target.resolveIfValid(scenario.monitoring()).ifPresent(each -> add(target.job(), each));
+      if (target.isPod()) {
+        jobsOfPods.add(target.job().label());
+      }
     }
   }
 
@@ -162,9 +166,17 @@ public final class BuiltInQueries {
         targets.entrySet().stream()
             .filter(other -> !other.getKey().equals(job))
             .anyMatch(other -> !Collections.disjoint(names, values(other.getValue(), "job")));
-    return Optional.of(
-        matcher("job", names)
-            + (isShared ? "," + matcher("instance", values(own, "instance")) : ""));
+    return Optional.of(matcher("job", names) + (isShared ? "," + distinguishing(job, own) : ""));
+  }
+
+  /** Selects targets by their addresses and paths. The names of pods are not known in advance. */
+  private String distinguishing(String job, List<Labels> own) {
+    if (jobsOfPods.contains(job)) {
+      return "instance=~\".*:%d\"".formatted(ScrapeJob.named(job).port());
+    }
+    Set<String> paths = values(own, "metrics_path");
+    return matcher("instance", values(own, "instance"))
+        + (paths.contains("") ? "" : "," + matcher("metrics_path", paths));
   }
 
   private static Set<String> values(List<Labels> targets, String label) {

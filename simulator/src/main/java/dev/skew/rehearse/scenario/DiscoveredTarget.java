@@ -9,22 +9,33 @@ import dev.skew.observe.relabel.RelabelConfig;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.TargetConfig;
 import dev.skew.world.application.Kind;
+import dev.skew.world.plugin.Plugins;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A target as service discovery reports it, before a profile labels it.
  *
- * @param service the service that runs on the node; empty for none
+ * @param node the machine, also of a pod
+ * @param service the service that it is an instance of; empty for none
  */
 public record DiscoveredTarget(
-    ScrapeJob job, String node, String role, String region, int port, String service, Probe probe) {
+    ScrapeJob job,
+    String node,
+    String role,
+    String region,
+    int port,
+    String service,
+    Probe probe,
+    Pod pod) {
 
   /** The label with the URL that a target probes, which only relabeling sees. */
   public static final String PROBED_URL = "__param_target";
@@ -35,7 +46,7 @@ public record DiscoveredTarget(
   private static final String KUBERNETES = "__meta_kubernetes_";
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^}]*)}");
   private static final List<String> PLACEHOLDERS =
-      List.of("node", "role", "region", "job", "port", "service");
+      List.of("node", "role", "region", "job", "port", "service", "namespace", "pod", "container");
   private static final String SERVICE = "${service}";
   private static final long MAX_MILLIS = 3_600_000;
 
@@ -60,6 +71,27 @@ public record DiscoveredTarget(
     public static final Probe NONE = new Probe("", "");
   }
 
+  /**
+   * The pod that a process runs in.
+   *
+   * @param metadata further {@code __meta_} labels
+   */
+  public record Pod(String namespace, String name, String container, Labels metadata) {
+    public static final Pod NONE = new Pod("", "", "", Labels.EMPTY);
+  }
+
+  /** A target that runs directly on its node. */
+  public DiscoveredTarget(
+      ScrapeJob job,
+      String node,
+      String role,
+      String region,
+      int port,
+      String service,
+      Probe probe) {
+    this(job, node, role, region, port, service, probe, Pod.NONE);
+  }
+
   /** A target that belongs to no service. */
   public DiscoveredTarget(ScrapeJob job, String node, String role, String region, int port) {
     this(job, node, role, region, port, "", Probe.NONE);
@@ -68,7 +100,16 @@ public record DiscoveredTarget(
   /** The labels that identify it under every profile. */
   public Labels defaultLabels() {
     return Labels.of(
-        "job", job.label(), "instance", address(), "region", region, PROBED_URL, probe.url());
+        "job",
+        job.label(),
+        "instance",
+        address(),
+        "region",
+        region,
+        PROBED_URL,
+        probe.url(),
+        "namespace",
+        pod.namespace());
   }
 
   /** Its settings in a profile, before relabeling. */
@@ -78,9 +119,18 @@ public record DiscoveredTarget(
         : profile.job(job);
   }
 
+  /** The name of its pod, or else of its node. */
+  public String host() {
+    return isPod() ? pod.name() : node;
+  }
+
+  public boolean isPod() {
+    return !pod.name().isEmpty();
+  }
+
   /** Host and port. */
   public String address() {
-    return node + ":" + port;
+    return host() + ":" + port;
   }
 
   /**
@@ -142,7 +192,17 @@ public record DiscoveredTarget(
   /** The input of target relabeling. */
   public Labels discoveredLabels(JobSettings settings) {
     String name = settings.name().replace(SERVICE, service.isEmpty() ? job.label() : service);
-    List<String> values = List.of(node, role, region, name, Integer.toString(port), service);
+    List<String> values =
+        List.of(
+            node,
+            role,
+            region,
+            name,
+            Integer.toString(port),
+            service,
+            isPod() ? pod.namespace() : "default",
+            host(),
+            isPod() ? pod.container() : role);
     Map<String, String> labels = new TreeMap<>();
     settings.labels().forEach((label, template) -> labels.put(label, expand(template, values)));
     Labels.of(
@@ -155,7 +215,7 @@ public record DiscoveredTarget(
             "__scheme__",
             "http",
             "__metrics_path__",
-            probe.url().isEmpty() ? "/metrics" : "/probe")
+            job.path())
         .forEach(labels::putIfAbsent);
     Labels.of("instance", probe.url(), PROBED_URL, probe.url(), "prober", probe.prober())
         .forEach(labels::putIfAbsent);
@@ -163,6 +223,29 @@ public record DiscoveredTarget(
     labels.putIfAbsent(TIMEOUT, Durations.format(settings.timeoutNanos() / SimTime.MILLISECOND));
     Labels.of("job", job.label(), "node", node, "role", role, "region", region, "service", service)
         .forEach((label, value) -> labels.putIfAbsent("__meta_skew_" + label, value));
+    addPodLabels(labels, name);
+    return Labels.of(labels);
+  }
+
+  /** A target outside a pod gets the values that its profile suggests. */
+  private void addPodLabels(Map<String, String> labels, String name) {
+    if (isPod()) {
+      pod.metadata().forEach(labels::putIfAbsent);
+      Labels.of(
+              "namespace",
+              pod.namespace(),
+              "pod",
+              pod.name(),
+              KUBERNETES + "namespace",
+              pod.namespace(),
+              KUBERNETES + "service_name",
+              service,
+              KUBERNETES + "pod_name",
+              pod.name(),
+              KUBERNETES + "pod_container_name",
+              pod.container())
+          .forEach(labels::putIfAbsent);
+    }
     labels.putIfAbsent(KUBERNETES + "namespace", labels.getOrDefault("namespace", "default"));
     labels.putIfAbsent(KUBERNETES + "service_name", labels.getOrDefault("service", name));
     labels.putIfAbsent(KUBERNETES + "pod_name", labels.getOrDefault("pod", node));
@@ -174,7 +257,6 @@ public record DiscoveredTarget(
     labels.putIfAbsent(KUBERNETES + "pod_annotation_prometheus_io_scrape", "true");
     labels.putIfAbsent(KUBERNETES + "pod_node_name", node);
     labels.putIfAbsent(KUBERNETES + "node_name", node);
-    return Labels.of(labels);
   }
 
   private static String expand(String template, List<String> values) {
@@ -232,10 +314,13 @@ public record DiscoveredTarget(
     return Duration.ofMillis(millis);
   }
 
-  /** The targets that a scenario can have, with one client per client node. */
+  /**
+   * The targets that a scenario can have, with one client per client node and one pod per workload.
+   */
   public static List<DiscoveredTarget> of(Scenario scenario) {
     List<DiscoveredTarget> targets = new ArrayList<>();
     scenario.topology().nodes().forEach(node -> targets.addAll(of(scenario, node)));
+    Plugins.of(TargetSchema.class).forEach(each -> targets.addAll(each.examplePods(scenario)));
     targets.add(KUBE_STATE);
     return targets;
   }
@@ -249,19 +334,46 @@ public record DiscoveredTarget(
     if (!node.roleName().equals(Topology.CLIENT)) {
       targets.add(on(node, ScrapeJob.NODE, Probe.NONE));
     }
-    targets.add(on(node, ScrapeJob.named(node.roleName()), Probe.NONE));
-    for (String url : probedUrls(scenario, node)) {
+    ScrapeJob.ofRole(node.roleName()).forEach(job -> targets.add(on(node, job, Probe.NONE)));
+    for (String url : probedUrls(scenario, serviceOf(node))) {
       boolean isShared =
           scenario.topology().nodes().stream()
-              .anyMatch(other -> !other.equals(node) && probedUrls(scenario, other).contains(url));
+              .anyMatch(
+                  other ->
+                      !other.equals(node) && probedUrls(scenario, serviceOf(other)).contains(url));
       targets.add(on(node, ScrapeJob.BLACKBOX, new Probe(url, isShared ? node.id().name() : "")));
     }
     return targets;
   }
 
+  /** The targets of a service's instance in a pod: its process and its probes. */
+  public static List<DiscoveredTarget> of(
+      Scenario scenario, Topology.Node machine, String service, Pod pod) {
+    if (kindOf(scenario, service) instanceof Kind.External) {
+      return List.of();
+    }
+    ScrapeJob own = ScrapeJob.ofServices().get(0);
+    BiFunction<ScrapeJob, Probe, DiscoveredTarget> target =
+        (job, probe) ->
+            new DiscoveredTarget(
+                job,
+                machine.id().name(),
+                own.label(),
+                machine.region().name(),
+                job.port(),
+                service,
+                probe,
+                pod);
+    return Stream.concat(
+            Stream.of(target.apply(own, Probe.NONE)),
+            probedUrls(scenario, service).stream()
+                .map(url -> target.apply(ScrapeJob.BLACKBOX, new Probe(url, pod.name()))))
+        .toList();
+  }
+
   /** Whether a node is one of the scenario's own, and not part of an external dependency. */
   public static boolean isMonitored(Scenario scenario, Topology.Node node) {
-    return !(kindOf(scenario, node) instanceof Kind.External);
+    return !(kindOf(scenario, serviceOf(node)) instanceof Kind.External);
   }
 
   private static DiscoveredTarget on(Topology.Node node, ScrapeJob job, Probe probe) {
@@ -275,14 +387,14 @@ public record DiscoveredTarget(
         probe);
   }
 
-  private static List<String> probedUrls(Scenario scenario, Topology.Node node) {
-    return kindOf(scenario, node) instanceof Kind.Prober prober
+  private static List<String> probedUrls(Scenario scenario, String service) {
+    return kindOf(scenario, service) instanceof Kind.Prober prober
         ? prober.probes().stream().map(Kind.Probe::url).distinct().toList()
         : List.of();
   }
 
-  private static Kind kindOf(Scenario scenario, Topology.Node node) {
-    return scenario.machinery().services().application().kindOf(serviceOf(node));
+  private static Kind kindOf(Scenario scenario, String service) {
+    return scenario.machinery().services().application().kindOf(service);
   }
 
   private static String serviceOf(Topology.Node node) {

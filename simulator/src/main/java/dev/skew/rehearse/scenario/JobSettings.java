@@ -60,9 +60,9 @@ public record JobSettings(
         name, Optional.empty(), Optional.empty(), Optional.empty(), Map.of(), List.of(), List.of());
   }
 
-  /** A job's defaults. kube-state-metrics describes other objects, so its labels are honored. */
+  /** A job's defaults. */
   static JobSettings defaultsOf(ScrapeJob job) {
-    Optional<Boolean> honor = Optional.of(job.equals(ScrapeJob.KUBE_STATE));
+    Optional<Boolean> honor = Optional.of(job.describesOthers());
     return new JobSettings(
         job.label(), Optional.empty(), Optional.empty(), honor, Map.of(), List.of(), List.of());
   }

@@ -54,6 +54,12 @@ public record Placed(String program, String namespace, String workload, int repl
             .allMatch(each -> scope.find(each.defaults().getClass()).isPresent());
   }
 
+  /** Whether a topology has machines on which programs can be placed. */
+  public static boolean hasHosts(Topology topology) {
+    return Plugins.of(Host.class).stream()
+        .anyMatch(each -> !topology.withRole(each.name()).isEmpty());
+  }
+
   /** Whether a system has servers, on machines of its own or on others. */
   public static boolean hasServers(String role, FaultScope scope) {
     return !scope.withRole(role).isEmpty() || !ofRole(role, scope).isEmpty();

@@ -2,7 +2,12 @@ package dev.skew.system.kubernetes;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.log.LogLine;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.TargetSource;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Placed;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -10,6 +15,8 @@ import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 import dev.skew.system.kubernetes.cluster.KubernetesTable;
+import dev.skew.system.kubernetes.metrics.ExampleSeries;
+import dev.skew.system.kubernetes.metrics.KubernetesTargets;
 import dev.skew.system.kubernetes.node.PodLogged;
 import dev.skew.world.fault.FaultScope;
 import java.util.List;
@@ -17,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Kubernetes. Its machines are nodes, on which workloads run as pods. */
-public final class KubernetesSystem implements SimulatedSystem, Placed.Host {
+public final class KubernetesSystem implements SimulatedSystem, Placed.Host, TargetSource {
   @Override
   public String name() {
     return KubernetesSettings.ROLE;
@@ -35,7 +42,32 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host {
 
   @Override
   public int metricsPort() {
-    return 10250;
+    return KubernetesTargets.PORT;
+  }
+
+  @Override
+  public List<ScrapeJob> jobs() {
+    return KubernetesTargets.jobs();
+  }
+
+  @Override
+  public List<DiscoveredTarget> examplePods(Scenario scenario) {
+    return KubernetesTargets.examplePods(scenario);
+  }
+
+  @Override
+  public Targets targets(Cluster cluster) {
+    return KubernetesTargets.of(cluster);
+  }
+
+  @Override
+  public List<Labels> exampleSeries(ScrapeJob job) {
+    return ExampleSeries.of(job);
+  }
+
+  @Override
+  public Optional<String> explainAbsence(Labels wanted) {
+    return ExampleSeries.explainAbsence(wanted);
   }
 
   @Override

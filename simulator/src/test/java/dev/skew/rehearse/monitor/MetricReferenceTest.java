@@ -49,6 +49,8 @@ class MetricReferenceTest {
           new Section("node_exporter", "node_.*"),
           new Section("chrony_exporter", "chrony_.*"),
           new Section("kube-state-metrics", "kube_.*"),
+          new Section("cAdvisor", "(container|machine)_.*"),
+          new Section("Kubelet", "kubelet_.*"),
           new Section("mysqld_exporter", "mysql_(?!slave_lag_seconds).*"),
           new Section("Quorum store", "(cassandra|jvm)_.*"),
           new Section("Services", "(app|db_client|envoy|http_server|messaging|resilience4j)_.*"),

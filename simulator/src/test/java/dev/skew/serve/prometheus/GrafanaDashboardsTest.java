@@ -49,7 +49,8 @@ class GrafanaDashboardsTest {
       List.of(
           "../scenarios/truth-crisis.yaml",
           "../scenarios/retry-storm.yaml",
-          "src/test/resources/application.yaml");
+          "src/test/resources/application.yaml",
+          "src/test/resources/kubernetes-objects.yaml");
 
   @Test
   void filesMatchTheBuiltInDashboards() throws IOException, ScenarioException {

@@ -76,7 +76,7 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
   /** Whether a real server would listen on the port with a protocol that is not simulated. */
   boolean isOtherProtocol(Url url) {
     return machine(url)
-            .filter(each -> ScrapeJob.named(each.role()).port() != url.port())
+            .filter(each -> ScrapeJob.ofRole(each.role()).get(0).port() != url.port())
             .isPresent()
         && (HOST_PORTS.contains(url.port())
             || Plugins.of(ToolProvider.class).stream()
@@ -122,7 +122,9 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
 
   private Optional<HttpService> service(Url url) {
     Optional<String> role =
-        machine(url).map(Machine::role).filter(name -> ScrapeJob.named(name).port() == url.port());
+        machine(url)
+            .map(Machine::role)
+            .filter(name -> ScrapeJob.ofRole(name).get(0).port() == url.port());
     return monitor(url).or(() -> role).flatMap(Web::service);
   }
 

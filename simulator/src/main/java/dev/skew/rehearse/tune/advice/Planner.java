@@ -9,7 +9,6 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.ReferenceSeries;
-import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.PlanTiming;
@@ -68,8 +67,7 @@ final class Planner {
             .flatMap(job -> examples.getOrDefault(job, List.of()).stream())
             .toList();
     this.seriesByJob = ReferenceSeries.byJob(profile);
-    this.scrapeMillisByJob =
-        RunCoverage.scrapeMillisByJob(ReferenceSeries.scenario().withMonitoring(profile));
+    this.scrapeMillisByJob = ReferenceSeries.scrapeMillisByJob(profile);
   }
 
   void add(RuleSet ruleSet) {

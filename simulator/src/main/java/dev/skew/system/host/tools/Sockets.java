@@ -45,7 +45,7 @@ final class Sockets {
     List<Listener> listeners = new ArrayList<>();
     for (Task each : Task.list(node)) {
       if (each.kind() == Task.Kind.SERVER) {
-        int metrics = ScrapeJob.named(node.hosts().machine(node.id()).role()).port();
+        int metrics = ScrapeJob.ofRole(node.hosts().machine(node.id()).role()).get(0).port();
         Stream.concat(node.system().listenPorts().stream(), Stream.of(metrics))
             .distinct()
             .forEach(port -> listeners.add(new Listener(port, each)));

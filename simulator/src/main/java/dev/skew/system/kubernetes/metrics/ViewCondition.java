@@ -1,4 +1,4 @@
-package dev.skew.rehearse.monitor;
+package dev.skew.system.kubernetes.metrics;
 
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
@@ -8,18 +8,22 @@ import java.util.List;
 import java.util.Locale;
 
 /** The three series of a condition, one of which is 1. */
-final class KubeCondition {
+final class ViewCondition {
 
   private static final List<Status> STATUSES = List.of(Status.values());
 
   private final List<Labels> labels;
 
   /** Puts the status in a label of this name. */
-  KubeCondition(Labels base, String name) {
+  ViewCondition(Labels base, String name) {
     labels =
         STATUSES.stream()
             .map(status -> base.with(name, status.label().toLowerCase(Locale.ROOT)))
             .toList();
+  }
+
+  void collect(MetricWriter page, Metric metric, boolean holds) {
+    collect(page, metric, holds ? Status.TRUE : Status.FALSE);
   }
 
   void collect(MetricWriter page, Metric metric, Status status) {

@@ -1,0 +1,29 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.history.ScheduledMetrics;
+import dev.skew.observe.telemetry.Exporter;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.observe.telemetry.ScrapeAnswer;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import java.util.List;
+
+/** A metrics page in a run. As an exporter, it writes the series that history can precede. */
+public interface ScrapeEndpoint extends Exporter {
+  DiscoveredTarget target();
+
+  /** The outcome of a scrape now. */
+  default ScrapeAnswer respond() {
+    return ScrapeResponses.IMMEDIATE;
+  }
+
+  /** Writes the other series: those of short-lived objects, which have no past. */
+  default void collectRecent(MetricSink sink) {}
+
+  default ScheduledMetrics schedule() {
+    return ScheduledMetrics.NONE;
+  }
+
+  /** The series that it may export later, such as after a failure, without target labels. */
+  List<Labels> failureSeries();
+}

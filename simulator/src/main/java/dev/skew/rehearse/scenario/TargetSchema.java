@@ -1,0 +1,13 @@
+package dev.skew.rehearse.scenario;
+
+import dev.skew.world.plugin.Plugin;
+import java.util.List;
+
+/** A system whose scrape targets are not just one process on each of its nodes. */
+public interface TargetSchema extends Plugin {
+  /** The jobs that scrape each of its nodes, in place of the job that is named after its role. */
+  List<ScrapeJob> jobs();
+
+  /** The targets of one pod for each workload that runs a service. The pod has a made-up name. */
+  List<DiscoveredTarget> examplePods(Scenario scenario);
+}
