@@ -24,12 +24,19 @@ public final class YamlData {
 
   /** An explicit null. */
   public enum Null {
-    VALUE
+    VALUE;
+
+    @Override
+    public String toString() {
+      return "null";
+    }
   }
 
   private YamlData() {}
 
   /**
+   * The data of a node.
+   *
    * @throws InvalidDataException for a duplicate key, or a key that is not a scalar
    */
   public static Object of(Node node) {

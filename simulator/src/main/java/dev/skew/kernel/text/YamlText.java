@@ -10,7 +10,7 @@ public final class YamlText {
 
   /** Line breaks of either version, and characters that YAML does not allow unescaped. */
   private static final Pattern UNPRINTABLE =
-      Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{FEFF}\\x{FFFE}\\x{FFFF}]");
+      Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{FEFF}\\x{FFFE}\\x{FFFF}]");
 
   private static final Pattern NEEDS_QUOTES =
       Pattern.compile("^(?![A-Za-z_(])|: | #|[: ]$|^(?i:null|true|false|yes|no|on|off|y|n)$");

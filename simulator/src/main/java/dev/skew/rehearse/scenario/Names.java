@@ -2,6 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.FaultTargets.Member;
+import dev.skew.world.fault.PlannedFaults;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * @param regions their names
  * @param workloads their names; empty if not all could be read
  * @param members nodes and clients as node selectors see them
- * @param sections the settings of systems and clocks that could be read
+ * @param sections the settings of systems and clocks, and the planned faults, that could be read
  * @param model determines the built-in rules
  */
 public record Names(
@@ -41,7 +42,7 @@ public record Names(
         scenario.topology().members(),
         Stream.<Object>concat(
                 Section.all().stream().map(each -> each.field().get().apply(scenario)),
-                Stream.of(scenario.machinery().clocks()))
+                Stream.of(scenario.machinery().clocks(), PlannedFaults.of(scenario.timeline())))
             .toList(),
         scenario.model());
   }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.scenario;
 
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.Scenario.Machinery;
+import dev.skew.world.fault.PlannedFaults;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import dev.skew.world.topology.Region;
@@ -265,9 +266,13 @@ final class ScenarioTable {
         topology.regions().stream().map(Region::name).toList(),
         workloads.stream().map(Workload::name).toList(),
         topology.members(),
-        Stream.<Field<Scenario, ?>>concat(SECTIONS.stream(), Stream.of(CLOCKS))
+        Stream.<Field<Scenario, ?>>concat(SECTIONS.stream(), Stream.of(CLOCKS, TIMELINE))
             .filter(each -> isValidPath.test(each.key()))
-            .<Object>map(values::get)
+            .<Object>map(
+                each ->
+                    each.equals(TIMELINE)
+                        ? PlannedFaults.of(values.get(TIMELINE))
+                        : values.get(each))
             .toList(),
         Model.of(values.get(MODEL)));
   }

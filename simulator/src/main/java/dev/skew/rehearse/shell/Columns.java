@@ -3,9 +3,12 @@ package dev.skew.rehearse.shell;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /** A table in kubectl's format: left-aligned columns, three spaces apart. */
 public final class Columns {
+
+  private static final String UNITS = "KMGTP";
 
   private final List<List<String>> rows = new ArrayList<>();
 
@@ -36,5 +39,23 @@ public final class Columns {
       text.append('\n');
     }
     return text.toString();
+  }
+
+  /** A size as coreutils prints it with {@code -h}: rounded up, with one decimal below 10. */
+  public static String humanSize(long amount) {
+    double value = (double) amount;
+    int unit = -1;
+    while (value >= 1024 && unit < UNITS.length() - 1) {
+      value /= 1024;
+      unit++;
+    }
+    if (unit < 0) {
+      return Long.toString(amount);
+    }
+    double tenths = Math.ceil(value * 10) / 10;
+    return (tenths < 10
+            ? String.format(Locale.ROOT, "%.1f", tenths)
+            : Long.toString((long) Math.ceil(value)))
+        + UNITS.charAt(unit);
   }
 }

@@ -5,6 +5,7 @@ import dev.skew.rehearse.cluster.WriteGate;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.Cordons;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Mitigation.ClientTimeout;
@@ -65,7 +66,7 @@ final class ClientFaults {
               .reconcile(ActiveFault::updateMitigations),
           FaultType.of("node", "cordon", Cordon.class)
               .make("remove nodes from all load balancers", args -> new Cordon())
-              .reconcile(ActiveFault::updateMitigations),
+              .reconcile(ClientFaults::updateCordons),
           FaultType.of("node", "uncordon", Uncordon.class)
               .atOnce()
               .make("return nodes to the load balancers", args -> new Uncordon())
@@ -114,6 +115,26 @@ final class ClientFaults {
     active.targets().workload(name, factor);
   }
 
+  private static void updateCordons(ActiveFault<?> changed) {
+    changed.updateMitigations();
+    report(changed);
+  }
+
+  /** Tells a system that keeps its own cordons which of the nodes are cordoned now. */
+  private static void report(ActiveFault<?> changed) {
+    changed
+        .targets()
+        .find(Cordons.class)
+        .ifPresent(
+            system ->
+                changed
+                    .nodes()
+                    .forEach(
+                        node ->
+                            system.setCordoned(
+                                node, !changed.activeOn(node, Cordon.class).isEmpty())));
+  }
+
   private static void uncordon(ActiveFault<Uncordon> uncordon) {
     for (ActiveFault<Cordon> cordon : uncordon.active(Cordon.class)) {
       List<NodeId> rest = cordon.nodesExcept(uncordon.nodes());
@@ -124,6 +145,7 @@ final class ClientFaults {
         uncordon.updateMitigations();
       }
     }
+    report(uncordon);
   }
 
   /** Rejects a change that leaves the write gate as it is; a null scope opens the gate. */

@@ -8,11 +8,15 @@ import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.TimelineSink;
+import dev.skew.system.kubernetes.api.Edits;
 import dev.skew.system.kubernetes.api.Event;
+import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
+import dev.skew.world.fault.Cordons;
+import dev.skew.world.topology.NodeId;
 
 /** What shared code sees of the Kubernetes cluster of one run. */
-final class KubernetesDeployment extends KubernetesCluster {
+final class KubernetesDeployment extends KubernetesCluster implements Cordons {
   KubernetesDeployment(KubernetesSystem system, Cluster cluster) {
     super(system, cluster);
   }
@@ -31,6 +35,14 @@ final class KubernetesDeployment extends KubernetesCluster {
         return KubernetesDeployment.this.estimatedBytes();
       }
     };
+  }
+
+  @Override
+  public void setCordoned(NodeId id, boolean isCordoned) {
+    store()
+        .find(ObjectKey.ofNode(id.name()))
+        .ifPresent(node -> api().put(Edits.cordon(node.manifest(), isCordoned)));
+    sync();
   }
 
   @Override

@@ -15,10 +15,13 @@ import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 import dev.skew.system.kubernetes.cluster.KubernetesTable;
+import dev.skew.system.kubernetes.fault.ActionEquivalents;
+import dev.skew.system.kubernetes.fault.KubeActions;
 import dev.skew.system.kubernetes.metrics.ExampleSeries;
 import dev.skew.system.kubernetes.metrics.KubernetesTargets;
 import dev.skew.system.kubernetes.node.PodLogged;
 import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.spi.FaultType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +88,16 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
     return Map.of(
         "kube-event", List.of("namespace", "object", "reason", "message"),
         "pod-logged", List.of("pod", "container", "message"));
+  }
+
+  @Override
+  public List<FaultType<?>> faults() {
+    return KubeActions.all();
+  }
+
+  @Override
+  public Optional<String> equivalentCommand(List<String> words) {
+    return ActionEquivalents.of(words);
   }
 
   @Override

@@ -161,7 +161,7 @@ final class DiskTools {
 
   private static String amount(long amount, boolean isCount, Arguments args) {
     if (args.has("-h")) {
-      return Text.humanSize(amount);
+      return Columns.humanSize(amount);
     }
     long unit = isCount ? 1 : args.has("-m") ? 1 << 20 : 1 << 10;
     return Long.toString((amount + unit - 1) / unit);

@@ -1,6 +1,7 @@
 package dev.skew.system.host.tools;
 
 import dev.skew.rehearse.shell.Arguments;
+import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.OptionException;
@@ -88,7 +89,7 @@ final class FileListing {
             .filter(each -> !each.file().isLink())
             .mapToLong(each -> (size(each.file()) + 4095) / 4096 * 4)
             .sum();
-    String total = args.has("-h") ? Text.humanSize(kibibytes << 10) : Long.toString(kibibytes);
+    String total = args.has("-h") ? Columns.humanSize(kibibytes << 10) : Long.toString(kibibytes);
     return (args.has("-l") ? "total " + total + "\n" : "") + rows(ls, entries);
   }
 
@@ -122,7 +123,9 @@ final class FileListing {
     }
     Function<Named, String> size =
         each ->
-            args.has("-h") ? Text.humanSize(size(each.file())) : Long.toString(size(each.file()));
+            args.has("-h")
+                ? Columns.humanSize(size(each.file()))
+                : Long.toString(size(each.file()));
     int sizeWidth = sorted.stream().map(size).mapToInt(String::length).max().orElse(1);
     int ownerWidth = sorted.stream().mapToInt(each -> each.file().owner().length()).max().orElse(1);
     StringBuilder out = new StringBuilder();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Arguments;
+import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
@@ -59,7 +60,9 @@ record Journalctl(Node node, Arguments args) {
       long bytes =
           entries(entry -> true).stream().mapToLong(entry -> entry.line().length() + 1).sum();
       return Turn.print(
-          "Archived and active journals take up " + Text.humanSize(bytes) + " in the file system.");
+          "Archived and active journals take up "
+              + Columns.humanSize(bytes)
+              + " in the file system.");
     }
     if (args.has("--vacuum-size") || args.has("--vacuum-time")) {
       return Turn.fail(0, "Vacuuming done, freed 0B of archived journals from /var/log/journal.");

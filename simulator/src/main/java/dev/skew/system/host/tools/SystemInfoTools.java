@@ -83,7 +83,7 @@ final class SystemInfoTools {
     out.append(
         Text.format(
             "sda      8:0    0 %5s  0 disk\n",
-            Text.humanSize(all.stream().mapToLong(Filesystem::sizeBytes).sum())));
+            Columns.humanSize(all.stream().mapToLong(Filesystem::sizeBytes).sum())));
     for (int i = 1; i <= all.size(); i++) {
       Filesystem each = all.get(i - 1);
       out.append(
@@ -92,7 +92,7 @@ final class SystemInfoTools {
               i == all.size() ? "└" : "├",
               i,
               i,
-              Text.humanSize(each.sizeBytes()),
+              Columns.humanSize(each.sizeBytes()),
               each.mountpoint()));
     }
     return listing(args, out.toString());

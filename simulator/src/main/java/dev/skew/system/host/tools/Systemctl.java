@@ -194,7 +194,7 @@ record Systemctl(Node node, Arguments args) {
         out.append(" since " + main.started(node, "%a %F %T %Z") + "; " + age + " ago");
       }
       out.append("\n   Main PID: " + main.pid() + " (" + main.name() + ")");
-      out.append("\n     Memory: " + Text.humanSize(main.residentBytes()));
+      out.append("\n     Memory: " + Columns.humanSize(main.residentBytes()));
     }
     List<JournalEntry> entries =
         JournalEntry.list(node.hosts(), node.id()).stream()

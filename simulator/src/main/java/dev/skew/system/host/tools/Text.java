@@ -19,8 +19,6 @@ final class Text {
   /** The placeholder for a value that is not simulated. */
   static final String UNKNOWN = "-";
 
-  private static final String UNITS = "KMGTP";
-
   private Text() {}
 
   @FormatMethod
@@ -71,21 +69,5 @@ final class Text {
   /** The comma-separated items of all occurrences of an option. */
   static List<String> list(Arguments args, String option) {
     return List.of(String.join(",", args.values(option)).split(",", -1));
-  }
-
-  /** A size as coreutils prints it with {@code -h}: rounded up, with one decimal below 10. */
-  static String humanSize(long amount) {
-    double value = (double) amount;
-    int unit = -1;
-    while (value >= 1024 && unit < UNITS.length() - 1) {
-      value /= 1024;
-      unit++;
-    }
-    if (unit < 0) {
-      return Long.toString(amount);
-    }
-    double tenths = Math.ceil(value * 10) / 10;
-    return (tenths < 10 ? format("%.1f", tenths) : Long.toString((long) Math.ceil(value)))
-        + UNITS.charAt(unit);
   }
 }

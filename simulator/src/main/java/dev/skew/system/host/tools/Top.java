@@ -2,6 +2,7 @@ package dev.skew.system.host.tools;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Arguments;
+import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
@@ -175,7 +176,7 @@ final class Top {
     LongFunction<String> text =
         bytes ->
             args.has("-h")
-                ? Text.humanSize(bytes) + (bytes < 1024 ? "B" : "i")
+                ? Columns.humanSize(bytes) + (bytes < 1024 ? "B" : "i")
                 : Long.toString(bytes >> shift);
     String none = text.apply(0);
     return Turn.print(

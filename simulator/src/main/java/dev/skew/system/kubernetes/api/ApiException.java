@@ -1,5 +1,7 @@
 package dev.skew.system.kubernetes.api;
 
+import dev.skew.kernel.text.InvalidDataException;
+
 /** A request that the API server rejects. */
 public final class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -25,6 +27,16 @@ public final class ApiException extends RuntimeException {
   static ApiException invalid(ObjectKey key, String why) {
     return new ApiException(
         "Invalid", "The %s \"%s\" is invalid: %s".formatted(key.kind().title(), key.name(), why));
+  }
+
+  /** A manifest is invalid. */
+  public static ApiException invalid(ObjectKey key, InvalidDataException problem) {
+    return invalid(key, String.valueOf(problem.getMessage()));
+  }
+
+  /** A request that the state of its object does not allow. */
+  public static ApiException badRequest(String why) {
+    return new ApiException("BadRequest", why);
   }
 
   /** Such as {@code NotFound} or {@code TooManyRequests}. */

@@ -200,6 +200,12 @@ public abstract class ApiObject<S> {
         changed(deletionNanos, OptionalLong.of(Math.min(atNanos, deletionNanos.orElse(atNanos))));
   }
 
+  /** Separates it from its owner. */
+  final void release() {
+    Objects.requireNonNull(owner).dependents.remove(this);
+    owner = null;
+  }
+
   final void onRemoved() {
     store = null;
     if (owner != null) {

@@ -38,7 +38,7 @@ public final class ApiServer {
       throw ApiException.forbidden(
           manifest.key(), "in the simulation, only a kubelet can register a node");
     } else {
-      checkCreate(manifest.preview());
+      checkCreate(manifest);
     }
   }
 
@@ -50,6 +50,10 @@ public final class ApiServer {
       return create(manifest, null);
     }
     existing.update(manifest);
+    if (existing.owner().orElse(null) instanceof ReplicaSet set
+        && !set.selector().matches(existing.labels())) {
+      existing.release();
+    }
     return existing;
   }
 
@@ -62,6 +66,10 @@ public final class ApiServer {
       store.bind(pod, pod.spec().nodeName());
     }
     return object;
+  }
+
+  public void checkCreate(Manifest manifest) {
+    checkCreate(manifest.preview());
   }
 
   private void checkCreate(ApiObject<?> object) {
@@ -186,9 +194,13 @@ public final class ApiServer {
 
   /** Deletes a pod if its disruption budget allows it. */
   public void evict(Pod pod) {
+    evict(pod, pod.spec().graceNanos());
+  }
+
+  public void evict(Pod pod, long graceNanos) {
     checkEvict(pod);
     pod.setCondition(
         Pod.DISRUPTION_TARGET, true, "EvictionByEvictionAPI", "Eviction API: evicting");
-    delete(pod);
+    delete(pod, graceNanos);
   }
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param tree data as in {@link YamlData}, which must not be changed
  */
 public record Manifest(ObjectKey key, Map<String, Object> tree) {
-  private static final List<String> METADATA =
-      List.of("name", "namespace", "labels", "annotations");
+  /** The fields of the metadata that a manifest keeps. */
+  public static final List<String> METADATA = List.of("name", "namespace", "labels", "annotations");
 
   /**
    * Reads and validates a manifest.

@@ -5,6 +5,8 @@ import dev.skew.kernel.text.YamlData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The merge patches of the API server. */
@@ -21,6 +23,63 @@ public final class Patches {
   /** The same, but lists such as containers and variables are merged by a key of their items. */
   public static Object strategic(ObjectKind kind, Object target, Object patch) {
     return apply(Schema.of(kind), target, patch);
+  }
+
+  /**
+   * What {@code kubectl apply} makes of an object. It takes the fields of a configuration, loses
+   * those that only the last configuration had, and keeps all others.
+   */
+  public static Object threeWay(ObjectKind kind, Object last, Object configuration, Object live) {
+    return threeWay(Schema.of(kind), last, configuration, live);
+  }
+
+  private static Object threeWay(
+      Schema type, @Nullable Object last, Object next, @Nullable Object live) {
+    if (!(next instanceof Map<?, ?>)) {
+      return next;
+    }
+    Map<String, Object> result = Trees.copy(live);
+    Map<String, Object> fields = Trees.copy(next);
+    for (Map.Entry<String, Object> old : Trees.copy(last).entrySet()) {
+      fields.putIfAbsent(old.getKey(), YamlData.Null.VALUE);
+    }
+    fields.forEach(
+        (key, value) -> {
+          Object before = Trees.get(last, key);
+          if (value == YamlData.Null.VALUE) {
+            result.remove(key);
+          } else if (!type.mergeKey(key).isEmpty() && value instanceof List<?> items) {
+            result.put(
+                key,
+                threeWayItems(type.child(key), type.mergeKey(key), before, items, result.get(key)));
+          } else {
+            result.put(key, threeWay(type.child(key), before, value, result.get(key)));
+          }
+        });
+    return result;
+  }
+
+  /** The items of the configuration, then those that something else has added. */
+  private static List<Object> threeWayItems(
+      Schema type, String key, @Nullable Object last, List<?> next, @Nullable Object live) {
+    List<Object> items = new ArrayList<>();
+    next.forEach(
+        item -> items.add(threeWay(type, match(last, key, item), item, match(live, key, item))));
+    for (Object item : live instanceof List<?> list ? list : List.of()) {
+      if (match(last, key, item) == null && match(next, key, item) == null) {
+        items.add(item);
+      }
+    }
+    return items;
+  }
+
+  /** The item of a list that has the same merge key as another. */
+  private static @Nullable Object match(@Nullable Object list, String key, Object other) {
+    Stream<?> items = list instanceof List<?> all ? all.stream() : Stream.empty();
+    return items
+        .filter(item -> Objects.equals(Trees.get(item, key), Trees.get(other, key)))
+        .findFirst()
+        .orElse(null);
   }
 
   private static Object apply(@Nullable Schema type, @Nullable Object target, Object patch) {

@@ -150,7 +150,13 @@ final class JobController implements Controller {
     }
     if (active.size() < wanted && store.hasPassed(tally.retryNanos) && creator.isDue(job)) {
       Map<String, String> labels =
-          Map.of("job-name", job.name(), "batch.kubernetes.io/job-name", job.name());
+          Map.of(
+              "job-name",
+              job.name(),
+              "batch.kubernetes.io/job-name",
+              job.name(),
+              "batch.kubernetes.io/controller-uid",
+              job.uid());
       creator.create(job, job.template(), labels, wanted - active.size());
     }
   }

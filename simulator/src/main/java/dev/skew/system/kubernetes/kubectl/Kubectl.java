@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.OptionException;
@@ -8,6 +9,7 @@ import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.world.topology.NodeId;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +64,11 @@ final class Kubectl implements Tool {
    * @param restarted see {@link MachineRollouts}
    */
   static View view(ToolSpec.Session session, Map<NodeId, Integer> restarted) {
-    return new MachineView(session.hosts(), restarted);
+    Premises premises = session.hosts().premises();
+    return premises
+        .find(KubernetesCluster.class)
+        .<View>map(cluster -> new ClusterView(cluster, new Times(premises)))
+        .orElseGet(() -> new MachineView(session.hosts(), restarted));
   }
 
   static List<String> commands(View view) {

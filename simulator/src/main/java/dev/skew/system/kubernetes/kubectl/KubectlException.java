@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.kubernetes.api.ApiException;
 import java.util.function.Supplier;
 
 /** A failed call, with the message that kubectl prints. */
@@ -40,6 +41,14 @@ final class KubectlException extends RuntimeException {
       return step.get();
     } catch (KubectlException e) {
       return Turn.fail(1, String.valueOf(e.getMessage()));
+    } catch (ApiException e) {
+      String prefix =
+          switch (e.reason()) {
+            case "Invalid" -> "";
+            case "BadRequest" -> "error: ";
+            default -> "Error from server (" + e.reason() + "): ";
+          };
+      return Turn.fail(1, prefix + e.getMessage());
     }
   }
 }

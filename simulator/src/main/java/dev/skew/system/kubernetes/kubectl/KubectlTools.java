@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes.kubectl;
 
+import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Toolbox;
 import java.util.ArrayList;
@@ -49,6 +50,11 @@ public final class KubectlTools implements Toolbox {
                 ToolSpec.BASTION,
                 Kubectl::new)
             .completing(KubectlTools::candidates));
+  }
+
+  @Override
+  public List<FileSource> files(ToolSpec.Session session) {
+    return List.of(new ManifestFiles(session));
   }
 
   private static List<String> candidates(ToolSpec.Session session, List<String> before) {

@@ -66,11 +66,7 @@ record MachineObjects(Hosts hosts, Times times) {
 
   /** An object with only the fields that all kinds have. */
   Resource resource(Kind kind, String name, long createdNanos) {
-    return new Resource(
-            kind, name, map("apiVersion", kind.apiVersion(), "kind", kind.title()), List.of())
-        .set("metadata.name", name)
-        .set("metadata.creationTimestamp", times.time(createdNanos))
-        .set("metadata.namespace", namespace(kind));
+    return Resource.of(kind, KubernetesApi.NAMESPACE, name, times.time(createdNanos));
   }
 
   private static Optional<String> namespace(Kind kind) {
@@ -83,9 +79,7 @@ record MachineObjects(Hosts hosts, Times times) {
         WorkloadProvider.of(pod.container()).environment(hosts, pod.owner());
     return resource(Kind.POD, name, pod.createdNanos())
         .set("metadata.labels", labels(pod.container(), pod.owner()))
-        .set(
-            "metadata.deletionTimestamp",
-            pod.deletionNanos().stream().mapToObj(times::time).findFirst())
+        .set("metadata.deletionTimestamp", times.time(pod.deletionNanos()))
         .set("spec.nodeName", name)
         .set("spec.restartPolicy", "Always")
         .set("spec.containers", containers(pod.container(), pod.image(), environment))

@@ -2,7 +2,6 @@ package dev.skew.system.kubernetes.kubectl;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
-import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.monitor.KubePod;
 import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Options;
@@ -41,13 +40,7 @@ record MachineRollouts(Request request, Map<NodeId, Integer> restarted) {
   private static final List<String> COMMANDS = List.of("status", "history", "undo", "restart");
 
   Turn rollout(List<String> words) {
-    String command = words.isEmpty() ? "" : words.get(0);
-    if (!COMMANDS.contains(command)) {
-      throw command.matches("pause|resume")
-          ? KubectlException.unsupported("rollout " + command)
-          : KubectlException.error(
-              "unknown command \"" + command + "\"" + Suggestions.hint(command, COMMANDS));
-    }
+    String command = Request.subcommand("rollout", words, COMMANDS, "pause|resume");
     return Request.each(
         request.find(words.subList(1, words.size())).all(),
         target ->

@@ -1,9 +1,12 @@
 package dev.skew.system.kubernetes.kubectl;
 
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
+import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
@@ -12,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -227,15 +231,6 @@ record Request(ToolSpec.Session session, View view, Call call, Arguments args) {
         : new Turn.Sleep(Duration.ofSeconds(1), () -> KubectlException.guard(again));
   }
 
-  /** Runs the second step if the first succeeds. */
-  static Turn then(Turn first, Supplier<Turn> second) {
-    return first.andThen(
-        done ->
-            done.exitCode() != 0
-                ? Turn.done(done)
-                : KubectlException.guard(second).andThen(rest -> Turn.done(done.then(rest))));
-  }
-
   /** The nodes of {@code NAME...} or of the selector. */
   List<Resource> nodes(List<String> words) {
     if (words.isEmpty() && !args.has("-l")) {
@@ -253,5 +248,74 @@ record Request(ToolSpec.Session session, View view, Call call, Arguments args) {
   /** Whether an operand sets or removes something, rather than naming an object. */
   static boolean isAssignment(String word) {
     return word.contains("=") || word.endsWith("-");
+  }
+
+  /** Runs the second step if the first succeeds. */
+  static Turn then(Turn first, Supplier<Turn> second) {
+    return first.andThen(
+        done ->
+            done.exitCode() != 0
+                ? Turn.done(done)
+                : KubectlException.guard(second).andThen(rest -> Turn.done(done.then(rest))));
+  }
+
+  /** The same, and shows the output of the first before the second runs. */
+  static Turn thenShown(Turn first, Supplier<Turn> second) {
+    return first.andThen(
+        done ->
+            done.exitCode() != 0
+                ? Turn.done(done)
+                : new Turn.Output(done, () -> KubectlException.guard(second)));
+  }
+
+  /** As {@link #each}, and shows the output of a step before the next one runs. */
+  static <T> Turn eachShown(List<T> items, Function<T, Turn> step) {
+    return each(
+        items,
+        item ->
+            KubectlException.guard(() -> step.apply(item))
+                .andThen(
+                    done ->
+                        new Turn.Output(
+                            done.withExitCode(0),
+                            () -> Turn.done(ShellAnswer.NOTHING.withExitCode(done.exitCode())))));
+  }
+
+  /**
+   * The first word, which must be a known subcommand.
+   *
+   * @param unsimulated matches those that only the real kubectl has
+   */
+  static String subcommand(
+      String command, List<String> words, List<String> known, String unsimulated) {
+    String word = words.isEmpty() ? "" : words.get(0);
+    if (!known.contains(word)) {
+      throw !word.isEmpty() && word.matches(unsimulated)
+          ? KubectlException.unsupported(command + " " + word)
+          : KubectlException.error(
+              "unknown command \"" + word + "\"" + Suggestions.hint(word, known));
+    }
+    return word;
+  }
+
+  /** A number of seconds; empty if the option is absent or negative. */
+  OptionalInt seconds(String option) {
+    String text = args.value(option, "-1");
+    if (!text.matches("-?\\d{1,7}")) {
+      throw KubectlException.error(option + " must be a number of seconds, got " + text);
+    }
+    return text.startsWith("-") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(text));
+  }
+
+  /** The text of a file; a dash is standard input. */
+  String read(String path) {
+    try {
+      return session.files().read(call, path);
+    } catch (FileException e) {
+      throw KubectlException.error(
+          session.files().find(call, path).isEmpty()
+              ? "the path \"" + path + "\" does not exist"
+              : path + ": " + e.getMessage());
+    }
   }
 }

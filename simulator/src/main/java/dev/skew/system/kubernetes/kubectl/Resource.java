@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes.kubectl;
 
+import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.Trees;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,19 @@ import java.util.stream.Stream;
 record Resource(Kind kind, String name, Map<String, Object> body, List<String> cells) {
 
   static final String NONE = "<none>";
+
+  /**
+   * An object with only the fields that all kinds have.
+   *
+   * @param namespace ignored for a kind that has none
+   */
+  static Resource of(Kind kind, String namespace, String name, String created) {
+    return new Resource(
+            kind, name, map("apiVersion", kind.apiVersion(), "kind", kind.title()), List.of())
+        .set("metadata.name", name)
+        .set("metadata.creationTimestamp", created)
+        .set("metadata.namespace", Optional.of(namespace).filter(each -> kind.isNamespaced()));
+  }
 
   /** A map of alternating keys and values. Empty maps, lists and optionals are left out. */
   static Map<String, Object> map(Object... pairs) {
@@ -73,6 +87,11 @@ record Resource(Kind kind, String name, Map<String, Object> body, List<String> c
     return Objects.toString(Trees.get(body, "metadata", "namespace"), "");
   }
 
+  /** Empty if a simulated cluster does not store objects of its kind. */
+  Optional<ObjectKey> key() {
+    return kind.stored().map(stored -> new ObjectKey(stored, namespace(), name));
+  }
+
   /** The names of the containers of a pod. */
   List<String> containers() {
     return JsonPath.select(".spec.containers[*].name", body).stream()
@@ -82,10 +101,8 @@ record Resource(Kind kind, String name, Map<String, Object> body, List<String> c
 
   Map<String, String> labels() {
     Map<String, String> labels = new TreeMap<>();
-    for (Object found : JsonPath.select(".metadata.labels", body)) {
-      ((Map<?, ?>) found)
-          .forEach((key, value) -> labels.put(String.valueOf(key), String.valueOf(value)));
-    }
+    Trees.copy(Trees.get(body, "metadata", "labels"))
+        .forEach((key, value) -> labels.put(key, value.toString()));
     return labels;
   }
 

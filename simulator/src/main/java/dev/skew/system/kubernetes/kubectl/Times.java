@@ -3,6 +3,8 @@ package dev.skew.system.kubernetes.kubectl;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.shell.Dates;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Formats virtual times as kubectl does. */
 record Times(Premises premises) {
@@ -15,6 +17,10 @@ record Times(Premises premises) {
   /** As in objects. */
   String time(long virtualNanos) {
     return Dates.format(date(virtualNanos), "%FT%TZ");
+  }
+
+  Optional<String> time(OptionalLong virtualNanos) {
+    return virtualNanos.stream().mapToObj(this::time).findFirst();
   }
 
   /** As in descriptions. */

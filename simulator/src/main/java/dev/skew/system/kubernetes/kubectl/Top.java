@@ -1,5 +1,7 @@
 package dev.skew.system.kubernetes.kubectl;
 
+import static dev.skew.system.kubernetes.kubectl.Rows.UNKNOWN;
+
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.kubernetes.api.Resources;
@@ -12,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code kubectl top}: the usage during the last second. */
+/** {@code kubectl top}: the recent usage of pods and nodes. */
 record Top(Request request) {
 
   static final Options OPTIONS =
@@ -20,8 +22,6 @@ record Top(Request request) {
           .values("--sort-by")
           .flags("--no-headers", "--containers")
           .unsupported("--sum --show-capacity");
-
-  private static final String UNKNOWN = "<unknown>";
 
   /**
    * @param container empty for a whole pod or node

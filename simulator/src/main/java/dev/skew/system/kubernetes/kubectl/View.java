@@ -41,7 +41,7 @@ interface View {
 
   ContainerLog log(Resource pod, String container);
 
-  /** The usage of each running container during the last second, by name. */
+  /** The usage of each running container, by name. */
   Map<String, Resources> usage(Resource pod);
 
   Turn exec(Request request, Resource pod, String container, List<String> command);

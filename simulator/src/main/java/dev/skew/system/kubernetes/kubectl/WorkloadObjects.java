@@ -11,14 +11,10 @@ import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.world.host.HostSpec;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The objects that follow from the workloads: services, replica sets and volumes. */
 record WorkloadObjects(Hosts hosts, MachineObjects objects) {
-
-  /** The number of addresses that kubectl lists in a table. */
-  private static final int SHOWN_ADDRESSES = 3;
 
   /** Clients address pods directly, so every service is headless. */
   Stream<Resource> services() {
@@ -50,15 +46,9 @@ record WorkloadObjects(Hosts hosts, MachineObjects objects) {
     List<KubePod> waiting = pods.stream().filter(pod -> !pod.isReady()).toList();
     Map<String, Object> subset =
         map("addresses", addresses(ready), "notReadyAddresses", addresses(waiting));
-    String shown =
-        ready.stream()
-            .limit(SHOWN_ADDRESSES)
-            .map(KubePod::address)
-            .collect(Collectors.joining(","));
-    int more = ready.size() - SHOWN_ADDRESSES;
     return ownedBy(workload, Kind.ENDPOINTS, workload.name(), 0)
         .set("subsets", pods.isEmpty() ? List.of() : List.of(subset))
-        .row(ready.isEmpty() ? NONE : shown + (more > 0 ? " + " + more + " more..." : ""))
+        .row(Rows.addresses(ready.stream().map(KubePod::address).toList()))
         .row(objects.times().age(0));
   }
 

@@ -20,13 +20,13 @@ record Yaml(Pattern plain) {
   /** For machines that appear as pods. */
   static final Yaml CAUTIOUS = new Yaml(Pattern.compile(WORDS + NUMBERS));
 
-  /** Also leaves quantities, paths and UIDs without quotes. */
+  /** Also leaves quantities, paths, base64 and UIDs without quotes. */
   static final Yaml STANDARD =
       new Yaml(
           Pattern.compile(
               WORDS
                   + NUMBERS
-                  + "|\\d+[kmgtp]i?|/[\\w./-]*|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"));
+                  + "|[a-z][\\w+/]{5,}+={0,2}|[\\w+/]++==?|\\d+[kmgtp]i?|/[\\w./-]*|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"));
 
   /** Lines that a literal block keeps exactly, and that can be indented. */
   private static final Pattern BLOCK =

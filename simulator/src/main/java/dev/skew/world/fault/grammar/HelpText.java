@@ -4,6 +4,8 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.fault.spi.Words;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +22,8 @@ final class HelpText {
   private HelpText() {}
 
   static Optional<String> requestedBy(String line) {
-    List<String> words = List.of(line.strip().split("\\s+"));
+    List<String> words =
+        Words.split(line, new ArrayList<>()).stream().map(Words.Word::text).toList();
     if (!words.contains("--help") && !words.contains("-h")) {
       return Optional.empty();
     }

@@ -16,7 +16,9 @@ import java.util.List;
 /** Parses one line of commands joined by {@code &&}, collecting all errors. */
 final class LineParser {
 
-  private static final int MAX_LENGTH = 4_096;
+  /** A command can hold a whole manifest. */
+  private static final int MAX_LENGTH = 32_768;
+
   private static final Duration MAX_SLEEP = Duration.ofDays(1);
 
   private final String line;

@@ -1,0 +1,160 @@
+package dev.skew.system.kubernetes.kubectl;
+
+import dev.skew.kernel.text.YamlNodes;
+import dev.skew.rehearse.shell.Arguments;
+import dev.skew.rehearse.shell.Call;
+import dev.skew.rehearse.shell.Columns;
+import dev.skew.rehearse.shell.Hosts;
+import dev.skew.rehearse.shell.OptionException;
+import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.rehearse.shell.VirtualFiles;
+import dev.skew.system.kubernetes.api.ApiException;
+import dev.skew.system.kubernetes.api.Claim;
+import dev.skew.system.kubernetes.api.ObjectKey;
+import dev.skew.system.kubernetes.api.Pod;
+import dev.skew.system.kubernetes.api.Trees;
+import dev.skew.system.kubernetes.cluster.KubernetesCluster;
+import dev.skew.system.kubernetes.node.ContainerProcess;
+import dev.skew.system.kubernetes.node.Kubelet;
+import dev.skew.system.kubernetes.node.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The programs that {@code kubectl exec} runs in a container of a simulated cluster. */
+record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerProcess process) {
+
+  private static final Options DF =
+      Options.gnu("df").flags("-h --human-readable", "-i --inodes", "-k", "-P --portability");
+
+  static PodShell open(KubernetesCluster cluster, Pod pod, String container) {
+    if (pod.node().isEmpty()) {
+      throw new KubectlException(
+          "Error from server (BadRequest): pod " + pod.name() + " does not have a host assigned");
+    }
+    if (pod.hasEnded()) {
+      throw KubectlException.error(
+          "cannot exec into a container in a completed pod; current phase is "
+              + pod.status().phase().label());
+    }
+    Kubelet kubelet =
+        cluster
+            .kubelet(pod.node())
+            .orElseThrow(() -> ApiException.notFound(ObjectKey.ofNode(pod.node())));
+    if (!cluster.isConnected(kubelet)) {
+      throw KubectlException.unreachable(Hosts.address(kubelet.machine().id()));
+    }
+    ContainerProcess process =
+        kubelet.worker(pod).stream()
+            .flatMap(each -> each.containers().stream())
+            .filter(each -> each.spec().name().equals(container))
+            .flatMap(each -> each.process().stream())
+            .findFirst()
+            .orElseThrow(() -> KubectlException.notRunning(container));
+    return new PodShell(cluster, pod, kubelet, process);
+  }
+
+  Turn run(Call call, List<String> command) {
+    String program = command.get(0).replaceFirst(".*/", "");
+    List<String> words = command.subList(1, command.size());
+    if (program.matches("(ba)?sh")
+        && words.size() == 2
+        && words.get(0).equals("-c")
+        && words.get(1).matches("[\\w/][\\w ./-]*")) {
+      return run(call, List.of(words.get(1).strip().split(" +")));
+    }
+    if (program.equals("printenv") || (program.equals("env") && words.isEmpty())) {
+      return environment(words);
+    }
+    if (program.equals("hostname") && words.isEmpty()) {
+      return Turn.print(pod.name());
+    }
+    if (program.equals("df")) {
+      return DF.run(call.withWords(words), this::df);
+    }
+    throw KubectlException.error(
+        "\"%s\" is not supported in the simulation: a container runs only env, printenv, df and hostname; filter their output outside the pod, and use kubectl logs, top or delete pod"
+            .formatted(YamlNodes.shorten(String.join(" ", command))));
+  }
+
+  private Turn environment(List<String> names) {
+    Map<String, String> variables = new TreeMap<>(process.environment());
+    variables.putIfAbsent("HOSTNAME", pod.name());
+    Stream<String> lines =
+        names.isEmpty()
+            ? variables.entrySet().stream().map(Object::toString)
+            : names.stream().map(variables::get).filter(Objects::nonNull);
+    return Turn.done(
+        new ShellAnswer(
+            lines.map(line -> line + "\n").collect(Collectors.joining()),
+            "",
+            variables.keySet().containsAll(names) ? 0 : 1));
+  }
+
+  /** The volumes of the claims that the container mounts, by path. */
+  private Map<String, Claim> mounts() {
+    Map<String, Claim> mounts = new TreeMap<>();
+    String filter =
+        ".spec.containers[?(@.name==\"" + process.spec().name() + "\")].volumeMounts[*]";
+    for (Object mount : JsonPath.select(filter, pod.manifest().tree())) {
+      Optional.ofNullable(pod.spec().volumes().get(String.valueOf(Trees.get(mount, "name"))))
+          .flatMap(
+              source ->
+                  cluster
+                      .store()
+                      .find(Claim.class, pod.key().sibling(source.kind(), source.name())))
+          .ifPresent(claim -> mounts.put(String.valueOf(Trees.get(mount, "mountPath")), claim));
+    }
+    return mounts;
+  }
+
+  private Turn df(Arguments args) throws OptionException {
+    Map<String, Claim> mounts = mounts();
+    List<List<String>> rows = new ArrayList<>();
+    String titles =
+        args.has("-i")
+            ? "Inodes,IUsed,IFree,IUse%"
+            : args.has("-h") ? "Size,Used,Avail,Use%" : "1K-blocks,Used,Available,Use%";
+    rows.add(List.of(("Filesystem," + titles + ",Mounted on").split(",", -1)));
+    for (String path : args.operands().isEmpty() ? List.copyOf(mounts.keySet()) : args.operands()) {
+      Map.Entry<String, Claim> mount =
+          mounts.entrySet().stream()
+              .filter(each -> VirtualFiles.isWithin(path, each.getKey()))
+              .reduce((outer, inner) -> inner)
+              .orElseThrow(
+                  () ->
+                      args.error(path + ": only persistent volumes are simulated in a container"));
+      Volume volume = cluster.volumes().of(mount.getValue());
+      long size = args.has("-i") ? volume.inodes() : volume.capacityBytes();
+      long used = args.has("-i") ? volume.usedInodes() : volume.usedBytes();
+      List<String> row =
+          new ArrayList<>(
+              List.of(
+                  "/dev/sd"
+                      + (char) ('b' + List.copyOf(mounts.keySet()).indexOf(mount.getKey()) % 25)));
+      Stream.of(size, used, size - used).forEach(amount -> row.add(format(amount, args)));
+      row.addAll(List.of((long) Math.ceil(100.0 * used / size) + "%", mount.getKey()));
+      rows.add(row);
+    }
+    String hint =
+        args.operands().isEmpty()
+            ? "hint: only persistent volumes are listed; for the root filesystem, run df on "
+                + kubelet.machine().id()
+                + "\n"
+            : "";
+    return Turn.done(ShellAnswer.of(Columns.align(rows, 2, false)).withHints(hint));
+  }
+
+  private static String format(long amount, Arguments args) {
+    return args.has("-h")
+        ? Columns.humanSize(amount)
+        : Long.toString(args.has("-i") ? amount : (amount + 1023) / 1024);
+  }
+}
