@@ -3,6 +3,8 @@ package dev.skew.rehearse.measure;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.topology.NodeId;
@@ -11,12 +13,11 @@ import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Classifies each second as healthy, degraded or failed for the clients of each target.
@@ -60,10 +61,20 @@ final class DegradationMeter implements Meter.OfCompletions {
 
   /** Nodes of one role serve one target. */
   static ToIntFunction<NodeId> byRole(Cluster cluster) {
-    Map<String, Integer> roles = new TreeMap<>();
-    cluster.members().forEach(member -> roles.putIfAbsent(member.role(), roles.size()));
-    cluster.deployments().forEach(each -> roles.putIfAbsent(each.system().name(), roles.size()));
-    return node -> roles.getOrDefault(cluster.roleOf(node), 0);
+    List<String> roles = roles(cluster);
+    return node -> Math.max(0, roles.indexOf(cluster.roleOf(node)));
+  }
+
+  /** The roles of nodes, and then those of the servers in pods. */
+  static List<String> roles(Cluster cluster) {
+    Names names = Names.of(cluster.scenario());
+    return Stream.concat(
+            cluster.members().stream().map(member -> member.role()),
+            cluster.deployments().stream()
+                .map(each -> each.system().name())
+                .filter(role -> Placed.hasServers(role, names)))
+        .distinct()
+        .toList();
   }
 
   @Override

@@ -40,7 +40,7 @@ public final class ResponseLog {
 
   private ResponseLog(Cluster cluster) {
     this.roleOf = DegradationMeter.byRole(cluster);
-    this.roles = cluster.members().stream().map(each -> each.role()).distinct().toList();
+    this.roles = DegradationMeter.roles(cluster);
     roles.forEach(role -> countsByRole.add(new int[0]));
   }
 
