@@ -12,8 +12,11 @@ import dev.skew.system.kubernetes.api.Edits;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
+import dev.skew.system.kubernetes.node.ContainerExited;
 import dev.skew.world.fault.Cordons;
 import dev.skew.world.topology.NodeId;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** What shared code sees of the Kubernetes cluster of one run. */
 final class KubernetesDeployment extends KubernetesCluster implements Cordons {
@@ -48,11 +51,11 @@ final class KubernetesDeployment extends KubernetesCluster implements Cordons {
   @Override
   public void narrate(TimelineSink timeline) {
     KubernetesTimeline lines = new KubernetesTimeline(store());
+    BiConsumer<Long, Optional<String>> note =
+        (atNanos, line) -> line.ifPresent(text -> timeline.add(atNanos, Report.Level.NOTE, text));
+    cluster.trace().on(Event.class, (atNanos, event) -> note.accept(atNanos, lines.of(event)));
     cluster
         .trace()
-        .on(
-            Event.class,
-            (atNanos, event) ->
-                lines.of(event).ifPresent(line -> timeline.add(atNanos, Report.Level.NOTE, line)));
+        .on(ContainerExited.class, (atNanos, exit) -> note.accept(atNanos, lines.of(exit)));
   }
 }

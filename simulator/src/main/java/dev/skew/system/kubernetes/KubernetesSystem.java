@@ -86,8 +86,12 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   @Override
   public Map<String, List<String>> events() {
     return Map.of(
-        "kube-event", List.of("namespace", "object", "reason", "message"),
-        "pod-logged", List.of("pod", "container", "message"));
+        "kube-event",
+        List.of("namespace", "object", "reason", "message"),
+        "container-exited",
+        List.of("pod", "container", "reason", "code"),
+        "pod-logged",
+        List.of("pod", "container", "message"));
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectStore;
+import dev.skew.system.kubernetes.node.ContainerExited;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -25,12 +26,18 @@ final class KubernetesTimeline {
     this.store = store;
   }
 
+  Optional<String> of(ContainerExited exit) {
+    return exit.reason().equals("OOMKilled") && isFirst(exit.pod(), exit.reason())
+        ? Optional.of(exit.pod() + ": " + exit.container() + " was killed for lack of memory")
+        : Optional.empty();
+  }
+
+  private boolean isFirst(ObjectKey object, String reason) {
+    return reported.add(
+        store.find(object).map(each -> each.workload().key()).orElse(object) + " " + reason);
+  }
+
   Optional<String> of(Event event) {
-    ObjectKey subject =
-        store
-            .find(event.object())
-            .<ObjectKey>map(each -> each.workload().key())
-            .orElse(event.object());
     boolean isRestart = event.reason().equals("Killing") && event.message().contains("probe");
     boolean isProblem =
         event.isWarning() || isRestart || event.reason().equals("TaintManagerEviction");
@@ -39,7 +46,7 @@ final class KubernetesTimeline {
         event.reason().equals("Unhealthy") && event.message().endsWith("connection refused");
     boolean isShown =
         isProblem
-            ? !isRoutine && reported.add(subject + " " + event.reason())
+            ? !isRoutine && isFirst(event.object(), event.reason())
             : NOTABLE.contains(event.reason());
     return isShown ? Optional.of(event.object() + ": " + event.message()) : Optional.empty();
   }

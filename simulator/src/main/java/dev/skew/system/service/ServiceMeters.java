@@ -7,6 +7,7 @@ import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.OperationMeters;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.world.kv.Outcome;
+import dev.skew.world.node.GuestExited;
 import dev.skew.world.node.MachineChanged;
 import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.EdgeName;
@@ -193,7 +194,8 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
   }
 
   private Meter breakerOpenTime() {
-    return new Meter.OfRecords(ServiceEvent.BreakerChanged.class, MachineChanged.class) {
+    return new Meter.OfRecords(
+        ServiceEvent.BreakerChanged.class, MachineChanged.class, GuestExited.class) {
       private final Set<String> open = new HashSet<>();
       private long sinceNanos;
       private long totalNanos;
@@ -228,9 +230,15 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
             open.remove(name);
           }
         } else if (event instanceof MachineChanged machine && machine.status().equals("down")) {
-          accumulate(atNanos);
-          open.removeIf(name -> name.startsWith(machine.node().name() + " "));
+          onExit(atNanos, machine.node());
+        } else if (event instanceof GuestExited exited) {
+          onExit(atNanos, exited.guest());
         }
+      }
+
+      private void onExit(long atNanos, NodeId instance) {
+        accumulate(atNanos);
+        open.removeIf(name -> name.startsWith(instance.name() + " "));
       }
 
       private void accumulate(long atNanos) {

@@ -43,7 +43,8 @@ final class Limits {
     if (!host.neighbors().isEmpty() || !exhausted.isEmpty() || shortage > 0) {
       return true;
     }
-    return nowNanos % CHECK_NANOS == 0
+    boolean hasTenants = host.tenants().residentBytes() > 0;
+    return (nowNanos % CHECK_NANOS == 0 || (hasTenants && host.memory().isExhausted()))
         && applies()
         && (host.memory().shortage() > 0 || !findExhausted().isEmpty());
   }

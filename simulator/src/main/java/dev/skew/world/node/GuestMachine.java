@@ -11,7 +11,8 @@ public final class GuestMachine {
 
   public GuestMachine(MachineSetup setup) {
     machine =
-        new Machine(setup, command -> handle((NodeActor.Command) Objects.requireNonNull(command)));
+        new Machine(
+            setup, command -> handle((NodeActor.Command) Objects.requireNonNull(command)), true);
   }
 
   /** Executes a command at once. It must not be called during a step of the process. */

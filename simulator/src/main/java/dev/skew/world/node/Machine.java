@@ -50,6 +50,7 @@ final class Machine implements NodeContext {
   private final MachineSetup setup;
   private final NodeHandle handle;
   private final EventTarget self;
+  private final boolean isGuest;
   private final ArrayDeque<NodeActor.Command> backlog = new ArrayDeque<>();
   private final EventTarget disk;
   private final Set<NodeId> connected = new LinkedHashSet<>();
@@ -80,7 +81,8 @@ final class Machine implements NodeContext {
   /**
    * @param self the machine's actor, which receives its events
    */
-  Machine(MachineSetup setup, EventTarget self) {
+  Machine(MachineSetup setup, EventTarget self, boolean isGuest) {
+    this.isGuest = isGuest;
     this.setup = setup;
     this.handle = setup.handle();
     this.host = setup.service().host();
@@ -355,7 +357,11 @@ final class Machine implements NodeContext {
   private void setStatus(Status next) {
     status = next;
     handle.setStatus(next);
-    trace(new MachineChanged(self(), next.label()));
+    if (!isGuest) {
+      trace(new MachineChanged(self(), next.label()));
+    } else if (next == Status.DOWN) {
+      trace(new GuestExited(self()));
+    }
   }
 
   private long sampleNanos(Latency latency) {

@@ -95,7 +95,7 @@ public final class NodeActor {
   public static Behavior<Command> create(MachineSetup setup) {
     return Behaviors.setup(
         context -> {
-          Machine machine = new Machine(setup, setup.actors().target(context.getSelf()));
+          Machine machine = new Machine(setup, setup.actors().target(context.getSelf()), false);
           return Behaviors.receiveMessage(command -> onCommand(machine, command));
         });
   }

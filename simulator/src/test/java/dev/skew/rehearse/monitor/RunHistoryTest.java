@@ -45,7 +45,7 @@ class RunHistoryTest {
           API + HISTORY,
           "record: 'all:rate', expr: '" + RATE + "'",
           "record: 'all:peaks', expr: 'all:rate > 20'",
-          "record: 'all:slow', expr: 'stddev_over_time(up[2d]) + changes(up[2d])'",
+          "record: 'all:slow', expr: 'stddev_over_time(up[2d]) + changes(up[2d]) + resets(up[2d])'",
           "record: before, expr: 'vector(time()) < %d'"
               .formatted(HistoryFixture.request(API).scenario().start().getEpochSecond()),
           "alert: Lingers, expr: before",

@@ -41,6 +41,8 @@ public final class Schedule {
   private final boolean matchesEitherDay;
 
   /**
+   * Parses an expression.
+   *
    * @throws IllegalArgumentException if the text is invalid
    */
   public Schedule(String text) {

@@ -185,6 +185,7 @@ public final class ContainerProcess {
   private void end(String reason, int code) {
     check(exit == null, "the container %s has already exited", spec.name());
     exit = new ContainerStatus.Terminated(reason, code, startedNanos, pod.nowNanos());
+    pod.trace(new ContainerExited(pod.pod().key(), spec.name(), reason, code));
     if (server != null) {
       server.kill();
     }

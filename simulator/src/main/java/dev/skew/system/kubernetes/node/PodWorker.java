@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.node;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.log.LogLine;
 import dev.skew.rehearse.placement.Programs;
 import dev.skew.rehearse.simulation.Cluster;
@@ -291,11 +292,12 @@ public final class PodWorker {
   }
 
   void log(Container container, LogLine.Level level, String message) {
+    trace(new PodLogged(address(), container.name(), level, message));
+  }
+
+  void trace(TraceEvent event) {
     if (!services().isBeforeRun()) {
-      services()
-          .cluster()
-          .trace()
-          .record(new PodLogged(address(), container.name(), level, message));
+      services().cluster().trace().record(event);
     }
   }
 }
