@@ -217,7 +217,7 @@ class KubeletTest {
       assertThat(run.newest("leaky").status().phase()).isEqualTo(Pod.Phase.PENDING);
       assertThat(run.newest("large").isReady()).isTrue();
       assertThat(run.messages("FailedScheduling"))
-          .anyMatch(each -> each.contains("memory-pressure"));
+          .anyMatch(each -> each.contains("untolerated taint"));
     }
   }
 

@@ -6,7 +6,13 @@ import java.util.OptionalLong;
 
 /** A cron job. */
 public final class CronJob extends ApiObject<CronJob.Spec> implements Templated {
+
+  /** The annotation of a job from {@code kubectl create job --from}. */
+  public static final String BY_HAND = "cronjob.kubernetes.io/instantiate";
+
   /**
+   * When and how it runs.
+   *
    * @param concurrency {@code Allow}, {@code Forbid} or {@code Replace}
    * @param startingDeadlineNanos how late a run may start
    */
@@ -48,9 +54,11 @@ public final class CronJob extends ApiObject<CronJob.Spec> implements Templated 
     status = changed(status, next);
   }
 
-  /** Its jobs that have not finished. */
+  /** Its jobs that have not finished, except those that were started by hand. */
   public List<Job> activeJobs() {
-    return dependents(Job.class).stream().filter(job -> !job.isFinished()).toList();
+    return dependents(Job.class).stream()
+        .filter(job -> !job.isFinished() && !job.annotations().containsKey(BY_HAND))
+        .toList();
   }
 
   /** The manifest of one run. */

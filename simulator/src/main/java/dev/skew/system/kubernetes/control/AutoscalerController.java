@@ -71,7 +71,11 @@ final class AutoscalerController implements Controller {
     int current = target.replicas();
     history.computeIfAbsent(
         scaler, absent -> new ArrayList<>(List.of(new Recommendation(store.nowNanos(), current))));
-    scaler.setCondition(ABLE, true, "ReadyForNewScale", "recommended size matches current size");
+    scaler.setCondition(
+        ABLE,
+        true,
+        "SucceededGetScale",
+        "the HPA controller was able to get the target's current scale");
     if (current == 0) {
       scaler.setCondition(
           ACTIVE,
@@ -130,7 +134,9 @@ final class AutoscalerController implements Controller {
         true,
         "ValidMetricFound",
         "the HPA was able to successfully calculate a replica count from " + metric);
-    int desired = limit(scaler, current, stabilize(scaler, current, best.replicas()));
+    int stabilized = stabilize(scaler, current, best.replicas());
+    reportStabilization(scaler, best.replicas(), stabilized);
+    int desired = limit(scaler, current, stabilized);
     rescale(
         scaler,
         current,
@@ -185,7 +191,9 @@ final class AutoscalerController implements Controller {
         isUp != ratio > 1 || (pods > measured.pods && isUp != replicas > target.replicas());
     return new Proposal(
         resource,
-        Math.abs(ratio - 1) <= TOLERANCE || isReversed ? target.replicas() : replicas,
+        (1 - TOLERANCE <= ratio && ratio <= 1 + TOLERANCE) || isReversed
+            ? target.replicas()
+            : replicas,
         percent,
         "");
   }
@@ -234,6 +242,19 @@ final class AutoscalerController implements Controller {
     }
     earlier.add(new Recommendation(nowNanos, proposed));
     return spec.hasBehavior() ? Math.min(Math.max(current, lowest), highest) : highest;
+  }
+
+  private static void reportStabilization(Autoscaler scaler, int proposed, int stabilized) {
+    String message =
+        "recent recommendations were %s than current one, applying the %s recent recommendation";
+    if (stabilized > proposed) {
+      scaler.setCondition(
+          ABLE, true, "ScaleDownStabilized", message.formatted("higher", "highest"));
+    } else if (stabilized < proposed) {
+      scaler.setCondition(ABLE, true, "ScaleUpStabilized", message.formatted("lower", "lowest"));
+    } else {
+      scaler.setCondition(ABLE, true, "ReadyForNewScale", "recommended size matches current size");
+    }
   }
 
   private static int limit(Autoscaler scaler, int current, int desired) {

@@ -6,8 +6,11 @@ import dev.skew.system.kubernetes.api.CronJob;
 import dev.skew.system.kubernetes.api.Job;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Schedule;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
@@ -18,6 +21,12 @@ final class CronJobController implements Controller {
   private final ApiServer api;
   private final ObjectStore store;
 
+  /** The jobs that it has created and not yet seen finish. */
+  private final List<Job> running = new ArrayList<>();
+
+  /** The last run of each cron job that had to wait for an earlier one. */
+  private final Map<CronJob, Long> delayedNanos = new LinkedHashMap<>();
+
   CronJobController(ApiServer api) {
     this.api = api;
     this.store = api.store();
@@ -25,6 +34,9 @@ final class CronJobController implements Controller {
 
   @Override
   public void sync() {
+    running.stream().filter(Job::isFinished).forEach(this::reportFinished);
+    running.removeIf(job -> job.isFinished() || !job.exists());
+    delayedNanos.keySet().removeIf(cron -> !cron.exists());
     for (CronJob cron : store.all(CronJob.class)) {
       OptionalLong lastSuccess =
           LongStream.concat(
@@ -41,6 +53,13 @@ final class CronJobController implements Controller {
     }
   }
 
+  private void reportFinished(Job job) {
+    String message =
+        "Saw completed job: %s, condition: %s"
+            .formatted(job.name(), job.is(Job.COMPLETE) ? Job.COMPLETE : Job.FAILED);
+    store.events().normal(job.workload(), SOURCE, "SawCompletedJob", message);
+  }
+
   /** Of several missed times, only the latest gets a job. Returns that time. */
   private OptionalLong startIfDue(CronJob cron) {
     Schedule schedule = cron.spec().schedule();
@@ -54,13 +73,11 @@ final class CronJobController implements Controller {
       return OptionalLong.empty();
     }
     if (cron.spec().concurrency().equals("Forbid") && !cron.activeJobs().isEmpty()) {
-      store
-          .events()
-          .normal(
-              cron,
-              SOURCE,
-              "JobAlreadyActive",
-              "Not starting job because prior execution is running and concurrency policy is Forbid");
+      if (!Objects.equals(delayedNanos.put(cron, dueNanos), dueNanos)) {
+        String message =
+            "Not starting job because prior execution is running and concurrency policy is Forbid";
+        store.events().normal(cron, SOURCE, "JobAlreadyActive", message);
+      }
       return OptionalLong.empty();
     }
     if (cron.spec().concurrency().equals("Replace")) {
@@ -68,7 +85,7 @@ final class CronJobController implements Controller {
     }
     String name = cron.name() + "-" + dueSeconds / 60;
     try {
-      api.create(cron.job(name, Map.of()), cron);
+      running.add((Job) api.create(cron.job(name, Map.of()), cron));
       store.events().normal(cron, SOURCE, "SuccessfulCreate", "Created job " + name);
     } catch (ApiException e) {
       store.events().warning(cron, SOURCE, "FailedCreate", "Error creating job: " + e.getMessage());

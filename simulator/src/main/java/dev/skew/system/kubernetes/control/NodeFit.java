@@ -59,21 +59,36 @@ final class NodeFit {
 
   /** The reasons of the first filter that rejects a node; empty if the pod fits. */
   List<String> problems(Node node) {
-    if (node.spec().isUnschedulable()
-        && !tolerates(new Taint(Taint.UNSCHEDULABLE, "", Taint.NO_SCHEDULE))) {
-      return List.of("node(s) were unschedulable");
-    }
-    for (Taint taint : node.taints()) {
-      if (!taint.effect().equals(Taint.PREFER_NO_SCHEDULE) && !tolerates(taint)) {
-        return List.of(
-            "node(s) had untolerated taint {%s: %s}".formatted(taint.key(), taint.value()));
-      }
-    }
-    if (!constraints.selects(node)) {
-      return List.of("node(s) didn't match Pod's node affinity/selector");
+    Optional<String> own = nodeProblem(node);
+    if (own.isPresent()) {
+      return List.of(own.get());
     }
     List<String> lacking = lacking(node);
     return lacking.isEmpty() ? neighborProblem(node).stream().toList() : lacking;
+  }
+
+  /** Whether the pod would fit on a node without the pods that are there. */
+  boolean fitsAlone(Node node) {
+    Resources own = pod.spec().requests();
+    Resources all = node.status().allocatable();
+    return nodeProblem(node).isEmpty()
+        && own.milliCpu() <= all.milliCpu()
+        && own.memoryBytes() <= all.memoryBytes()
+        && (!lacking(node).isEmpty() || !lacksSpreadLabel(node));
+  }
+
+  private Optional<String> nodeProblem(Node node) {
+    if (node.spec().isUnschedulable()
+        && !tolerates(new Taint(Taint.UNSCHEDULABLE, "", Taint.NO_SCHEDULE))) {
+      return Optional.of("node(s) were unschedulable");
+    }
+    if (node.taints().stream()
+        .anyMatch(taint -> !taint.effect().equals(Taint.PREFER_NO_SCHEDULE) && !tolerates(taint))) {
+      return Optional.of("node(s) had untolerated taint(s)");
+    }
+    return constraints.selects(node)
+        ? Optional.empty()
+        : Optional.of("node(s) didn't match Pod's node affinity/selector");
   }
 
   /** Memory pressure repels only the pods that request nothing. */
@@ -99,12 +114,17 @@ final class NodeFit {
     return lacking;
   }
 
+  private boolean lacksSpreadLabel(Node node) {
+    return constraints.spreads().stream()
+        .anyMatch(each -> each.isRequired() && !node.labels().containsKey(each.topologyKey()));
+  }
+
   private Optional<String> neighborProblem(Node node) {
+    if (lacksSpreadLabel(node)) {
+      return Optional.of(
+          "node(s) didn't match pod topology spread constraints (missing required label)");
+    }
     for (Constraints.Spread spread : constraints.spreads()) {
-      if (spread.isRequired() && !node.labels().containsKey(spread.topologyKey())) {
-        return Optional.of(
-            "node(s) didn't match pod topology spread constraints (missing required label)");
-      }
       if (spread.isRequired()
           && skew(spread, node) + (spread.pods().matches(pod.labels()) ? 1 : 0)
               > spread.maxSkew()) {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Notices nodes that stop reporting, taints nodes by their conditions, and evicts pods by taints.
@@ -22,13 +23,9 @@ final class NodeLifecycle implements Controller {
 
   private static final long GRACE_PERIOD_NANOS = 50 * SimTime.SECOND;
 
-  /** If this share of the nodes is lost, and more than two, a small cluster evicts no pods. */
-  private static final double UNHEALTHY_SHARE = 0.55;
-
-  private static final int LARGE_CLUSTER = 50;
-
   private final ApiServer api;
   private final ObjectStore store;
+  private final EvictionLimiter limiter;
 
   /** When each node got each of its {@code NoExecute} taints. Never iterated. */
   private Map<Map.Entry<Node, Taint>, Long> taintedNanos = Map.of();
@@ -36,6 +33,7 @@ final class NodeLifecycle implements Controller {
   NodeLifecycle(ApiServer api) {
     this.api = api;
     this.store = api.store();
+    this.limiter = new EvictionLimiter(store);
   }
 
   void monitor() {
@@ -67,14 +65,10 @@ final class NodeLifecycle implements Controller {
   @Override
   public void sync() {
     List<Node> nodes = store.all(Node.class);
-    long lost = nodes.stream().filter(node -> !node.is(Condition.READY)).count();
-    boolean isDisrupted =
-        lost > 2 && lost >= UNHEALTHY_SHARE * nodes.size() && nodes.size() <= LARGE_CLUSTER;
+    Set<Node> evicting = limiter.admit(nodes);
     Map<Map.Entry<Node, Taint>, Long> times = new HashMap<>();
     for (Node node : nodes) {
-      Taint unreachable = new Taint(Taint.UNREACHABLE, "", Taint.NO_EXECUTE);
-      boolean evicts = lost < nodes.size() && (!isDisrupted || node.taints().contains(unreachable));
-      node.setConditionTaints(taintsOf(node, evicts));
+      node.setConditionTaints(taintsOf(node, evicting.contains(node)));
       for (Taint taint : node.taints()) {
         if (taint.effect().equals(Taint.NO_EXECUTE)) {
           long sinceNanos = taintedNanos.getOrDefault(Map.entry(node, taint), store.nowNanos());
@@ -113,7 +107,8 @@ final class NodeLifecycle implements Controller {
             .findFirst()
             .map(Constraints.Toleration::nanos)
             .orElse(OptionalLong.of(0));
-    long fromNanos = Math.max(sinceNanos, pod.createdNanos());
+    long fromNanos =
+        Math.max(sinceNanos, pod.condition(Pod.SCHEDULED).orElseThrow().transitionNanos());
     if (!pod.isTerminating()
         && tolerated.isPresent()
         && store.hasPassed(fromNanos + tolerated.getAsLong())) {

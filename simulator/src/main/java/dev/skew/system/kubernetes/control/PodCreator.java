@@ -10,23 +10,30 @@ import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.Pod;
 import dev.skew.system.kubernetes.api.Template;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Creates the pods of one controller, and backs off after a refusal as its work queue does. */
 final class PodCreator {
-  private static final long MAX_DELAY_NANOS = 1_000 * SimTime.SECOND;
+  /** The limit of the default work queue. */
+  static final long MAX_DELAY_NANOS = 1_000 * SimTime.SECOND;
 
   private final ApiServer api;
   private final String source;
+  private final long maxDelayNanos;
   private final Map<ApiObject<?>, Retry> retries = new LinkedHashMap<>();
 
-  /** A change of the owner or of its number of pods ends the wait. */
-  private record Retry(long dueNanos, long delayNanos, long generation, int pods) {}
+  /**
+   * A change of the owner or of one of its pods causes an attempt at once. If that fails, it too
+   * doubles the delay, so a few starting pods raise it to minutes.
+   */
+  private record Retry(long dueNanos, long delayNanos, long generation, List<Pod.Status> pods) {}
 
-  PodCreator(ApiServer api, String source) {
+  PodCreator(ApiServer api, String source, long maxDelayNanos) {
     this.api = api;
     this.source = source;
+    this.maxDelayNanos = maxDelayNanos;
   }
 
   /** Whether an owner is not waiting to try again. */
@@ -34,8 +41,17 @@ final class PodCreator {
     Retry retry = retries.get(owner);
     return retry == null
         || retry.generation() != owner.generation()
-        || retry.pods() != owner.dependents(Pod.class).size()
+        || !retry.pods().equals(statuses(owner))
         || api.store().hasPassed(retry.dueNanos());
+  }
+
+  private static List<Pod.Status> statuses(ApiObject<?> owner) {
+    return owner.dependents(Pod.class).stream().map(Pod::status).toList();
+  }
+
+  /** Notes that an owner lacks no pod, so its next refusal starts with the shortest delay. */
+  void forget(ApiObject<?> owner) {
+    retries.remove(owner);
   }
 
   /** Creates pods with generated names, and returns the message of a refusal. */
@@ -58,17 +74,15 @@ final class PodCreator {
   /** Creates one pod, and returns the message of a refusal. */
   Optional<String> create(ApiObject<?> owner, Manifest pod) {
     retries.keySet().removeIf(each -> !each.exists());
-    Retry earlier = retries.remove(owner);
     try {
       api.create(pod, owner);
       return Optional.empty();
     } catch (ApiException e) {
+      Retry earlier = retries.get(owner);
       long delayNanos =
-          earlier == null ? SimTime.SECOND : Math.min(MAX_DELAY_NANOS, 2 * earlier.delayNanos());
+          earlier == null ? SimTime.SECOND : Math.min(maxDelayNanos, 2 * earlier.delayNanos());
       long dueNanos = api.store().nowNanos() + delayNanos;
-      retries.put(
-          owner,
-          new Retry(dueNanos, delayNanos, owner.generation(), owner.dependents(Pod.class).size()));
+      retries.put(owner, new Retry(dueNanos, delayNanos, owner.generation(), statuses(owner)));
       api.store().hasPassed(dueNanos);
       return Optional.of(e.getMessage());
     }

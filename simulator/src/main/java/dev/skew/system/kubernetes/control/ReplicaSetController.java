@@ -8,7 +8,6 @@ import dev.skew.system.kubernetes.api.Scalable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Keeps the number of a replica set's pods. */
@@ -22,7 +21,7 @@ final class ReplicaSetController implements Controller {
   ReplicaSetController(ApiServer api) {
     this.api = api;
     this.store = api.store();
-    this.creator = new PodCreator(api, SOURCE);
+    this.creator = new PodCreator(api, SOURCE, PodCreator.MAX_DELAY_NANOS);
   }
 
   @Override
@@ -33,19 +32,18 @@ final class ReplicaSetController implements Controller {
   private void sync(ReplicaSet set) {
     List<Pod> pods = active(set.pods());
     if (pods.size() >= set.replicas()) {
+      creator.forget(set);
       set.removeCondition(ReplicaSet.FAILURE);
       for (Pod pod : surplus(set, pods)) {
         api.delete(pod);
         store.events().normal(set, SOURCE, "SuccessfulDelete", "Deleted pod: " + pod.name());
       }
     } else if (creator.isDue(set)) {
-      Optional<String> refusal =
-          creator.create(set, set.template(), Map.of(), set.replicas() - pods.size());
-      if (refusal.isEmpty()) {
-        set.removeCondition(ReplicaSet.FAILURE);
-      } else if (!set.is(ReplicaSet.FAILURE)) {
-        set.setCondition(ReplicaSet.FAILURE, true, "FailedCreate", refusal.get());
-      }
+      creator
+          .create(set, set.template(), Map.of(), set.replicas() - pods.size())
+          .filter(refusal -> !set.is(ReplicaSet.FAILURE))
+          .ifPresent(
+              refusal -> set.setCondition(ReplicaSet.FAILURE, true, "FailedCreate", refusal));
     }
     pods = active(set.pods());
     set.setStatus(

@@ -49,7 +49,7 @@ final class Rollout {
     } else if (!scale(current, replicasOfNew(current.replicas()))) {
       scaleDownOld(current);
     }
-    if (deployment.isComplete()) {
+    if (deployment.isComplete() || deployment.spec().isPaused()) {
       prune();
     }
   }

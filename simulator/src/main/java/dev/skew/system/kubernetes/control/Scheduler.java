@@ -9,10 +9,10 @@ import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Binds each new pod to the best node that it fits on. There is no preemption. */
 final class Scheduler implements Controller {
@@ -36,46 +36,52 @@ final class Scheduler implements Controller {
   }
 
   private void schedule(Pod pod) {
-    NodeFit fit = new NodeFit(store, pod);
     List<Node> nodes = store.all(Node.class);
     Optional<String> obstacle = volumeProblem(pod);
-    if (nodes.isEmpty() || obstacle.isPresent()) {
-      report(
-          pod,
-          obstacle
-              .map(text -> "0/%d nodes are available: %s.".formatted(nodes.size(), text))
-              .orElse("no nodes available to schedule pods"));
-      return;
-    }
-    Map<String, Integer> reasons = new TreeMap<>();
-    Node best = null;
-    double bestScore = 0;
-    for (Node node : nodes) {
-      List<String> problems = fit.problems(node);
-      problems.forEach(problem -> reasons.merge(problem, 1, Integer::sum));
-      double score = problems.isEmpty() ? fit.score(node) : 0;
-      if (problems.isEmpty() && (best == null || score > bestScore)) {
-        best = node;
-        bestScore = score;
-      }
-    }
-    if (best == null) {
-      report(pod, "0/%d nodes are available: %s.".formatted(nodes.size(), histogram(reasons)));
+    if (nodes.isEmpty()) {
+      report(pod, "no nodes available to schedule pods");
+    } else if (obstacle.isPresent()) {
+      report(pod, unavailable(nodes, obstacle.get()) + " not found");
     } else {
-      store.bind(pod, best.name());
-      store
-          .events()
-          .normal(
-              pod,
-              SOURCE,
-              "Scheduled",
-              "Successfully assigned %s/%s to %s"
-                  .formatted(pod.namespace(), pod.name(), best.name()));
+      NodeFit fit = new NodeFit(store, pod);
+      nodes.stream()
+          .filter(node -> fit.problems(node).isEmpty())
+          .max(Comparator.comparing(fit::score))
+          .ifPresentOrElse(node -> bind(pod, node), () -> report(pod, explain(fit, nodes)));
     }
   }
 
-  private static String histogram(Map<String, Integer> reasons) {
-    return reasons.entrySet().stream()
+  private void bind(Pod pod, Node node) {
+    store.bind(pod, node.name());
+    String message =
+        "Successfully assigned %s/%s to %s".formatted(pod.namespace(), pod.name(), node.name());
+    store.events().normal(pod, SOURCE, "Scheduled", message);
+  }
+
+  /** All pods have the same priority, so none is a victim. */
+  private static String explain(NodeFit fit, List<Node> nodes) {
+    Stream<String> problems = nodes.stream().flatMap(node -> fit.problems(node).stream());
+    Stream<String> preemption =
+        nodes.stream()
+            .map(
+                node ->
+                    fit.fitsAlone(node)
+                        ? "No preemption victims found for incoming pod"
+                        : "Preemption is not helpful for scheduling");
+    return unavailable(nodes, histogram(problems))
+        + " no new claims to deallocate, preemption: "
+        + unavailable(nodes, histogram(preemption));
+  }
+
+  private static String unavailable(List<Node> nodes, String reasons) {
+    return "0/%d nodes are available: %s.".formatted(nodes.size(), reasons);
+  }
+
+  private static String histogram(Stream<String> reasons) {
+    return reasons
+        .collect(Collectors.groupingBy(reason -> reason, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
         .map(each -> each.getValue() + " " + each.getKey())
         .sorted()
         .collect(Collectors.joining(", "));

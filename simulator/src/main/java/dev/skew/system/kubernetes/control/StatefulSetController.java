@@ -28,7 +28,7 @@ final class StatefulSetController implements Controller {
   StatefulSetController(ApiServer api) {
     this.api = api;
     this.store = api.store();
-    this.creator = new PodCreator(api, SOURCE);
+    this.creator = new PodCreator(api, SOURCE, PodCreator.MAX_DELAY_NANOS);
   }
 
   @Override
@@ -42,6 +42,9 @@ final class StatefulSetController implements Controller {
               .orElse(update);
       if (createMissing(set, current, update) && removeSurplus(set)) {
         replaceOutdated(set, update);
+      }
+      if (set.pods().size() >= set.replicas()) {
+        creator.forget(set);
       }
       updateStatus(set, current.name(), update.name());
     }
@@ -109,7 +112,9 @@ final class StatefulSetController implements Controller {
                     StatefulSet.REVISION_LABEL,
                     revision.name(),
                     "statefulset.kubernetes.io/pod-name",
-                    key.name()));
+                    key.name(),
+                    "apps.kubernetes.io/pod-index",
+                    Integer.toString(ordinal)));
     List<Object> volumes =
         new ArrayList<>(pod.get("spec", "volumes") instanceof List<?> own ? own : List.of());
     for (Map.Entry<String, Object> template : set.spec().claims().entrySet()) {
