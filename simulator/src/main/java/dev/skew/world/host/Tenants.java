@@ -13,9 +13,7 @@ public interface Tenants {
     return 0;
   }
 
-  /**
-   * Kills the largest one to free memory, if it holds at least this much, and says whether it did.
-   */
+  /** Kills one to free memory, if the largest holds at least this much, and says whether it did. */
   default boolean killLargest(long minBytes) {
     return false;
   }

@@ -164,6 +164,12 @@ public final class ContainerProcess {
     }
   }
 
+  /** The kernel kills the process with the highest score, to which the QoS class adds. */
+  long oomScore(long nodeBytes) {
+    boolean isGuaranteed = pod.pod().spec().qosClass().equals("Guaranteed");
+    return memoryBytes() + (isGuaranteed ? -nodeBytes : nodeBytes - spec.requests().memoryBytes());
+  }
+
   void killForMemory() {
     end("OOMKilled", SIGKILL);
   }

@@ -230,28 +230,27 @@ public final class ContainerWorker {
         new ContainerProcess(pod, spec, image, environment, pod.serverOf(spec, image));
     process = started;
     state = new ContainerStatus.Running(started.startedNanos());
-    startup = worker("Startup", spec.startupProbe(), started);
-    readiness = worker("Readiness", spec.readinessProbe(), started);
-    liveness = worker("Liveness", spec.livenessProbe(), started);
+    createProbes(started);
     pod.report("Created", "Created container: " + spec.name());
     pod.report("Started", "Started container " + spec.name());
     started.start();
   }
 
-  /** The probes of the pods that are older than the run are spread over their period. */
+  /**
+   * The timers run from the pod's arrival, but a container's start resets that of readiness. Those
+   * of the pods that are older than the run are spread over their period.
+   */
+  private void createProbes(ContainerProcess started) {
+    long tickNanos = pod.startNanos() < 0 ? pod.pod().serial() * SimTime.SECOND : pod.startNanos();
+    long resetNanos =
+        started.startedNanos() < 0 ? tickNanos : started.startedNanos() + SimTime.SECOND;
+    startup = worker("Startup", spec.startupProbe(), started, tickNanos);
+    readiness = worker("Readiness", spec.readinessProbe(), started, resetNanos);
+    liveness = worker("Liveness", spec.livenessProbe(), started, tickNanos);
+  }
+
   private @Nullable ProbeWorker worker(
-      String kind, Optional<Probe> probe, ContainerProcess started) {
-    return probe
-        .map(
-            each ->
-                new ProbeWorker(
-                    kind,
-                    each,
-                    pod,
-                    started,
-                    started.startedNanos() < 0
-                        ? pod.pod().serial() * SimTime.SECOND % each.periodNanos()
-                        : 0))
-        .orElse(null);
+      String kind, Optional<Probe> probe, ContainerProcess started, long tickNanos) {
+    return probe.map(each -> new ProbeWorker(kind, each, pod, started, tickNanos)).orElse(null);
   }
 }

@@ -15,6 +15,7 @@ final class EvictionManager {
   static final long MIN_MEMORY_BYTES = 100L << 20;
 
   private static final double MIN_DISK_FRACTION = 0.10;
+  private static final double MIN_IMAGE_DISK_FRACTION = 0.15;
   private static final double MIN_INODE_FRACTION = 0.05;
 
   /** A condition lasts this long after its threshold was last met. */
@@ -41,7 +42,8 @@ final class EvictionManager {
   void sync(long nowNanos, OperatingSystem host, Collection<PodWorker> pods) {
     long memory = host.memory().availableBytes();
     Filesystem root = host.storage().filesystems().get(0);
-    boolean lacksSpace = root.availableBytes() < MIN_DISK_FRACTION * root.sizeBytes();
+    // Images are on the root filesystem, so their higher threshold is met first.
+    boolean lacksSpace = root.availableBytes() < MIN_IMAGE_DISK_FRACTION * root.sizeBytes();
     boolean lacksInodes = root.freeInodes() < MIN_INODE_FRACTION * root.inodes();
     memoryUntilNanos = memory < MIN_MEMORY_BYTES ? nowNanos + TRANSITION_NANOS : memoryUntilNanos;
     diskUntilNanos = lacksSpace || lacksInodes ? nowNanos + TRANSITION_NANOS : diskUntilNanos;
@@ -51,12 +53,13 @@ final class EvictionManager {
           "memory.available",
           "memory. Threshold quantity: 100Mi, available: " + memory / 1024 + "Ki");
     } else if (lacksSpace) {
+      boolean isBelowBoth = root.availableBytes() < MIN_DISK_FRACTION * root.sizeBytes();
+      double fraction = isBelowBoth ? MIN_DISK_FRACTION : MIN_IMAGE_DISK_FRACTION;
       evict(
           pods,
-          "nodefs.available",
+          isBelowBoth ? "nodefs.available" : "imagefs.available",
           "ephemeral-storage. Threshold quantity: %d, available: %dKi"
-              .formatted(
-                  (long) (MIN_DISK_FRACTION * root.sizeBytes()), root.availableBytes() / 1024));
+              .formatted((long) (fraction * root.sizeBytes()), root.availableBytes() / 1024));
     } else if (lacksInodes) {
       evict(
           pods,

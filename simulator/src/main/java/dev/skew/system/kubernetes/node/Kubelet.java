@@ -233,10 +233,12 @@ public final class Kubelet implements Tenants {
 
   @Override
   public boolean killLargest(long minBytes) {
+    List<ContainerProcess> running = processes();
     Optional<ContainerProcess> victim =
-        processes().stream()
-            .max(Comparator.comparing(ContainerProcess::memoryBytes))
-            .filter(each -> each.memoryBytes() >= minBytes);
+        running.stream().anyMatch(each -> each.memoryBytes() >= minBytes)
+            ? running.stream()
+                .max(Comparator.comparing(each -> each.oomScore(host.spec().memoryBytes())))
+            : Optional.empty();
     victim.ifPresent(ContainerProcess::killForMemory);
     return victim.isPresent();
   }

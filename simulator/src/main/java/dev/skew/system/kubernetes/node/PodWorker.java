@@ -271,6 +271,11 @@ public final class PodWorker {
     return services().store().nowNanos();
   }
 
+  /** When the kubelet accepted it. */
+  long startNanos() {
+    return sandbox.startNanos();
+  }
+
   String ip() {
     return sandbox.ip();
   }

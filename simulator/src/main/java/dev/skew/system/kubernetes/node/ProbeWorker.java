@@ -25,18 +25,18 @@ final class ProbeWorker {
 
   /**
    * @param kind {@code Startup}, {@code Readiness} or {@code Liveness}
-   * @param phaseNanos its offset within its period
+   * @param tickNanos any tick of its timer; it first runs at the tick that follows its initial
+   *     delay
    */
-  ProbeWorker(String kind, Probe probe, PodWorker pod, ContainerProcess process, long phaseNanos) {
+  ProbeWorker(String kind, Probe probe, PodWorker pod, ContainerProcess process, long tickNanos) {
     this.kind = kind;
     this.probe = probe;
     this.pod = pod;
     this.process = process;
     this.isPassing = process.startedNanos() < 0;
-    this.dueNanos =
-        Math.max(
-            SimTime.SECOND + phaseNanos,
-            process.startedNanos() + probe.initialDelayNanos() + SimTime.SECOND);
+    long earliestNanos =
+        Math.max(SimTime.SECOND, process.startedNanos() + probe.initialDelayNanos());
+    this.dueNanos = earliestNanos + Math.floorMod(tickNanos - earliestNanos, probe.periodNanos());
   }
 
   /** Whether it has reached its success threshold, and not its failure threshold since. */
