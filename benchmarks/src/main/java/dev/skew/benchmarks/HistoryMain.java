@@ -2,30 +2,16 @@ package dev.skew.benchmarks;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.alert.RuleGroup;
-import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
-import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.RunRequest;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /**
  * Measures what a production rate and history add to the CPU time and the heap of a run that
- * evaluates burn-rate rules. The variants alternate in one JVM.
+ * evaluates burn-rate rules.
  */
 public final class HistoryMain {
-
-  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-  private static final int WARM_UPS = 2;
-  private static final int DEFAULT_ROUNDS = 7;
 
   private static final String SCENARIO =
       """
@@ -69,83 +55,23 @@ public final class HistoryMain {
                 or (errors:ratio_rate3d > 0.001 and errors:ratio_rate6h > 0.001)
       """;
 
-  private record Variant(String label, Scenario scenario) {}
-
-  private final List<Variant> variants = new ArrayList<>();
-  private final List<RuleGroup> rules;
-
-  /** Each run has its own seed, so that it cannot reuse the healthy run of an earlier one. */
-  private long seed;
-
-  private HistoryMain() throws ScenarioException, BadFileException {
-    String sampled = "rate: 10000/s, sample: 100/s";
-    add("100/s", "0s", "rate: 100/s");
-    add("10,000/s", "0s", sampled);
-    add("10,000/s, 3 days", "3d", sampled);
-    add("10,000/s, 30 days", "30d", sampled);
-
-    StringBuilder text =
-        new StringBuilder("groups:\n  - name: slo\n    interval: 30s\n    rules:\n");
-    List.of("5m", "30m", "1h", "2h", "6h", "1d", "3d")
-        .forEach(window -> text.append(RATIO.formatted(window)));
-    rules = RuleFile.read("slo", text + ALERTS, MonitoringProfile.DEFAULT.dialect()).groups();
-  }
-
-  private void add(String label, String history, String arrival) throws ScenarioException {
-    String text = SCENARIO.formatted(history, arrival);
-    variants.add(new Variant(label, ScenarioReader.read("history.yaml", text)));
-  }
+  private HistoryMain() {}
 
   /** Takes the number of rounds. Run from the root of the checkout. */
   public static void main(String[] arguments)
       throws IOException, ScenarioException, BadFileException {
-    int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : DEFAULT_ROUNDS;
-    new HistoryMain().measure(rounds).publish("history");
-  }
-
-  private Table measure(int rounds) {
-    for (int round = 0; round < WARM_UPS; round++) {
-      round(() -> 0);
-    }
-    double[] bytes = round(MemoryMain::liveBytes);
-    List<double[]> nanos = new ArrayList<>();
-    for (int round = 0; round < rounds; round++) {
-      nanos.add(round(THREADS::getCurrentThreadCpuTime));
-    }
-
-    Table table = new Table();
-    for (int i = 0; i < variants.size(); i++) {
-      int index = i;
-      String label = variants.get(i).label();
-      double[] times = nanos.stream().mapToDouble(round -> round[index]).toArray();
-      double[] ratios = nanos.stream().mapToDouble(round -> round[index] / round[0]).toArray();
-      table.putText(label, "CPU time", "%,.0f ms", Statistics.median(times) / 1e6);
-      table.putText(label, "time ratio", "%.2f", Statistics.median(ratios));
-      table.putText(label, "live heap", "%.1f MB", bytes[i] / 1e6);
-      table.putText(label, "heap ratio", "%.2f", bytes[i] / bytes[0]);
-    }
-    return table;
-  }
-
-  /** How much a gauge rises from before each variant to its end. */
-  private double[] round(LongSupplier gauge) {
-    double[] rises = new double[variants.size()];
-    for (int i = 0; i < rises.length; i++) {
-      rises[i] = (double) rise(RunRequest.of(variants.get(i).scenario(), ++seed), gauge);
-    }
-    return rises;
-  }
-
-  private long rise(RunRequest request, LongSupplier gauge) {
-    long before = gauge.getAsLong();
-    Monitoring monitoring = new Monitoring(request, rules);
-    try (Run run = Run.begin(request, monitoring)) {
-      run.advanceTo(run.endNanos());
-      long after = gauge.getAsLong();
-      if (monitoring.episodes().isEmpty() || !monitoring.historyWarnings().isEmpty()) {
-        throw new IllegalStateException("no alert fired, or " + monitoring.historyWarnings());
-      }
-      return after - before;
-    }
+    StringBuilder text =
+        new StringBuilder("groups:\n  - name: slo\n    interval: 30s\n    rules:\n");
+    List.of("5m", "30m", "1h", "2h", "6h", "1d", "3d")
+        .forEach(window -> text.append(RATIO.formatted(window)));
+    RunCosts costs =
+        new RunCosts(
+            RuleFile.read("slo", text + ALERTS, MonitoringProfile.DEFAULT.dialect()).groups());
+    String sampled = "rate: 10000/s, sample: 100/s";
+    costs.add("100/s", SCENARIO.formatted("0s", "rate: 100/s"));
+    costs.add("10,000/s", SCENARIO.formatted("0s", sampled));
+    costs.add("10,000/s, 3 days", SCENARIO.formatted("3d", sampled));
+    costs.add("10,000/s, 30 days", SCENARIO.formatted("30d", sampled));
+    costs.measure(arguments).publish("history");
   }
 }

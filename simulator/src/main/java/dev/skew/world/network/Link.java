@@ -83,6 +83,10 @@ final class Link extends LinkCounters {
     }
   }
 
+  void removeStreams() {
+    firstStream = null;
+  }
+
   /** Visits the streams in channel order. */
   void forEachStream(Consumer<ChannelStream> action) {
     for (ChannelStream stream = firstStream; stream != null; stream = stream.next) {

@@ -57,23 +57,33 @@ final class Streams {
     forEachStreamOf(node, stream -> stream.onProcessResumed(node));
   }
 
+  /** Forgets the streams from and to a node. */
+  void release(NodeId node) {
+    forEachStreamOf(node, stream -> dispatcher.streamCount--);
+    forEachLinkOf(node, Link::removeStreams);
+  }
+
   void onLinksChanged() {
     dispatcher.fabric.forEachLink(link -> link.forEachStream(ChannelStream::onLinksChanged));
   }
 
-  /** Visits the streams from or to a node, in the order of the other node's index. */
   private void forEachStreamOf(NodeId node, Consumer<ChannelStream> action) {
+    forEachLinkOf(node, link -> link.forEachStream(action));
+  }
+
+  /** Visits the used links from or to a node, in the order of the other node's index. */
+  private void forEachLinkOf(NodeId node, Consumer<Link> action) {
     for (int other = 0; other < dispatcher.fabric.hostCount(); other++) {
-      forEachStream(dispatcher.fabric.linkIfUsed(node.index(), other), action);
+      visit(dispatcher.fabric.linkIfUsed(node.index(), other), action);
       if (other != node.index()) {
-        forEachStream(dispatcher.fabric.linkIfUsed(other, node.index()), action);
+        visit(dispatcher.fabric.linkIfUsed(other, node.index()), action);
       }
     }
   }
 
-  private static void forEachStream(@Nullable Link link, Consumer<ChannelStream> action) {
+  private static void visit(@Nullable Link link, Consumer<Link> action) {
     if (link != null) {
-      link.forEachStream(action);
+      action.accept(link);
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.world.network;
 import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
+import dev.skew.kernel.SimTime;
 import dev.skew.kernel.Trace;
 import dev.skew.world.network.NetworkEvent.LinksChanged;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
@@ -60,6 +61,12 @@ public final class VirtualNetwork {
   public void addGuest(NodeId guest, NodeId machine) {
     NetworkHost host = fabric.host(machine);
     fabric.addHost(guest, host.site.region()).machine = host;
+  }
+
+  /** Detaches a guest for good, and frees its connections once its peers have seen them close. */
+  public void removeGuest(NodeId guest) {
+    detach(guest);
+    queue.schedule(queue.nowNanos() + SimTime.MINUTE, payload -> streams.release(guest), null);
   }
 
   /** The used links that leave a machine, or reach it, and have a guest at either end. */

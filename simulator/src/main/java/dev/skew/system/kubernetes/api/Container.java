@@ -140,21 +140,22 @@ public record Container(
    * The last part of the image's repository: {@code web} for {@code registry.example/shop/web:v1}.
    */
   public String program() {
-    return lastSegment().replaceFirst("[:@].*", "");
+    int start = image.lastIndexOf('/') + 1;
+    int end = start;
+    while (end < image.length() && image.charAt(end) != ':' && image.charAt(end) != '@') {
+      end++;
+    }
+    return image.substring(start, end);
   }
 
   /** The tag or digest of the image. */
   public String tag() {
-    String segment = lastSegment();
-    return segment.equals(program()) ? "latest" : segment.substring(program().length() + 1);
+    int end = image.lastIndexOf('/') + 1 + program().length();
+    return end == image.length() ? "latest" : image.substring(end + 1);
   }
 
   /** The image with another tag. */
   public String imageWithTag(String other) {
     return image.substring(0, image.lastIndexOf('/') + 1) + program() + ":" + other;
-  }
-
-  private String lastSegment() {
-    return image.substring(image.lastIndexOf('/') + 1);
   }
 }

@@ -30,6 +30,7 @@ public final class ContainerProcess {
   private final Cgroup cgroup;
   private final long startedNanos;
   private final long runNanos;
+  private long memoryBytes;
   private long workedNanos;
   private long termNanos = Long.MAX_VALUE;
   private long killNanos = Long.MAX_VALUE;
@@ -46,6 +47,7 @@ public final class ContainerProcess {
     this.image = image;
     this.environment = Collections.unmodifiableMap(environment);
     this.server = server;
+    this.memoryBytes = image.memoryBytes();
     this.startedNanos = pod.nowNanos();
     this.cgroup =
         new Cgroup(
@@ -87,11 +89,9 @@ public final class ContainerProcess {
     return environment;
   }
 
-  /** Its working set. */
+  /** Its working set at the last whole second. */
   public long memoryBytes() {
-    return image.memoryBytes()
-        + image.leakedBytes() * (workedNanos / SimTime.SECOND)
-        + (server == null ? 0 : server.instance.grownBytes());
+    return memoryBytes;
   }
 
   Optional<ContainerStatus.Terminated> exit() {
@@ -112,7 +112,9 @@ public final class ContainerProcess {
   void onSecond() {
     cgroup.account(pod.nowNanos());
     workedNanos += (long) (cgroup.speed() * SimTime.SECOND);
+    memoryBytes = image.memoryBytes() + image.leakedBytes() * (workedNanos / SimTime.SECOND);
     if (server != null) {
+      memoryBytes += server.instance.grownBytes();
       server.instance.setRejectedBy(
           pod.services().credentials().rejecting(spec.program(), environment));
     }

@@ -88,7 +88,7 @@ final class PodServer {
 
   void remove() {
     instance.remove();
-    cluster.network().detach(host.id());
+    cluster.network().removeGuest(host.id());
     cluster.guests().setServer(host.id(), null);
   }
 }
