@@ -4124,6 +4124,13 @@ components:
                 type: string
                 examples: [users, service, ingress, cache, queue, external, prober, data-store]
               nodes: { type: array, items: { type: string }, description: Empty for users and external services. }
+              pods:
+                type: object
+                description: Present if the component runs in pods; `nodes` then lists their machines.
+                required: [ready, started]
+                properties:
+                  ready: { type: integer, description: Pods that receive traffic. }
+                  started: { type: integer, description: Pods whose container has started and that have not stopped for good. }
         edges:
           type: array
           description: Those of each caller are in call order. Null means that no call ended in the window.

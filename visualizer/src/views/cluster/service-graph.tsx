@@ -6,7 +6,7 @@ import type { Machine } from "./cluster-map";
 import { curveThrough, type GraphLayout, layOutGraph } from "./graph-layout";
 import type { Box } from "./layout";
 import styles from "./service-graph.module.css";
-import { type Component, ERRORS, flowText, iconOf, levelOf, type Traffic } from "./traffic";
+import { type Component, ERRORS, flowText, iconOf, instancesOf, levelOf, type Traffic } from "./traffic";
 
 const LEVELS = ["none", "ok", "warn", "alert"] as const;
 
@@ -119,10 +119,7 @@ function ComponentBox(props: {
   select: (node: string) => void;
 }) {
   const { name, kind, nodes } = props.component;
-  const running = props.nodes.filter(
-    (node) => nodes.includes(node.name) && node.status === "running",
-  ).length;
-  const level = running === nodes.length ? "ok" : running === 0 ? "alert" : "warn";
+  const { text, level } = instancesOf(props.component, props.nodes);
   const index = nodes.indexOf(props.selected ?? "");
   const next = nodes[(index + 1) % nodes.length];
   const content = (
@@ -134,8 +131,7 @@ function ComponentBox(props: {
       {kind !== "users" && (
         <small>
           {kind.replace("-", " ")}
-          {nodes.length > 0 && ` · ${running}/${nodes.length} up`}{" "}
-          {level !== "ok" && <Severity level={level} iconOnly />}
+          {text && ` · ${text}`} {level !== "ok" && <Severity level={level} iconOnly />}
         </small>
       )}
     </>

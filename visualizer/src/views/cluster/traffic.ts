@@ -15,6 +15,24 @@ export function levelOf({ errorRatio }: Flow): Schema<"Severity"> {
   return errorRatio > ERRORS.alert ? "alert" : errorRatio > ERRORS.warn ? "warn" : "ok";
 }
 
+/** How many instances of a component serve. One outside the cluster has no text. */
+export function instancesOf(
+  { nodes, pods }: Component,
+  machines: readonly Pick<Schema<"Machine">, "name" | "status">[],
+): { text: string; level: "ok" | "warn" | "alert" } {
+  if (!pods && nodes.length === 0) {
+    return { text: "", level: "ok" };
+  }
+  const total = pods?.started ?? nodes.length;
+  const serving =
+    pods?.ready ??
+    machines.filter(({ name, status }) => nodes.includes(name) && status === "running").length;
+  return {
+    text: `${serving}/${total} ${pods ? "ready" : "up"}`,
+    level: serving === 0 ? "alert" : serving === total ? "ok" : "warn",
+  };
+}
+
 /** The rate, error ratio and mean latency of an edge. */
 export function flowText({ perSecond, errorRatio, meanSeconds }: Flow): string {
   return errorRatio === null

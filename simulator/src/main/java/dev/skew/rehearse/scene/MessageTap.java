@@ -2,11 +2,13 @@ package dev.skew.rehearse.scene;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
+import dev.skew.rehearse.simulation.Guests;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.NetworkEvent.MessageDropped;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Buffers the most recently delivered messages for the trainer's view. */
@@ -17,6 +19,7 @@ public final class MessageTap implements TraceListener {
   private final @Nullable MessageDelivered[] messages = new @Nullable MessageDelivered[CAPACITY];
   private final long[] arrivals = new long[CAPACITY];
   private long count;
+  private UnaryOperator<NodeId> machineOf = UnaryOperator.identity();
 
   /**
    * A delivered message.
@@ -27,10 +30,11 @@ public final class MessageTap implements TraceListener {
   public record Delivery(
       NodeId from, NodeId to, String channel, String kind, long sentNanos, long arrivedNanos) {
 
-    public static Delivery of(MessageDelivered message, long arrivedNanos) {
+    public static Delivery of(
+        MessageDelivered message, long arrivedNanos, UnaryOperator<NodeId> machineOf) {
       return new Delivery(
-          message.from(),
-          message.to(),
+          machineOf.apply(message.from()),
+          machineOf.apply(message.to()),
           message.channel().label(),
           message.message().kind(),
           message.sentNanos(),
@@ -47,15 +51,20 @@ public final class MessageTap implements TraceListener {
   public record Loss(
       NodeId from, NodeId to, String channel, String kind, long atNanos, String reason) {
 
-    public static Loss of(MessageDropped message, long atNanos) {
+    public static Loss of(MessageDropped message, long atNanos, UnaryOperator<NodeId> machineOf) {
       return new Loss(
-          message.from(),
-          message.to(),
+          machineOf.apply(message.from()),
+          machineOf.apply(message.to()),
           message.channel().label(),
           message.message().kind(),
           atNanos,
           message.reason().label());
     }
+  }
+
+  /** Shows the messages of pods as those of their machines. */
+  public void locateIn(Guests guests) {
+    machineOf = guests::machineOf;
   }
 
   @Override
@@ -74,7 +83,7 @@ public final class MessageTap implements TraceListener {
       int slot = (int) (i % CAPACITY);
       MessageDelivered message = messages[slot];
       if (message != null && arrivals[slot] > nanos) {
-        found.add(Delivery.of(message, arrivals[slot]));
+        found.add(Delivery.of(message, arrivals[slot], machineOf));
       }
     }
     return found;

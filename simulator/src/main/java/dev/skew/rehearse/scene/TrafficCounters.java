@@ -3,6 +3,7 @@ package dev.skew.rehearse.scene;
 import dev.skew.world.meter.Histogram;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /** A system's components, and the counters of the calls between them. */
 public interface TrafficCounters {
@@ -13,12 +14,26 @@ public interface TrafficCounters {
    * @param name unique in the graph
    * @param kind selects its icon, and is shown next to it
    * @param nodes the machines that run it; empty if it is outside the cluster
+   * @param pods present if it runs in pods, of which a machine can have several
    */
-  record Component(String name, String kind, List<NodeId> nodes) {
+  record Component(String name, String kind, List<NodeId> nodes, Optional<Pods> pods) {
     public Component {
       nodes = List.copyOf(nodes);
     }
+
+    /** One with an instance on each machine. */
+    public Component(String name, String kind, List<NodeId> nodes) {
+      this(name, kind, nodes, Optional.empty());
+    }
   }
+
+  /**
+   * The pods of a component.
+   *
+   * @param ready those that receive traffic
+   * @param started those whose container has started, and that have not stopped for good
+   */
+  record Pods(int ready, int started) {}
 
   /** The calls from one component to another, by name. */
   record Edge(String from, String to) {}
@@ -37,7 +52,7 @@ public interface TrafficCounters {
     void calls(Edge edge, Histogram durations, long unsent, long errors);
   }
 
-  /** Never changes during a run. */
+  /** Only the pods of a component, and their machines, change during a run. */
   List<Component> components();
 
   /** The edges, those of each caller in call order. Never changes during a run. */

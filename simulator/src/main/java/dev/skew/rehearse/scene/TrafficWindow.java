@@ -20,7 +20,10 @@ final class TrafficWindow {
   private static final double[] BOUNDS = Histogram.ofRequests().upperBounds();
 
   private final List<TrafficCounters> sources;
-  private final List<Component> components;
+
+  /** Scenes share the list for as long as it does not change. */
+  private List<Component> components = List.of();
+
   private final List<Edge> edges;
 
   /** The calls of each second, oldest first. The maps are never iterated. */
@@ -57,7 +60,6 @@ final class TrafficWindow {
 
   TrafficWindow(List<TrafficCounters> sources) {
     this.sources = List.copyOf(sources);
-    components = List.copyOf(sources.stream().flatMap(each -> each.components().stream()).toList());
     edges = sources.stream().flatMap(each -> each.edges().stream()).toList();
   }
 
@@ -87,6 +89,8 @@ final class TrafficWindow {
   }
 
   TrafficGraph graph() {
+    List<Component> current = sources.stream().flatMap(each -> each.components().stream()).toList();
+    components = current.equals(components) ? components : List.copyOf(current);
     return new TrafficGraph(
         seconds.size() * SimTime.SECOND, components, edges.stream().map(this::flow).toList());
   }

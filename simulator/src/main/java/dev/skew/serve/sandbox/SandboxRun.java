@@ -169,6 +169,7 @@ public final class SandboxRun implements AutoCloseable {
           });
       all.addAll(monitoring.onlookers(cluster));
       all.addAll(drill.onlookers(cluster));
+      messages.locateIn(cluster.guests());
       SceneRecorder recorder = new SceneRecorder(site.premises());
       scenes = recorder;
       all.add(recorder);

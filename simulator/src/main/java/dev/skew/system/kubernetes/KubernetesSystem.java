@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.system.SimulatedSystem;
@@ -71,6 +72,16 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   @Override
   public Optional<String> explainAbsence(Labels wanted) {
     return ExampleSeries.explainAbsence(wanted);
+  }
+
+  @Override
+  public NodeShape nodeShape() {
+    return NodeShape.DIAMOND;
+  }
+
+  @Override
+  public String roleLabel() {
+    return "Kubernetes node";
   }
 
   @Override

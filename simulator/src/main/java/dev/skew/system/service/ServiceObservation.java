@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,12 @@ final class ServiceObservation {
         : graph.instancesOf(service);
   }
 
-  /** Those of all services. */
+  /** The instances that receive traffic, if a service runs in pods. */
+  Optional<List<NodeId>> readyPods(String service) {
+    return Optional.ofNullable(pods.endpoints(service));
+  }
+
+  /** The current instances of all services. */
   List<NodeId> instances() {
     return graph.instances().keySet().stream().flatMap(each -> instancesOf(each).stream()).toList();
   }

@@ -3,7 +3,6 @@ package dev.skew.system.service;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scene.TrafficCounters;
 import dev.skew.rehearse.simulation.Cluster;
-import dev.skew.world.application.Component;
 import dev.skew.world.application.Kind;
 import dev.skew.world.service.CallCounters;
 import dev.skew.world.service.EdgeName;
@@ -13,6 +12,7 @@ import dev.skew.world.service.ServiceSettings;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The service graph of the cluster view. Callers count their calls; entries count the users'. */
@@ -36,14 +36,7 @@ final class ServiceTraffic implements TrafficCounters {
     List<Component> components = new ArrayList<>();
     components.add(new Component(USERS, "users", List.of()));
     for (ServiceSettings service : graph.services()) {
-      Kind kind = graph.application().kindOf(service.name());
-      List<NodeId> nodes =
-          kind instanceof Kind.External
-              ? List.of()
-              : graph.instancesOf(service.name()).stream()
-                  .filter(each -> !ServicePlan.isStandIn(each))
-                  .toList();
-      components.add(new Component(service.name(), label(kind), nodes));
+      components.add(component(service.name()));
     }
     graph.edges().stream()
         .map(edge -> edge.name().to())
@@ -51,6 +44,23 @@ final class ServiceTraffic implements TrafficCounters {
         .distinct()
         .forEach(role -> components.add(new Component(role, "data-store", nodesOf(role))));
     return components;
+  }
+
+  private Component component(String service) {
+    Kind kind = graph.application().kindOf(service);
+    List<NodeId> instances =
+        kind instanceof Kind.External ? List.of() : services.instancesOf(service);
+    return new Component(
+        service,
+        label(kind),
+        instances.stream().map(cluster.guests()::machineOf).distinct().toList(),
+        services
+            .readyPods(service)
+            .map(
+                ready ->
+                    new Pods(
+                        (int) instances.stream().filter(Set.copyOf(ready)::contains).count(),
+                        instances.size())));
   }
 
   @Override

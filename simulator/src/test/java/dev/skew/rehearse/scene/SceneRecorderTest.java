@@ -13,6 +13,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.world.network.TouchedLink;
+import dev.skew.world.topology.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,6 +152,27 @@ class SceneRecorderTest {
         .containsExactly(
             "users", "ingress", "service", "service", "cache", "queue", "prober", "data-store");
     assertThat(graph.flows().get(0).perSecond()).isBetween(150.0, 250.0);
+    recorded.run.close();
+  }
+
+  @Test
+  void aServiceInPodsShowsThoseThatWereReadyAndTheirMachines()
+      throws IOException, ScenarioException {
+    RecordedRun recorded =
+        new RecordedRun(
+            Files.readString(Path.of("src/test/resources/kubernetes-objects.yaml"))
+                + "timeline: [{ at: 10s, fault: chaos node crash --nodes kubernetes-1 }]");
+    recorded.run.advanceTo(90 * SimTime.SECOND);
+
+    TrafficCounters.Component before =
+        recorded.scenes().at(5 * SimTime.SECOND).traffic().components().get(1);
+    TrafficCounters.Component after = recorded.scenes().now().traffic().components().get(1);
+
+    assertThat(before.nodes())
+        .extracting(NodeId::name)
+        .containsExactlyInAnyOrder("kubernetes-0", "kubernetes-1");
+    assertThat(before.pods()).contains(new TrafficCounters.Pods(2, 2));
+    assertThat(after.pods()).contains(new TrafficCounters.Pods(1, 2));
     recorded.run.close();
   }
 

@@ -1,14 +1,18 @@
 package dev.skew.serve.http.telemetry;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.scene.MessageTap.Delivery;
 import dev.skew.rehearse.scene.MessageTap.Loss;
 import dev.skew.rehearse.scene.Scene;
 import dev.skew.rehearse.scene.SceneNode;
+import dev.skew.rehearse.scene.TrafficCounters;
 import dev.skew.rehearse.scene.TrafficGraph;
 import dev.skew.rehearse.scene.WriteTrace;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.http.routing.Bodies;
@@ -32,6 +36,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -70,13 +75,7 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
 
   private static void write(JsonObject json, TrafficGraph graph) {
     json.putSeconds("windowSeconds", graph.windowNanos());
-    json.putObjects(
-        "components",
-        graph.components(),
-        (out, component) ->
-            out.put("name", component.name())
-                .put("kind", component.kind())
-                .put("nodes", component.nodes().stream().map(NodeId::name).toList()));
+    json.putObjects("components", graph.components(), SceneEndpoints::write);
     json.putObjects(
         "edges",
         graph.flows(),
@@ -87,6 +86,17 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
                 .putFinite("errorRatio", flow.errorRatio())
                 .putFinite("meanSeconds", flow.meanSeconds())
                 .putFinite("p99Seconds", flow.p99Seconds()));
+  }
+
+  private static void write(JsonObject json, TrafficCounters.Component component) {
+    json.put("name", component.name())
+        .put("kind", component.kind())
+        .put("nodes", component.nodes().stream().map(NodeId::name).toList());
+    component
+        .pods()
+        .ifPresent(
+            pods ->
+                json.putObject("pods").put("ready", pods.ready()).put("started", pods.started()));
   }
 
   private static void write(JsonObject json, SceneNode node, Set<NodeId> quarantined) {
@@ -164,30 +174,49 @@ public record SceneEndpoints(Sandboxes sandboxes, BudgetedRunner runner, Executo
     if (untilNanos <= fromNanos) {
       return past;
     }
-    TraceListener listener =
-        (atNanos, event) -> {
-          if (atNanos < fromNanos) {
-            return;
-          }
-          if (event instanceof MessageDelivered message && past.messages().size() < MAX_MESSAGES) {
-            past.messages().add(Delivery.of(message, atNanos));
-          } else if (event instanceof MessageDropped message && past.lost().size() < MAX_MESSAGES) {
-            past.lost().add(Loss.of(message, atNanos));
-          }
-        };
     runner.run(
         new RunRequest(
             request.scenario(),
             request.seed(),
             request.commands().stream().filter(each -> each.atNanos() <= untilNanos).toList(),
             OptionalLong.of(untilNanos)),
-        new RunListener() {
-          @Override
-          public Optional<TraceListener> traceListener() {
-            return Optional.of(listener);
-          }
-        });
+        new Replay(past, fromNanos));
     return past;
+  }
+
+  /** Collects the messages of a replay from a time on. */
+  private static final class Replay implements RunListener, TraceListener {
+    private final Traffic past;
+    private final long fromNanos;
+    private UnaryOperator<NodeId> machineOf = UnaryOperator.identity();
+
+    Replay(Traffic past, long fromNanos) {
+      this.past = past;
+      this.fromNanos = fromNanos;
+    }
+
+    @Override
+    public List<Onlooker> onlookers(Cluster cluster) {
+      machineOf = cluster.guests()::machineOf;
+      return List.of();
+    }
+
+    @Override
+    public Optional<TraceListener> traceListener() {
+      return Optional.of(this);
+    }
+
+    @Override
+    public void onTraceEvent(long atNanos, TraceEvent event) {
+      if (atNanos < fromNanos) {
+        return;
+      }
+      if (event instanceof MessageDelivered message && past.messages().size() < MAX_MESSAGES) {
+        past.messages().add(Delivery.of(message, atNanos, machineOf));
+      } else if (event instanceof MessageDropped message && past.lost().size() < MAX_MESSAGES) {
+        past.lost().add(Loss.of(message, atNanos, machineOf));
+      }
+    }
   }
 
   private static void write(JsonObject json, Traffic traffic) {
