@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log line of a simulated program.
  *
- * @param node the node that wrote it; null for operator tools
+ * @param node the node that wrote it; null for operator tools, and for an event that names its
+ *     {@link Origin}
  * @param component the program
  * @param event provides the line's kind and fields
  * @param estimatedBytes the heap used by the line and its event
@@ -32,6 +33,17 @@ public record LogLine(
     INFO,
     WARN,
     ERROR
+  }
+
+  /** An event of a component that runs on no simulated node. */
+  public interface Origin {
+    /** What logs show in place of a node. */
+    String origin();
+  }
+
+  /** Whether an operator's tool wrote it. */
+  public boolean isOfOperator() {
+    return node == null && !(event instanceof Origin);
   }
 
   /** Returns the event kind, in kebab-case. */

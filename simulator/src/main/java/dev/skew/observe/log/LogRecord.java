@@ -13,6 +13,9 @@ public record LogRecord(long writtenNanos, long ingestedNanos, LogLine line) {
 
   /** The name of the node that wrote it. */
   public String node() {
-    return line.node() == null ? OPERATOR : line.node().name();
+    if (line.node() != null) {
+      return line.node().name();
+    }
+    return line.event() instanceof LogLine.Origin event ? event.origin() : OPERATOR;
   }
 }

@@ -50,7 +50,7 @@ public final class Chronicle implements TraceListener {
 
   public void onLine(long atNanos, LogRecord line) {
     lines.add(atNanos, LEVELS.indexOf(line.line().level()));
-    if (line.line().node() == null
+    if (line.line().isOfOperator()
         || sources.stream().anyMatch(each -> each.isLandmark(line.line().event()))) {
       addBounded(landmarks, new Landmark(atNanos, line));
     }

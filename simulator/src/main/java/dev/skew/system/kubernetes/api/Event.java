@@ -2,6 +2,7 @@ package dev.skew.system.kubernetes.api;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceFields;
+import dev.skew.observe.log.LogLine;
 
 /**
  * Something that a component reports about an object.
@@ -10,9 +11,14 @@ import dev.skew.kernel.TraceFields;
  */
 public record Event(
     ObjectKey object, boolean isWarning, String reason, String source, String message)
-    implements TraceEvent {
+    implements TraceEvent, LogLine.Origin {
   public String type() {
     return isWarning ? "Warning" : "Normal";
+  }
+
+  @Override
+  public String origin() {
+    return "kubernetes";
   }
 
   @Override
