@@ -11,6 +11,9 @@ final class AppQueries {
   static final String NOT_FAILED = "[1-4]..";
   static final String ANY_STATUS = "[1-5]..";
 
+  /** What a deployment adds to the names of its pods. */
+  static final String POD_SUFFIX = "-[4-9bcdf]+-[a-z0-9]{5}";
+
   private AppQueries() {}
 
   /** Selects one part of the request histograms of servers and ingresses, such as {@code count}. */
@@ -40,7 +43,7 @@ final class AppQueries {
   /** Adds the label app, which is the instance without its port and its number or pod suffix. */
   static String withApp(String query) {
     return "label_replace(%s,\n  \"app\", \"$1\", \"instance\", \"(.+?)(%s)?(:.*)?\")"
-        .formatted(query, "-[0-9]+|-[4-9bcdf]+-[a-z0-9]{5}");
+        .formatted(query, "-[0-9]+|" + POD_SUFFIX);
   }
 
   static String sum(String labels, String query) {

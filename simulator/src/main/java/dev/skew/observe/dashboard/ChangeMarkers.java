@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 
 /** Finds releases and configuration changes in what the processes export about themselves. */
 final class ChangeMarkers {
@@ -18,14 +19,20 @@ final class ChangeMarkers {
   private static final String REVISION = "app_config_revision";
   private static final String WINDOW = "[6h]";
 
-  /** Has a series just after an instance's version has changed. */
+  /** Has a series just after an instance's version has changed, or a pod has brought a new one. */
   private static final String RELEASES =
       """
       count by (app, version) (app_build_info unless app_build_info offset 1m
-        and on (instance) (last_over_time(app_build_info[5m] offset 1m) unless app_build_info))""";
+        and on (instance) (last_over_time(app_build_info[5m] offset 1m) unless app_build_info))
+      or (count by (app, version) (app_build_info) unless on (app, version) app_build_info offset 1m
+        and on (app) app_build_info offset 1m)""";
 
   private static final String RECONFIGURATIONS =
-      "count by (app) (app_config_revision > app_config_revision offset 1m)";
+      """
+      count by (app) (app_config_revision > app_config_revision offset 1m)
+      or max by (app) (app_config_revision) != max by (app) (app_config_revision offset 1m)""";
+
+  private static final Pattern POD = Pattern.compile(".+" + AppQueries.POD_SUFFIX + "(:.*)?");
 
   /** The same change on another instance belongs to one rollout if it follows within this time. */
   private static final long ROLLOUT_GAP_MILLIS = 120_000;
@@ -68,7 +75,7 @@ final class ChangeMarkers {
         querier,
         REVISION,
         (before, now) -> {
-          if (now.value() > before.value()) {
+          if (now.value() > before.value() || (isOfPod(now) && now.value() < before.value())) {
             add(rollouts, "configuration", RECONFIGURATIONS, now);
           }
         });
@@ -82,7 +89,14 @@ final class ChangeMarkers {
     return Panel.table("changes", "Changes", List.of("ago", "instances"), rows);
   }
 
-  /** Visits each sample together with the previous one of its instance, in time order. */
+  private static boolean isOfPod(Seen seen) {
+    return POD.matcher(seen.labels().get("instance")).matches();
+  }
+
+  /**
+   * Visits each sample together with the previous one of its instance, in time order. A pod takes
+   * the place of another, so its first sample follows that of a pod from before its rollout.
+   */
   private static void find(DashboardQuerier querier, String metric, BiConsumer<Seen, Seen> visit) {
     List<Seen> all = new ArrayList<>();
     for (PromqlResult.Points series : querier.series(metric + WINDOW)) {
@@ -93,12 +107,31 @@ final class ChangeMarkers {
     }
     all.sort(Comparator.comparingLong(Seen::atMillis));
     Map<String, Seen> latest = new HashMap<>(); // never iterated
+    Map<String, Seen> newestPod = new HashMap<>(); // by app; never iterated
+    Map<String, Seen> replaced = new HashMap<>(); // by app; never iterated
     for (Seen now : all) {
       Seen before = latest.put(now.labels().get("instance"), now);
+      if (before == null && isOfPod(now)) {
+        String app = DashboardQuerier.asExported(now.labels()).get("app");
+        Seen newest = newestPod.put(app, now);
+        if (newest != null && !isSame(newest, now)) {
+          replaced.put(app, newest);
+          before = newest;
+        } else if (newest != null && now.atMillis() - newest.atMillis() <= ROLLOUT_GAP_MILLIS) {
+          before = replaced.get(app);
+        } else {
+          replaced.remove(app);
+        }
+      }
       if (before != null) {
         visit.accept(before, now);
       }
     }
+  }
+
+  private static boolean isSame(Seen one, Seen other) {
+    return one.value() == other.value()
+        && one.labels().get("version").equals(other.labels().get("version"));
   }
 
   private static void add(List<Rollout> rollouts, String change, String query, Seen seen) {

@@ -12,12 +12,14 @@ import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 import dev.skew.system.kubernetes.cluster.KubernetesTable;
 import dev.skew.system.kubernetes.fault.ActionEquivalents;
 import dev.skew.system.kubernetes.fault.KubeActions;
+import dev.skew.system.kubernetes.metrics.ClusterFootprint;
 import dev.skew.system.kubernetes.metrics.ExampleSeries;
 import dev.skew.system.kubernetes.metrics.KubernetesTargets;
 import dev.skew.system.kubernetes.node.PodLogged;
@@ -72,6 +74,11 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   @Override
   public Optional<String> explainAbsence(Labels wanted) {
     return ExampleSeries.explainAbsence(wanted);
+  }
+
+  @Override
+  public Footprint footprint() {
+    return new ClusterFootprint();
   }
 
   @Override

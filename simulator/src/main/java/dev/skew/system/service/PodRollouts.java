@@ -22,6 +22,8 @@ final class PodRollouts {
   private final Supplier<Placement> placement;
   private final Map<List<String>, Flaws> defects = new HashMap<>(); // never iterated
   private final List<ActiveFault<? extends Change>> active = new ArrayList<>();
+  private final Map<String, List<Map<String, String>>> environments =
+      new HashMap<>(); // never iterated
 
   PodRollouts(Supplier<Placement> placement) {
     this.placement = placement;
@@ -35,6 +37,16 @@ final class PodRollouts {
         .map(defects::get)
         .filter(Objects::nonNull)
         .toList();
+  }
+
+  /** Numbers the environments with which the instances of a service have started, from 0. */
+  int revisionOf(String service, Map<String, String> environment) {
+    List<Map<String, String>> seen =
+        environments.computeIfAbsent(service, name -> new ArrayList<>());
+    if (!seen.contains(environment)) {
+      seen.add(Map.copyOf(environment));
+    }
+    return seen.indexOf(environment);
   }
 
   /** Rolls out a change until it is withdrawn or replaced. */

@@ -231,7 +231,7 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
       server.node().collect(clock.virtualNanos(), sink);
       if (cluster.guests().contains(host.id())) {
         sink.value(Signal.BUILD_INFO, List.of(pods.tagOf(host.id())), 1);
-        sink.value(Signal.CONFIG_REVISION, List.of(), 0);
+        sink.value(Signal.CONFIG_REVISION, List.of(), pods.configRevisionOf(host.id()));
       } else {
         sink.value(Signal.BUILD_INFO, List.of(rollouts.versionOf(host.id()).toString()), 1);
         sink.value(Signal.CONFIG_REVISION, List.of(), rollouts.configRevisionOf(host.id()));

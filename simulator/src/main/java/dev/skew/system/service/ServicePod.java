@@ -28,6 +28,7 @@ final class ServicePod implements Instance {
   private List<Fault> settings = List.of();
   private List<Flaws> flaws = List.of();
   private List<String> rejectedBy = List.of();
+  private int configRevision;
 
   ServicePod(
       Seat seat,
@@ -48,6 +49,10 @@ final class ServicePod implements Instance {
 
   NodeId address() {
     return seat.node().id();
+  }
+
+  int configRevision() {
+    return configRevision;
   }
 
   boolean isResponsive() {
@@ -82,6 +87,7 @@ final class ServicePod implements Instance {
       }
     }
     settings = all;
+    configRevision = rollouts.revisionOf(seat.program(), environment);
     flaws = rollouts.flawsOf(seat.program(), seat.tag(), environment);
     reconfigure();
   }

@@ -33,6 +33,7 @@ final class ServicePods implements Directory {
   private final Map<NodeId, NodeId> standIns = new HashMap<>(); // never iterated
   private final Map<NodeId, String> tags = new HashMap<>(); // never iterated
   private final Map<String, List<ServicePod>> pods = new HashMap<>(); // never iterated
+  private final Map<NodeId, ServicePod> byAddress = new HashMap<>(); // never iterated
   private final Map<String, DurableState> shared = new HashMap<>(); // never iterated
   private final PodRollouts rollouts = new PodRollouts(this::placement);
   private @Nullable Placement placement;
@@ -85,14 +86,29 @@ final class ServicePods implements Directory {
                 .forInstance(seat.isEstablished()));
     List<ServicePod> own = pods.computeIfAbsent(seat.program(), name -> new ArrayList<>());
     ServicePod pod =
-        new ServicePod(seat, software, cluster, configured, current, rollouts, own::remove);
+        new ServicePod(
+            seat,
+            software,
+            cluster,
+            configured,
+            current,
+            rollouts,
+            removed -> {
+              own.remove(removed);
+              byAddress.remove(address);
+            });
     own.add(pod);
+    byAddress.put(address, pod);
     return pod;
   }
 
   /** The installed instances of a service, oldest first. */
   List<ServicePod> of(String service) {
     return pods.getOrDefault(service, List.of());
+  }
+
+  int configRevisionOf(NodeId address) {
+    return Objects.requireNonNull(byAddress.get(address)).configRevision();
   }
 
   /** The release of an instance. */

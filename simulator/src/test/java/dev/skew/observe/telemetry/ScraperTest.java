@@ -138,6 +138,25 @@ class ScraperTest {
   }
 
   @Test
+  void aSuccessorWithOtherLabelsEndsTheSeriesOfARemovedTarget() {
+    Optional<TargetConfig> config =
+        Optional.of(
+            new TargetConfig(ETCD_0, 15 * SimTime.SECOND, SimTime.SECOND, false, Optional.empty()));
+    Labels moved = ETCD_0.with("node", "other");
+    scraper.add(new ScrapeTarget(ETCD_0, this::export, () -> ScrapeAnswer.page(0), config), 0);
+    scrape(1);
+
+    scraper.remove(ETCD_0);
+    scraper.add(
+        new ScrapeTarget(moved, this::export, () -> ScrapeAnswer.page(0), config),
+        scraper.nextScrapeNanos() - SimTime.SECOND);
+    scrape(1);
+
+    assertThat(samples("up" + of(ETCD_0))).containsExactly(1.0, Samples.STALE);
+    assertThat(samples("up" + of(moved))).containsExactly(1.0);
+  }
+
+  @Test
   void aTargetAddedAgainBeforeItsNextScrapeContinues() {
     add(ETCD_0, this::export);
     scrape(1);

@@ -4,6 +4,7 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.system.kubernetes.api.ApiException;
+import dev.skew.system.kubernetes.api.Autoscaler;
 import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.CronJob;
 import dev.skew.system.kubernetes.api.Manifest;
@@ -12,6 +13,7 @@ import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.ReplicaSet;
+import dev.skew.system.kubernetes.api.Scalable;
 import dev.skew.system.kubernetes.api.Schedule;
 import dev.skew.system.kubernetes.api.StatefulSet;
 import dev.skew.system.kubernetes.node.ImageSpec;
@@ -50,8 +52,16 @@ record InitialState(KubernetesCluster kubernetes, Runnable step) {
         store.setTime(store.nowNanos() + 60 * SimTime.MINUTE);
       }
     }
+    store.all(Autoscaler.class).forEach(this::recordScale);
     store.setTime(0);
     objects.stream().filter(each -> each.key().kind() == ObjectKind.JOB).forEach(this::put);
+  }
+
+  /** An autoscaler has been content with the replicas that the scenario starts with. */
+  private void recordScale(Autoscaler scaler) {
+    int replicas =
+        kubernetes.store().find(Scalable.class, scaler.target()).map(Scalable::replicas).orElse(0);
+    scaler.setStatus(new Autoscaler.Status(replicas, replicas, Map.of()));
   }
 
   /** Whether ready pods have yet to become available. */

@@ -86,6 +86,14 @@ class ClusterMetricsTest {
   }
 
   @Test
+  void anAutoscalerHasItsReplicasFromTheFirstScrape() {
+    assertThat(
+            HEALTHY.sum(
+                "min_over_time(kube_horizontalpodautoscaler_status_current_replicas[5m])", 90))
+        .isEqualTo(2);
+  }
+
+  @Test
   void theNextRunOfACronJobFollowsItsLast() {
     assertThat(
             HEALTHY.sum(

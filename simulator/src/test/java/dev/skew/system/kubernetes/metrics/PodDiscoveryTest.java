@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.dashboard.Figure;
+import dev.skew.observe.dashboard.Panel;
 import dev.skew.observe.dashboard.Row;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.ScrapedScenario;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PodDiscoveryTest {
@@ -36,6 +39,50 @@ class PodDiscoveryTest {
     assertThat(run.monitoring().targets())
         .filteredOn(each -> each.labels().get("job").equals("service"))
         .hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "chaos service release --service web --version v2.2.0, web v2.2.0",
+    "chaos service configure --service web --set THEME=dark, web configuration",
+    "chaos kube restart --object deployment/web,"
+  })
+  void aRolloutIsOneMarkerIfItChangesSomething(String command, @Nullable String marker) {
+    Monitoring monitoring =
+        ObjectsScenario.run("timeline: [{ at: 30s, fault: " + command + " }]").monitoring();
+
+    assertThat(
+            monitoring
+                .dashboards()
+                .view("services", monitoring.series(), monitoring.millisAt(100 * SimTime.SECOND))
+                .panels())
+        .filteredOn(panel -> panel.id().equals("changes"))
+        .flatExtracting(Panel::rows)
+        .extracting(row -> row.label() + " on " + row.figures().get(1).value())
+        .isEqualTo(marker == null ? List.of() : List.of(marker + " on 2.0"));
+  }
+
+  @Test
+  void aPodThatReturnsUnderItsNameOnAnotherNodeContinuesItsTarget() {
+    ScrapedScenario run =
+        ScrapedScenario.of(
+            """
+            name: stateful
+            duration: 2m
+            history: 1h
+            monitoring: { jobs: { service: { labels: { node: "${node}" } } } }
+            topology: { nodes: [{ role: kubernetes, count: 2 }] }
+            services: { graph: [{ name: db }] }
+            kubernetes: { objects: [{ kind: StatefulSet, metadata: { name: db } }] }
+            timeline:
+              - at: 30s
+                fault: >-
+                  chaos kube patch --object statefulset/db --patch
+                  '{spec: {template: {spec: {nodeName: kubernetes-1}}}}'
+            """);
+
+    assertThat(values(run, UP, "node", -600)).containsExactly("kubernetes-0");
+    assertThat(values(run, UP + " == 1", "node", 90)).containsExactly("kubernetes-1");
   }
 
   @Test
