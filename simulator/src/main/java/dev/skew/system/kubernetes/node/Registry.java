@@ -72,9 +72,10 @@ public final class Registry {
   public boolean listens(Container container, String port) {
     Program program = programs.get(container.program());
     String number = container.portNumber(port);
-    return program == null || program.ports.isEmpty()
+    boolean isUnknown = program == null || program.ports.isEmpty();
+    return isUnknown
         ? number.matches("[0-9]+")
-        : program.ports.contains(number);
+        : program(container.program()).ports.contains(number);
   }
 
   /** Whether a container answers a health check at a path. */

@@ -47,7 +47,7 @@ class CgroupTest {
     long elapsedNanos = 0;
     for (int half = 0; half < 40; half++) {
       cgroup.account(half / 2 * SimTime.SECOND);
-      elapsedNanos = cgroup.elapsedNanos(half * 500 * MS, 10 * MS, perSecond / 2);
+      elapsedNanos = cgroup.elapsedNanos(half * (500 * MS), 10 * MS, perSecond / 2);
     }
 
     assertThat(elapsedNanos > 10 * MS).isEqualTo(isDelayed);
