@@ -253,7 +253,17 @@ public record Scenario(
           links,
           nodes,
           Model.DEFAULT.machinery().retention(),
-          List.of(consensus, store, replication, services, HostSettings.DEFAULT));
+          withDefaults(List.of(consensus, store, replication, services)));
+    }
+
+    /** All sections in the order in which a file is read, so that equal settings are equal. */
+    private static List<Object> withDefaults(List<Object> given) {
+      return Section.all().stream()
+          .<Object>map(Section::defaults)
+          .map(
+              usual ->
+                  given.stream().filter(usual.getClass()::isInstance).findFirst().orElse(usual))
+          .toList();
     }
 
     /** The settings of a system: those listed here, or else the defaults of its {@link Section}. */

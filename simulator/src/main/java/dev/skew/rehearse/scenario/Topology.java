@@ -51,13 +51,13 @@ public record Topology(List<Region> regions, List<Node> nodes) {
       this(id, role.label(), region, version, spare);
     }
 
-    /** The role, if it is a built-in one; see {@link #roleName}. */
+    /** The role, if it is one of {@link Role}; see {@link #roleName}. */
     public Role role() {
       return Role.valueOf(roleName.toUpperCase(Locale.ROOT));
     }
   }
 
-  /** The built-in roles. */
+  /** The roles of the first release. A program that switches over them relies on this list. */
   public enum Role implements Labelled.ByName {
     /** A voter of the consensus group. */
     ETCD,

@@ -26,7 +26,6 @@ import dev.skew.system.kubernetes.node.PodLogged;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.spi.FaultType;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Kubernetes. Its machines are nodes, on which workloads run as pods. */
@@ -99,17 +98,6 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   @Override
   public List<Placed> programs(FaultScope scope) {
     return scope.find(KubernetesSettings.class).map(KubernetesSettings::programs).orElse(List.of());
-  }
-
-  @Override
-  public Map<String, List<String>> events() {
-    return Map.of(
-        "kube-event",
-        List.of("namespace", "object", "reason", "message"),
-        "container-exited",
-        List.of("pod", "container", "reason", "code"),
-        "pod-logged",
-        List.of("pod", "container", "message"));
   }
 
   @Override

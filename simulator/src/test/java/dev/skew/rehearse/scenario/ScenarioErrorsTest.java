@@ -401,7 +401,7 @@ class ScenarioErrorsTest {
             "test.yaml:1:1: missing required key duration; expected a duration such as 250ms, from"
                 + " 1ms to 31d",
             "test.yaml:2:21: topology.nodes[0]: missing required key role; expected one of etcd,"
-                + " store, mysql, service, client");
+                + " store, mysql, service, kubernetes, client");
   }
 
   @Test
