@@ -42,15 +42,24 @@ public final class Hosts {
 
   /** The server with this name, node address or pod address. */
   public Optional<Machine> named(String name) {
-    return servers().stream().filter(each -> isCalled(each.id(), name)).findFirst();
+    return servers().stream().filter(each -> answersTo(each.id(), name)).findFirst();
   }
 
   /** The same among servers and clients. */
   public Optional<NodeId> resolve(String name) {
     return premises.machines().stream()
         .map(Machine::id)
-        .filter(node -> isCalled(node, name))
+        .filter(node -> answersTo(node, name))
         .findFirst();
+  }
+
+  private boolean answersTo(NodeId node, String name) {
+    return isCalled(node, name) && (name.equals(node.name()) || !isVirtual(name));
+  }
+
+  /** Whether a name or address belongs to a system rather than to a machine. */
+  public boolean isVirtual(String name) {
+    return premises.find(VirtualHosts.class).filter(each -> each.hasHost(name)).isPresent();
   }
 
   /** The address of a node's interface, as Kubernetes reports it. */

@@ -5,12 +5,14 @@ import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.exporter.ProcessMetrics;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.shell.VirtualHosts;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.kubernetes.api.Edits;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.ObjectKey;
+import dev.skew.system.kubernetes.api.Service;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.system.kubernetes.node.ContainerExited;
 import dev.skew.world.fault.Cordons;
@@ -19,7 +21,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** What shared code sees of the Kubernetes cluster of one run. */
-final class KubernetesDeployment extends KubernetesCluster implements Cordons {
+final class KubernetesDeployment extends KubernetesCluster implements Cordons, VirtualHosts {
   KubernetesDeployment(KubernetesSystem system, Cluster cluster) {
     super(system, cluster);
   }
@@ -46,6 +48,16 @@ final class KubernetesDeployment extends KubernetesCluster implements Cordons {
         .find(ObjectKey.ofNode(id.name()))
         .ifPresent(node -> api().put(Edits.cordon(node.manifest(), isCordoned)));
     sync();
+  }
+
+  /** The addresses of pods and services, and the names of services. */
+  @Override
+  public boolean hasHost(String name) {
+    return name.matches("10\\.(244|96)\\.\\d+\\.\\d+|.*\\.svc(\\.cluster\\.local\\.?)?")
+        || store().all(Service.class).stream()
+            .anyMatch(
+                each ->
+                    name.equals(each.name()) || name.equals(each.name() + "." + each.namespace()));
   }
 
   @Override

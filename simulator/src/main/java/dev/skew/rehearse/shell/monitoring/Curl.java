@@ -192,6 +192,11 @@ final class Curl {
     if (!url.scheme().matches("https?")) {
       return failure(1, "Protocol \"" + url.scheme() + "\" is not supported in this simulation");
     }
+    if (web.isVirtual(url)) {
+      return failure(
+          2,
+          "requests to pods and their services are not supported in this simulation; use kubectl or promql");
+    }
     if (web.isOtherProtocol(url)) {
       return failure(
           2, "port " + url.port() + " is not supported in this simulation; see man curl");

@@ -73,6 +73,13 @@ record Web(ToolSpec.Session session, @Nullable NodeId client) {
     return isListening ? Connection.OPEN : Connection.REFUSED;
   }
 
+  /** Whether the host exists, but is not a machine. */
+  boolean isVirtual(Url url) {
+    return monitor(url).isEmpty()
+        && machine(url).isEmpty()
+        && session.hosts().isVirtual(url.host());
+  }
+
   /** Whether a real server would listen on the port with a protocol that is not simulated. */
   boolean isOtherProtocol(Url url) {
     return machine(url)

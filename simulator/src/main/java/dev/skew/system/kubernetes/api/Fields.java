@@ -55,7 +55,12 @@ record Fields(@Nullable Object value, List<Object> path) {
         value instanceof Map<?, ?>
             ? "a map"
             : value instanceof List<?> ? "a list" : String.valueOf(value);
-    return invalid("must be " + what + ", got " + YamlNodes.shorten(found));
+    boolean isQuoted = value instanceof String && found.matches("-?[1-9][0-9]{0,17}|0|true|false");
+    return invalid(
+        "must be "
+            + what
+            + ", got "
+            + (isQuoted ? "the text \"" + found + "\"" : YamlNodes.shorten(found)));
   }
 
   @SuppressWarnings("unchecked") // all maps of manifests have text keys

@@ -12,7 +12,9 @@ public final class Node extends ApiObject<Node.Spec> {
   public static final String ZONE = "topology.kubernetes.io/zone";
 
   /**
-   * @param taints those that operators have set
+   * What operators have set.
+   *
+   * @param taints without those that follow from its state
    */
   public record Spec(boolean isUnschedulable, List<Taint> taints) {}
 
@@ -29,7 +31,9 @@ public final class Node extends ApiObject<Node.Spec> {
         fields ->
             new Spec(
                 fields.at("spec", "unschedulable").flag(),
-                fields.at("spec", "taints").list(Taint::read)));
+                fields.at("spec", "taints").list(Taint::read).stream()
+                    .filter(each -> !each.isManaged())
+                    .toList()));
   }
 
   public Status status() {

@@ -1,5 +1,7 @@
 package dev.skew.system.kubernetes.api;
 
+import java.util.List;
+
 /** A mark on a node that repels the pods that do not tolerate it. */
 public record Taint(String key, String value, String effect) {
   public static final String NO_SCHEDULE = "NoSchedule";
@@ -17,6 +19,12 @@ public record Taint(String key, String value, String effect) {
         taint.at("key").required().text(),
         taint.at("value").text(),
         taint.at("effect").required().choice(NO_SCHEDULE, PREFER_NO_SCHEDULE, NO_EXECUTE));
+  }
+
+  /** Whether the control plane sets and removes it, according to the state of the node. */
+  public boolean isManaged() {
+    return List.of(NOT_READY, UNREACHABLE, UNSCHEDULABLE, MEMORY_PRESSURE, DISK_PRESSURE)
+        .contains(key);
   }
 
   @Override

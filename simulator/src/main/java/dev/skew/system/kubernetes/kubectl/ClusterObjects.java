@@ -49,8 +49,10 @@ record ClusterObjects(ObjectStore store, Times times) {
     Map<String, Object> body = Trees.copy(object.manifest().tree());
     body.put("metadata", metadata(object));
     Map<String, Object> spec = Trees.copy(body.get("spec"));
+    spec.remove("taints");
     spec.putAll(assigned(object));
-    body.putAll(map("spec", spec, "status", new Statuses(store, times).of(object)));
+    body.computeIfPresent("spec", (key, given) -> spec);
+    body.putAll(map("status", new Statuses(store, times).of(object)));
     return new Resource(Kind.of(object.key().kind()), object.name(), body, List.of(object.name()))
         .row(new Rows(times).of(object).toArray());
   }

@@ -146,6 +146,12 @@ record ClusterView(KubernetesCluster cluster, Times times) implements View {
   }
 
   @Override
+  public boolean isReachable(Resource resource) {
+    String node = resource.kind() == Kind.POD ? pod(resource).node() : resource.name();
+    return node.isEmpty() || cluster.kubelet(node).filter(cluster::isConnected).isPresent();
+  }
+
+  @Override
   public ContainerLog log(Resource pod, String container) {
     return new PodLog(cluster, times, pod(pod), container);
   }
@@ -207,7 +213,7 @@ record ClusterView(KubernetesCluster cluster, Times times) implements View {
             .map(ApiObject::key)
             .filter(key -> !key.kind().isNamespaced() || key.namespace().equals(namespace))
             .toList();
-    if (last.matches("-f|--filename") && !before.get(0).equals("logs")) {
+    if (last.matches("-f|--filename") && !before.contains("logs")) {
       return List.of();
     }
     Optional<ObjectKind> kind =
@@ -220,7 +226,7 @@ record ClusterView(KubernetesCluster cluster, Times times) implements View {
       return keys.stream().filter(key -> key.kind() == kind.get()).map(ObjectKey::name).toList();
     }
     Stream<String> others =
-        before.get(0).matches("logs|exec")
+        before.contains("logs") || before.contains("exec")
             ? keys.stream().filter(key -> key.kind() == ObjectKind.POD).map(ObjectKey::name)
             : last.matches("get|describe|delete|patch|label|annotate")
                 ? kinds().stream().map(Kind::plural)

@@ -14,9 +14,6 @@ interface ContainerLog {
 
   boolean isRunning();
 
-  /** Whether its kubelet answers. */
-  boolean isReachable();
-
   static KubectlException noPreviousRun(String pod, String container) {
     return new KubectlException(
         "Error from server (BadRequest): previous terminated container \"%s\" in pod \"%s\" not found"

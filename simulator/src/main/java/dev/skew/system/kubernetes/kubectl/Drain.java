@@ -34,40 +34,45 @@ final class Drain {
   private final ApiClient client;
   private final Request request;
   private final String node;
-  private final long deadlineNanos;
+  private final Predicate<Resource> selector;
+  private final OptionalInt grace;
+  private final long skipNanos;
+  private final long timeoutNanos;
 
   /** The pods that remain, each with the time of its next eviction. */
   private final Map<Pod, Long> pending = new LinkedHashMap<>();
+
+  private long deadlineNanos;
 
   private Drain(ApiClient client, String node) {
     this.client = client;
     this.request = client.request();
     this.node = node;
-    this.deadlineNanos = request.deadlineNanos(ClusterRollouts.MAX_WAIT);
+    this.selector = Selectors.labels(request.args().value("--pod-selector", ""));
+    this.grace = request.seconds("--grace-period");
+    this.skipNanos = request.seconds("--skip-wait-for-delete-timeout").orElse(0) * SimTime.SECOND;
+    this.timeoutNanos = request.deadlineNanos(ClusterRollouts.MAX_WAIT) - request.nowNanos();
   }
 
   /** Cordons all nodes before it drains the first. */
   static Turn run(ApiClient client, List<String> words) {
-    List<Drain> checked =
+    List<Drain> drains =
         client.request().nodes(words).stream().map(each -> new Drain(client, each.name())).toList();
-    checked.forEach(Drain::pods); // nothing changes if an option is invalid
     return Request.thenShown(
         new NodeCommands(client).cordon(words, true),
-        () -> Request.eachShown(checked, each -> new Drain(client, each.node).start()));
+        () -> Request.eachShown(drains, Drain::start));
   }
 
   private List<Pod> pods() {
-    request.seconds("--grace-period");
-    request.seconds("--skip-wait-for-delete-timeout");
-    Predicate<Resource> selector = Selectors.labels(request.args().value("--pod-selector", ""));
     return request.view().list(Kind.POD).stream()
         .filter(selector.and(each -> each.text("spec.nodeName").equals(node)))
         .map(each -> (Pod) client.object(each))
+        .filter(pod -> !isSkipped(pod))
         .toList();
   }
 
   private Turn start() {
-    List<Pod> pods = pods().stream().filter(pod -> !isSkipped(pod)).toList();
+    List<Pod> pods = pods();
     String bare = names(pods, pod -> pod.owner().isEmpty());
     String local =
         names(
@@ -80,7 +85,7 @@ final class Drain {
               + local);
     }
     if (!bare.isEmpty() && !request.args().has("--force")) {
-      errors.add(
+      errors.add( // the real message repeats these words
           "cannot delete cannot delete Pods that declare no controller (use --force to override): "
               + bare);
     }
@@ -94,6 +99,7 @@ final class Drain {
                   .collect(Collectors.joining())
               + drained());
     }
+    deadlineNanos = request.nowNanos() + timeoutNanos;
     pods.forEach(pod -> pending.put(pod, request.nowNanos()));
     String warning =
         bare.isEmpty() ? "" : "Warning: deleting Pods that declare no controller: " + bare + "\n";
@@ -110,10 +116,9 @@ final class Drain {
 
   /** A pod on a lost node stays until the node returns. */
   private boolean isSkipped(Pod pod) {
-    int seconds = request.seconds("--skip-wait-for-delete-timeout").orElse(0);
-    return seconds > 0
+    return skipNanos > 0
         && pod.isTerminating()
-        && request.nowNanos() - pod.deletionNanos().getAsLong() > seconds * SimTime.SECOND;
+        && request.nowNanos() - pod.deletionNanos().getAsLong() > skipNanos;
   }
 
   private static String evicting(Pod pod) {
@@ -139,7 +144,6 @@ final class Drain {
   private Turn evict(Pod pod) {
     boolean deletes = request.args().has("--disable-eviction");
     ObjectKey address = client.address(pod.key());
-    OptionalInt grace = request.seconds("--grace-period");
     pending.put(pod, Long.MAX_VALUE);
     if (!pod.exists()) {
       return Turn.print("");

@@ -20,8 +20,32 @@ public final class KubectlTools implements Toolbox {
       kubectl describe pod|node|deployment|statefulset NAME
       kubectl top pods|nodes [--sort-by cpu|memory]
       kubectl logs POD|-l SELECTOR [--previous] [--since 5m] [--tail N] [--timestamps] [-f]
-      kubectl exec [-it] POD -- COMMAND       etcdctl, mysql, nodetool, kill -TERM 1 ...
       kubectl wait --for=condition=Ready pod/NAME [--timeout 30s]
+
+      On a cluster of nodes named kubernetes-N (its manifests are in ~/manifests):
+      kubectl get all|jobs|cronjobs|hpa|pdb|quota|cm|secrets|ns [-n NAMESPACE] [-A]
+      kubectl logs deployment/NAME|job/NAME [-c CONTAINER]
+      kubectl exec POD -- env|printenv|df|hostname
+      kubectl apply|create|replace|delete -f FILE|DIRECTORY|- [--dry-run=client] [-o yaml]
+      kubectl scale deployment|statefulset NAME --replicas N
+      kubectl autoscale deployment NAME --min N --max N --cpu 70%
+      kubectl set image deployment/NAME CONTAINER=IMAGE
+      kubectl set env deployment/NAME VARIABLE=VALUE|VARIABLE-|--from=secret/NAME|--list
+      kubectl set resources deployment/NAME [--requests cpu=250m] [--limits memory=512Mi]
+      kubectl set selector service NAME KEY=VALUE
+      kubectl patch TYPE NAME -p PATCH [--type strategic|merge|json]
+      kubectl label|annotate TYPE NAME KEY=VALUE|KEY- [--overwrite]
+      kubectl rollout status|history|undo|restart|pause|resume deployment/NAME [--to-revision N]
+      kubectl delete TYPE NAME|-l SELECTOR [--force] [--grace-period SECONDS] [--wait=false]
+      kubectl cordon|uncordon NODE            stop or resume scheduling
+      kubectl drain NODE [--timeout 5m] [--force] [--disable-eviction] [--delete-emptydir-data]
+      kubectl taint node NODE KEY=VALUE:EFFECT|KEY-
+      kubectl create job NAME --from=cronjob/NAME
+      kubectl create configmap|namespace NAME [--from-literal KEY=VALUE] [--from-file FILE]
+      kubectl create secret generic NAME --from-literal KEY=VALUE
+
+      Without such nodes, each machine is a node with one pod:
+      kubectl exec [-it] POD -- COMMAND       etcdctl, mysql, nodetool, kill -TERM 1 ...
       kubectl cordon|uncordon NODE            remove from or return to load balancing
       kubectl drain NODE [--force]            cordon and quarantine a store node, until uncordon
       kubectl delete pod POD                  restart the pod, if its machine is up
@@ -59,10 +83,12 @@ public final class KubectlTools implements Toolbox {
 
   private static List<String> candidates(ToolSpec.Session session, List<String> before) {
     View view = Kubectl.view(session, Map.of());
+    String command =
+        before.stream().filter(Kubectl.commands(view)::contains).findFirst().orElse("");
     if (before.isEmpty()) {
       return Kubectl.commands(view);
     }
-    List<String> words = new ArrayList<>(Kubectl.options(view, before.get(0)).names());
+    List<String> words = new ArrayList<>(Kubectl.options(view, command).names());
     words.addAll(view.candidates(before));
     return words;
   }

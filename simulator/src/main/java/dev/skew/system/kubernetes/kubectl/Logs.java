@@ -7,6 +7,7 @@ import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.kubernetes.node.PodLogged;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -87,7 +88,7 @@ record Logs(Request request) {
     long dropped = request.hosts().premises().droppedLogLines(pod.name());
     String hints =
         (request.args().has("--all-containers") ? "" : request.containerHint(pod))
-            + (output.log().isReachable()
+            + (request.view().isReachable(pod)
                 ? ""
                 : "hint: the kubelet does not answer; these lines are from the log pipeline\n")
             + (dropped == 0
@@ -131,14 +132,14 @@ record Logs(Request request) {
       String stamp =
           request.args().has("--timestamps") ? Dates.format(each.writtenNanos(), "%FT%T.%NZ ") : "";
       out.append(
-          "%s%s%s %-5s %s %s\n"
+          "%s%s%s %-5s %s%s\n"
               .formatted(
                   prefix,
                   stamp,
                   Dates.iso(each.writtenNanos() / SimTime.MILLISECOND),
                   each.line().level().label(),
                   each.line().message(),
-                  each.line().fields()));
+                  each.line().event() instanceof PodLogged ? "" : " " + each.line().fields()));
     }
     return out.toString();
   }

@@ -158,7 +158,7 @@ record MachineChanges(Request request, MachineView machines) {
    * would still look ready. On a dead machine, there is no new pod.
    */
   private Turn deletePod(Resource pod, String success) {
-    if (!machines.isPowered(pod)) {
+    if (!machines.isReachable(pod)) {
       String warning =
           "warning: node %s is unreachable, so the pod is not replaced until the node returns"
               .formatted(pod.name());

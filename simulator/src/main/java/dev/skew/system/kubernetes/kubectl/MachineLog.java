@@ -43,12 +43,6 @@ record MachineLog(Premises premises, Machine machine) implements ContainerLog {
     return machine.process() != null;
   }
 
-  @Override
-  public boolean isReachable() {
-    NodeHandle handle = machine.handle();
-    return handle != null && handle.isPowered();
-  }
-
   private static int lastStart(List<LogRecord> lines) {
     int at = lines.size() - 1;
     while (at > 0 && !lines.get(at).line().kind().equals("process-starting")) {

@@ -124,7 +124,8 @@ record MachineView(Hosts hosts, Map<NodeId, Integer> restarted) implements View 
                         + "; to stop it, scale its deployment to 0"));
   }
 
-  boolean isPowered(Resource resource) {
+  @Override
+  public boolean isReachable(Resource resource) {
     NodeHandle handle = machine(resource).handle();
     return handle != null && handle.isPowered();
   }
@@ -149,7 +150,7 @@ record MachineView(Hosts hosts, Map<NodeId, Integer> restarted) implements View 
   @Override
   public Turn exec(Request request, Resource target, String container, List<String> command) {
     Machine pod = machine(target);
-    if (!isPowered(target)) {
+    if (!isReachable(target)) {
       throw KubectlException.unreachable(KubeNode.address(pod.id()));
     }
     if (pod.process() == null) {

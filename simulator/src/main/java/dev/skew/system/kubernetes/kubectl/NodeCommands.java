@@ -92,14 +92,18 @@ record NodeCommands(ApiClient client) {
       throw KubectlException.error(
           "invalid taint effect: " + effect + ", unsupported taint effect");
     }
-    Predicate<Taint> isSame =
-        each -> each.key().equals(key) && (effect == null || each.effect().equals(effect));
-    boolean existed = taints.removeIf(isSame);
+    Taint taint =
+        new Taint(key, Objects.toString(change.group(2), ""), Objects.toString(effect, ""));
+    if (taint.isManaged()) {
+      throw KubectlException.error(
+          "the taint " + key + " follows from the state of the node, and cannot be changed");
+    }
+    boolean existed =
+        taints.removeIf(
+            each -> each.key().equals(key) && (effect == null || each.effect().equals(effect)));
     if (change.group(4) != null && !existed) {
       throw KubectlException.error(
-          node.taints().stream().anyMatch(isSame)
-              ? "the taint " + key + " follows from the state of the node, and would return at once"
-              : "taint \"" + text.substring(0, text.length() - 1) + "\" not found");
+          "taint \"" + text.substring(0, text.length() - 1) + "\" not found");
     }
     if (change.group(4) == null) {
       if (existed && !request().args().has("--overwrite")) {
@@ -107,7 +111,7 @@ record NodeCommands(ApiClient client) {
             "node %s already has %s taint(s) with same effect(s) and --overwrite is false"
                 .formatted(node.name(), key));
       }
-      taints.add(0, new Taint(key, Objects.toString(change.group(2), ""), effect));
+      taints.add(0, taint);
     }
   }
 

@@ -83,10 +83,4 @@ record PodLog(KubernetesCluster cluster, Times times, Pod pod, String container)
     return pod.exists()
         && status().filter(each -> each.state() instanceof ContainerStatus.Running).isPresent();
   }
-
-  @Override
-  public boolean isReachable() {
-    return pod.node().isEmpty()
-        || cluster.kubelet(pod.node()).filter(cluster::isConnected).isPresent();
-  }
 }

@@ -100,7 +100,7 @@ record Top(Request request) {
         new Resources(
             (long) Math.ceil(cores * 1000),
             host.spec().memoryBytes() - host.memory().availableBytes());
-    return Optional.of(new Usage(node, "", used)).filter(each -> host.server().isPowered());
+    return Optional.of(new Usage(node, "", used)).filter(each -> request.view().isReachable(node));
   }
 
   private List<String> row(Usage usage) {

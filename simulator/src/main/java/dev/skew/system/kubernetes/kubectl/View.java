@@ -39,6 +39,9 @@ interface View {
    */
   Resource podOf(Resource workload, String typed);
 
+  /** Whether the kubelet of a node or a pod answers. */
+  boolean isReachable(Resource resource);
+
   ContainerLog log(Resource pod, String container);
 
   /** The usage of each running container, by name. */

@@ -127,7 +127,7 @@ class FaultGrammarTest {
       value = {
         "chaos | 0 | chaos requires a command; expected one of network, node, host, firewall, qdisc, unit, escalate, time,"
             + " workload, client, writes, clear, raft, etcd, store, deploy, throttle,"
-            + " replication, mysql, service",
+            + " replication, mysql, service, kube",
         "chaos netwrok partition --nodes 1 | 6 | unknown command \"chaos netwrok\";"
             + " did you mean network?",
         "chaos network --nodes 1 | 6 | chaos network requires a subcommand; expected"
