@@ -6,7 +6,15 @@ import type { Machine } from "./cluster-map";
 import { curveThrough, type GraphLayout, layOutGraph } from "./graph-layout";
 import type { Box } from "./layout";
 import styles from "./service-graph.module.css";
-import { type Component, ERRORS, flowText, iconOf, instancesOf, levelOf, type Traffic } from "./traffic";
+import {
+  type Component,
+  ERRORS,
+  flowText,
+  iconOf,
+  instancesOf,
+  levelOf,
+  type Traffic,
+} from "./traffic";
 
 const LEVELS = ["none", "ok", "warn", "alert"] as const;
 
