@@ -169,13 +169,16 @@ public final class BuiltInQueries {
     return Optional.of(matcher("job", names) + (isShared ? "," + distinguishing(job, own) : ""));
   }
 
-  /** Selects targets by their addresses and paths. The names of pods are not known in advance. */
+  /**
+   * Selects targets by their addresses and paths. An example pod stands for all of its workload.
+   */
   private String distinguishing(String job, List<Labels> own) {
-    if (jobsOfPods.contains(job)) {
-      return "instance=~\".*:%d\"".formatted(ScrapeJob.named(job).port());
-    }
+    Set<String> instances = values(own, "instance");
     Set<String> paths = values(own, "metrics_path");
-    return matcher("instance", values(own, "instance"))
+    String anyPod = regex(instances).replace("-0:", "-.+:");
+    return (jobsOfPods.contains(job)
+            ? "instance=~" + quoted(anyPod)
+            : matcher("instance", instances))
         + (paths.contains("") ? "" : "," + matcher("metrics_path", paths));
   }
 
@@ -188,12 +191,11 @@ public final class BuiltInQueries {
   private static String matcher(String label, Set<String> values) {
     return values.size() == 1
         ? label + "=" + quoted(values.iterator().next())
-        : label
-            + "=~"
-            + quoted(
-                values.stream()
-                    .map(com.google.re2j.Pattern::quote)
-                    .collect(Collectors.joining("|")));
+        : label + "=~" + quoted(regex(values));
+  }
+
+  private static String regex(Set<String> values) {
+    return values.stream().map(com.google.re2j.Pattern::quote).collect(Collectors.joining("|"));
   }
 
   /** Escapes everything that could end a PromQL string or the YAML scalar around it. */

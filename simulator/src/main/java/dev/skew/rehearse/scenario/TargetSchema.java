@@ -8,6 +8,9 @@ public interface TargetSchema extends Plugin {
   /** The jobs that scrape each of its nodes, in place of the job that is named after its role. */
   List<ScrapeJob> jobs();
 
-  /** The targets of one pod for each workload that runs a service. The pod has a made-up name. */
+  /**
+   * The targets of one pod for each workload that runs a service. The pod is named {@code
+   * WORKLOAD-0}.
+   */
   List<DiscoveredTarget> examplePods(Scenario scenario);
 }

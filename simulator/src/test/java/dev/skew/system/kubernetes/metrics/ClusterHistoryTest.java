@@ -2,7 +2,10 @@ package dev.skew.system.kubernetes.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.ScrapedScenario;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.TestScenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +29,18 @@ class ClusterHistoryTest {
     assertThat(RUN.sum("resets(container_cpu_usage_seconds_total[1h])", second)).isZero();
     assertThat(RUN.sum("rate(container_cpu_usage_seconds_total{container=\"web\"}[5m])", second))
         .isPositive();
+  }
+
+  @Test
+  void podsThatOnlyThePeakOfADayNeedsAreAWarning() {
+    String scenario =
+        ObjectsScenario.TEXT
+                .replace("rate: 4/s", "rate: 4/s, daily: { peak: '12:00', trough: 10% }")
+                .replace("work: 5ms", "work: 200ms")
+            + "history: 5m\n";
+
+    assertThat(Calibration.warningsOf(RunRequest.of(TestScenarios.read(scenario), 1)))
+        .anyMatch(each -> each.contains("exists only at other times of the day"));
   }
 
   @Test

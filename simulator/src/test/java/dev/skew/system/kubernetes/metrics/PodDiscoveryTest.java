@@ -126,7 +126,7 @@ class PodDiscoveryTest {
         "{}",
         "kube-prometheus",
         "{ jobs: { service: '${service}' } }",
-        "{ jobs: { service: apps, node: apps } }"
+        "{ jobs: { service: apps, client: apps } }"
       })
   void theServicesDashboardGroupsPodsByService(String profile) {
     Monitoring monitoring = ObjectsScenario.run("monitoring: " + profile).monitoring();
