@@ -272,4 +272,48 @@ class KubeletTest {
           .isCloseTo(4, within(0.1));
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 1", "2, 11", "11, 11"})
+  void readinessIsFirstProbedAtTheTickThatFollowsItsInitialDelay(int delay, int second) {
+    String probe = "readinessProbe: { tcpSocket: { port: 80 }, initialDelaySeconds: %d }";
+    try (PodsRun run = app("startup: 0s", probe.formatted(delay))) {
+      run.edit(ObjectKind.DEPLOYMENT, "app", each -> Edits.restart(each, 1)).advanceTo(30);
+
+      Pod pod = run.newest("app");
+      assertThat(pod.availableNanos(0))
+          .hasValue(run.process(pod).startedNanos() + second * SimTime.SECOND);
+    }
+  }
+
+  @Test
+  void theKernelSparesAGuaranteedPodThatIsLarger() {
+    String guaranteed = "resources: { limits: { cpu: 1, memory: 12Gi } }";
+    try (PodsRun run =
+        new PodsRun(
+            1,
+            "",
+            "images: [{ name: leaky, leaks: 1Gi }, { name: large, memory: 11Gi }]\nobjects: [%s, %s]"
+                .formatted(deployment("leaky", 1, ""), deployment("large", 1, guaranteed)))) {
+      run.advanceTo(9);
+
+      assertThat(run.newest("leaky").restarts()).isPositive();
+      assertThat(run.newest("large").restarts()).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"74, false", "78, true"})
+  void diskPressureBeginsAtTheThresholdForImages(int gibibytes, boolean isEvicted) {
+    try (PodsRun run = app("tags: []", "")) {
+      Pod pod = run.newest("app");
+
+      run.perform(
+              "chaos host log-growth --rate 10GiB/s --limit %dGiB --nodes %s"
+                  .formatted(gibibytes, pod.node()))
+          .advanceTo(30);
+
+      assertThat(pod.hasEnded()).isEqualTo(isEvicted);
+    }
+  }
 }

@@ -154,6 +154,9 @@ public abstract class ApiObject<S> {
     Condition old = conditions.get(type);
     long transitionNanos = old != null && old.status() == status ? old.transitionNanos() : nowNanos;
     Condition next = new Condition(type, status, reason, message, nowNanos, transitionNanos);
+    if (key().kind() == ObjectKind.DEPLOYMENT) {
+      conditions.remove(type); // it lists its conditions in the order of their updates
+    }
     conditions.put(type, changed(old, next));
   }
 

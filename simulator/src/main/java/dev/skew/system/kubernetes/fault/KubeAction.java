@@ -215,9 +215,7 @@ public sealed interface KubeAction extends Fault {
 
     @Override
     public Manifest result(KubernetesCluster cluster) {
-      Manifest made =
-          ((CronJob) target(cluster))
-              .job(job, Map.of("cronjob.kubernetes.io/instantiate", "manual"));
+      Manifest made = ((CronJob) target(cluster)).job(job, Map.of(CronJob.BY_HAND, "manual"));
       return made.replacedBy(made.tree());
     }
 

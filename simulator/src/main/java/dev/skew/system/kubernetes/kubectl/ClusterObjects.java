@@ -148,7 +148,9 @@ record ClusterObjects(ObjectStore store, Times times) {
         .set("subsets", subset.isEmpty() ? List.of() : List.of(subset))
         .row(
             service.name(),
-            Rows.addresses(targets(service, service.spec().ports())),
+            service.endpoints().isEmpty() && !waiting.isEmpty()
+                ? ""
+                : Rows.addresses(targets(service, service.spec().ports())),
             times.age(service.createdNanos()));
   }
 
