@@ -44,7 +44,10 @@ class DocumentedRepairsTest {
     List<Path> untested = new ArrayList<>();
     for (Path responder : files("scenarios/course", ".sh")) {
       String script = Files.readString(responder).strip();
-      if (changes.matcher(script).find() && !run.contains(script)) {
+      Path drill = Path.of(responder.toString().replaceFirst("sh$", "yaml"));
+      if (changes.matcher(script).find()
+          && Files.readString(drill).contains("role: " + system)
+          && !run.contains(script)) {
         untested.add(responder.getFileName());
       }
     }

@@ -29,6 +29,15 @@ class TranscriptFormatTest {
   }
 
   @Test
+  void outputIsMaskedBeforeItIsSorted() throws IOException {
+    Files.writeString(directory.resolve("masks"), "# Suffixes.\n* (?<=-)\\w+");
+
+    List<String> facts = probe("$ pods\n? sorted").facts(ShellAnswer.of("a-x 2\na-y 1\na-z 1"));
+
+    assertThat(facts).containsExactly("exit 0", "a-* 1", "a-* 1", "a-* 2");
+  }
+
+  @Test
   void seriesAgreeWithinTheirToleranceButOnlyWithTheSameLabels() throws IOException {
     Probe probe = probe("series lag\n? within 5");
 
@@ -93,7 +102,7 @@ class TranscriptFormatTest {
       delimiter = '|',
       value = {
         "sleep 5 | :2: expected $",
-        "$ a;? columns | :3: expected output, fields or match",
+        "$ a;? columns | :3: expected output, sorted, fields or match",
         "series up;? output | :3: expected $",
         "$ a;= exit 0;differs why;! exit 0 | :5: \"differs\" needs",
         "run README.md#no-such-section | :2: README.md#no-such-section has no commands",

@@ -15,17 +15,21 @@ final class TranscriptReader {
 
   private final Path file;
   private final List<String> lines;
+  private final Masks masks;
 
   /** The number of lines that have been read. */
   private int position;
 
-  private TranscriptReader(Path file, List<String> lines) {
+  private TranscriptReader(Path file, List<String> lines, Masks masks) {
+    this.masks = masks;
     this.file = file;
     this.lines = lines;
   }
 
   static Transcript read(Path file) throws IOException {
-    TranscriptReader reader = new TranscriptReader(file, Files.readAllLines(file));
+    TranscriptReader reader =
+        new TranscriptReader(
+            file, Files.readAllLines(file), Masks.read(file.resolveSibling("masks")));
     try {
       return reader.transcript();
     } catch (IllegalArgumentException | IOException e) {
@@ -88,13 +92,16 @@ final class TranscriptReader {
     for (Optional<String> option = next("?"); option.isPresent(); option = next("?")) {
       String[] parts = (option.get() + " ").split(" ", 2);
       String argument = parts[1].strip();
-      filters.add(
+      Filter filter =
           switch (parts[0]) {
             case "output" -> List::stream;
+            case "sorted" -> output -> output.stream().sorted();
             case "fields" -> Filter.fields(words(argument));
             case "match" -> Filter.matches(Pattern.compile(argument));
-            default -> throw new IllegalArgumentException("expected output, fields or match");
-          });
+            default ->
+                throw new IllegalArgumentException("expected output, sorted, fields or match");
+          };
+      filters.add(output -> filter.select(output.stream().map(masks::apply).toList()));
     }
     return filters;
   }
