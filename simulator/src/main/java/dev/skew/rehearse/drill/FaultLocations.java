@@ -2,8 +2,11 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.DrillPart.Clue;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,10 @@ final class FaultLocations {
   private static final String CLIENT = Topology.Role.CLIENT.label();
 
   private final Map<String, List<String>> nodesByKind = new TreeMap<>();
+
+  /** The workloads on shared nodes, by their own names and by those of their programs. */
+  private final Map<String, String> workloads = new TreeMap<>();
+
   private final List<Clue> hints;
 
   FaultLocations(Scenario scenario) {
@@ -27,6 +34,10 @@ final class FaultLocations {
       String name = node.id().name();
       nodesByKind.computeIfAbsent(kindOf(name), kind -> new ArrayList<>()).add(name);
     }
+    Names names = Names.of(scenario);
+    Placed.in(names).forEach(each -> workloads.put(each.program(), each.workload()));
+    Plugins.of(Placed.Host.class)
+        .forEach(host -> host.workloads(names).forEach(each -> workloads.put(each, each)));
   }
 
   /** The node name without its index: {@code etcd} for {@code etcd-3}. */
@@ -34,11 +45,14 @@ final class FaultLocations {
     return node.replaceFirst("-\\d+$", "");
   }
 
-  /** The node with this name, or all nodes of this kind; empty if neither exists. */
+  /** The node or workload with this name, or all nodes of this kind; empty if there is none. */
   List<String> resolve(String name) {
     List<String> kind = nodesByKind.get(name);
     if (kind != null) {
       return kind;
+    }
+    if (workloads.containsKey(name)) {
+      return List.of(workloads.get(name));
     }
     return all().contains(name) ? List.of(name) : List.of();
   }
@@ -63,6 +77,7 @@ final class FaultLocations {
   List<String> knownNames() {
     List<String> knownNames = new ArrayList<>(all());
     knownNames.addAll(nodesByKind.keySet());
+    knownNames.addAll(workloads.keySet());
     return knownNames;
   }
 }

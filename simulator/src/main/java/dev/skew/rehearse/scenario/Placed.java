@@ -16,12 +16,22 @@ public record Placed(String program, String namespace, String workload, int repl
   public interface Host extends Plugin {
     /** The programs that a scenario asks it to run, whether or not a system provides them. */
     List<Placed> programs(FaultScope scope);
+
+    /** The names of its workloads, in which a drill can locate a fault. */
+    default List<String> workloads(FaultScope scope) {
+      return programs(scope).stream().map(Placed::workload).distinct().toList();
+    }
   }
 
   /** A system whose servers can run there. */
   public interface Guest extends Plugin {
     /** The names of its programs in a scenario. */
     List<String> programs(FaultScope scope);
+
+    /** The names of the services and data stores that one of its programs calls. */
+    default List<String> dependencies(String program, FaultScope scope) {
+      return List.of();
+    }
   }
 
   /** The servers of all systems that have no machines of their own. */

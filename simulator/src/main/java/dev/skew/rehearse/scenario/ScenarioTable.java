@@ -113,7 +113,8 @@ final class ScenarioTable {
           "leader-transfer",
           "pause",
           "missed-scrape",
-          "traffic-swing");
+          "traffic-swing",
+          "scale-up");
   private static final Field<Scenario, Map<String, Double>> BASELINE =
       Field.of(
           "baseline",

@@ -4,16 +4,28 @@ import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.plugin.Plugin;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * A topology that an automatic plan can simulate, with its faults.
  *
  * @param job the scrape job that is characteristic of it, before any profile renames it
  * @param resource the scenario sections that define the cluster and its load
+ * @param otherJobs further jobs that only its topology has
  */
 public record PlannedSystem(
-    String label, Subject subject, String job, String resource, List<PlannedFault> faults)
+    String label,
+    Subject subject,
+    String job,
+    String resource,
+    List<PlannedFault> faults,
+    List<String> otherJobs)
     implements Comparable<PlannedSystem> {
+
+  public PlannedSystem(
+      String label, Subject subject, String job, String resource, List<PlannedFault> faults) {
+    this(label, subject, job, resource, faults, List.of());
+  }
 
   /** What its faults are about. */
   public enum Subject {
@@ -38,6 +50,11 @@ public record PlannedSystem(
         job.label(),
         "servers.yaml",
         List.of(faults));
+  }
+
+  /** All jobs that are characteristic of it. */
+  public List<String> jobs() {
+    return Stream.concat(Stream.of(job), otherJobs.stream()).toList();
   }
 
   @Override

@@ -14,7 +14,8 @@ public enum RoutineEvent implements Keyword {
   LEADER_TRANSFER(2),
   PAUSE(7),
   MISSED_SCRAPE(7),
-  TRAFFIC_SWING(14);
+  TRAFFIC_SWING(14),
+  SCALE_UP(7);
 
   private final double defaultPerWeek;
 

@@ -50,6 +50,7 @@ public final class RoutineScript {
       case PAUSE -> groups().forEach(this::pause);
       case MISSED_SCRAPE -> groups().forEach(group -> missedScrapes.add(anyOf(group)));
       case TRAFFIC_SWING -> swingTraffic();
+      case SCALE_UP -> groups().forEach(group -> system(group).scaleUp(this, group));
     }
   }
 

@@ -32,6 +32,9 @@ public interface TuningSupport extends Plugin {
 
   default void routineDeploy(RoutineScript script, List<Topology.Node> group) {}
 
+  /** Adds instances for a while, if the system can. */
+  default void scaleUp(RoutineScript script, List<Topology.Node> group) {}
+
   default void transferLeader(RoutineScript script, List<Topology.Node> group) {}
 
   /** The node selector of a short pause. */

@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.shell.VirtualHosts;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.kubernetes.api.Edits;
@@ -14,6 +15,7 @@ import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.Service;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
+import dev.skew.system.kubernetes.fault.ClusterRecoveryCheck;
 import dev.skew.system.kubernetes.node.ContainerExited;
 import dev.skew.world.fault.Cordons;
 import dev.skew.world.topology.NodeId;
@@ -22,8 +24,11 @@ import java.util.function.BiConsumer;
 
 /** What shared code sees of the Kubernetes cluster of one run. */
 final class KubernetesDeployment extends KubernetesCluster implements Cordons, VirtualHosts {
+  private final RecoveryCheck recovery;
+
   KubernetesDeployment(KubernetesSystem system, Cluster cluster) {
     super(system, cluster);
+    recovery = new ClusterRecoveryCheck(this, cluster);
   }
 
   @Override
@@ -36,10 +41,20 @@ final class KubernetesDeployment extends KubernetesCluster implements Cordons, V
   public HealthCheck health() {
     return new HealthCheck() {
       @Override
+      public boolean isHealthy(long atNanos) {
+        return recovery.problems(atNanos).isEmpty();
+      }
+
+      @Override
       public long estimatedBytes() {
         return KubernetesDeployment.this.estimatedBytes();
       }
     };
+  }
+
+  @Override
+  public RecoveryCheck recoveryCheck() {
+    return recovery;
   }
 
   @Override

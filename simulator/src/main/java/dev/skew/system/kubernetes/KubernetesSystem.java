@@ -9,16 +9,21 @@ import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Section;
+import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scene.NodeShape;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.system.kubernetes.api.Event;
+import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 import dev.skew.system.kubernetes.cluster.KubernetesTable;
 import dev.skew.system.kubernetes.fault.ActionEquivalents;
 import dev.skew.system.kubernetes.fault.KubeActions;
+import dev.skew.system.kubernetes.fault.KubeFaults;
 import dev.skew.system.kubernetes.metrics.ClusterFootprint;
 import dev.skew.system.kubernetes.metrics.ExampleSeries;
 import dev.skew.system.kubernetes.metrics.KubernetesTargets;
@@ -27,6 +32,7 @@ import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.spi.FaultType;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Kubernetes. Its machines are nodes, on which workloads run as pods. */
 public final class KubernetesSystem implements SimulatedSystem, Placed.Host, TargetSource {
@@ -101,13 +107,41 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   }
 
   @Override
+  public List<String> workloads(FaultScope scope) {
+    return scope.find(KubernetesSettings.class).stream()
+        .flatMap(each -> each.workloads().stream())
+        .map(ObjectKey::name)
+        .toList();
+  }
+
+  @Override
   public List<FaultType<?>> faults() {
-    return KubeActions.all();
+    return Stream.concat(KubeFaults.all().stream(), KubeActions.all().stream()).toList();
   }
 
   @Override
   public Optional<String> equivalentCommand(List<String> words) {
     return ActionEquivalents.of(words);
+  }
+
+  @Override
+  public List<PlannedSystem> plans() {
+    return List.of(KubernetesTuning.plan());
+  }
+
+  @Override
+  public long restart(RoutineScript script, RoutineScript.Restart step) {
+    return KubernetesTuning.maintain(script, step);
+  }
+
+  @Override
+  public void routineDeploy(RoutineScript script, List<Topology.Node> group) {
+    KubernetesTuning.rollOut(script);
+  }
+
+  @Override
+  public void scaleUp(RoutineScript script, List<Topology.Node> group) {
+    KubernetesTuning.scaleUp(script);
   }
 
   @Override

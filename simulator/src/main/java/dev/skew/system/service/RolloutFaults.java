@@ -125,7 +125,7 @@ final class RolloutFaults {
               .locatedAt(Release::service)
               .apply(RolloutFaults::release)
               .byApplication()
-              .drill(ServiceFaultClasses.RELEASE, FaultClass.VERSIONS)
+              .drill(FaultClass.RELEASE, FaultClass.VERSIONS)
               .drillBy(RolloutFaults::classifyRelease),
           change(
                   "configure",
@@ -227,8 +227,7 @@ final class RolloutFaults {
       return List.of();
     }
     if (!release.isUniform()) {
-      return concat(
-          List.of(ServiceFaultClasses.RELEASE, FaultClass.VERSIONS), release.flaws().symptoms());
+      return concat(List.of(FaultClass.RELEASE, FaultClass.VERSIONS), release.flaws().symptoms());
     }
     return concat(
         release.flaws().failShare() > 0
@@ -238,7 +237,7 @@ final class RolloutFaults {
                 FaultClass.VERSIONS,
                 FaultClass.RETRY_STORM,
                 FaultClass.OVERLOAD),
-        List.of(ServiceFaultClasses.RELEASE));
+        List.of(FaultClass.RELEASE));
   }
 
   private static List<FaultClass> classifySetting(Configure change) {

@@ -5,14 +5,6 @@ import java.util.List;
 
 /** The drill classes of the faults of an application. */
 final class ServiceFaultClasses {
-  static final FaultClass RELEASE =
-      new FaultClass(
-              181,
-              "bad-release",
-              "compare the start of the symptoms with the last rollouts (kubectl rollout history)",
-              List.of("ErrorBudgetBurn", "ServiceErrorBudgetBurn"),
-              "release")
-          .describedAs("a new version of a service has a defect");
   static final FaultClass SETTING =
       new FaultClass(
               182,

@@ -25,6 +25,8 @@ import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.service.EdgeName;
+import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.ServiceEvent;
 import dev.skew.world.version.Version;
 import java.util.ArrayList;
@@ -97,6 +99,16 @@ public final class ServiceSystem
     return scope.find(CallGraph.class).filter(ServiceTable.DEFAULT_GRAPH::equals).isPresent()
         ? List.of()
         : services(scope);
+  }
+
+  @Override
+  public List<String> dependencies(String program, FaultScope scope) {
+    return ServiceScope.of(scope).stream()
+        .flatMap(services -> services.graph().edges().stream())
+        .map(EdgeSettings::name)
+        .filter(edge -> edge.from().equals(program))
+        .map(EdgeName::to)
+        .toList();
   }
 
   @Override

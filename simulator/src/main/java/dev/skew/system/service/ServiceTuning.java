@@ -1,12 +1,8 @@
 package dev.skew.system.service;
 
-import static dev.skew.rehearse.tune.PlannedFault.repeated;
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
-import static dev.skew.world.fault.NodeFault.CrashKind.KILL;
-import static dev.skew.world.fault.NodeFault.DiskTrouble.FULL;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
-import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.RoutineScript;
@@ -15,11 +11,8 @@ import dev.skew.world.application.Kind;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.NetworkFault.Partition;
 import dev.skew.world.fault.NodeFault.Crash;
-import dev.skew.world.fault.NodeFault.Disk;
-import dev.skew.world.fault.NodeFault.Pause;
 import dev.skew.world.fault.ServiceFault.Fail;
 import dev.skew.world.fault.ServiceFault.Slow;
-import dev.skew.world.host.HostFault.MemoryLeak;
 import java.time.Duration;
 import java.util.List;
 
@@ -56,46 +49,7 @@ interface ServiceTuning extends TuningSupport {
                 "service-partition",
                 "one backend replica is unreachable",
                 chaos(Partition.class).on("database-0"))),
-        kubernetesPlan(),
         ApplicationPlan.create());
-  }
-
-  /** For rules that read kube-state-metrics. */
-  private static PlannedSystem kubernetesPlan() {
-    return new PlannedSystem(
-        "kubernetes",
-        PlannedSystem.Subject.SERVERS,
-        ScrapeJob.KUBE_STATE.label(),
-        "/dev/skew/system/service/kubernetes-plan.yaml",
-        List.of(
-            sustained(
-                "pod-crash-loop",
-                "a pod runs out of memory again after each restart",
-                chaos(MemoryLeak.class)
-                    .with("process", "server")
-                    .with("rate", "1GiB/s")
-                    .on("api-gw-0")),
-            sustained(
-                "pod-not-ready",
-                "a pod of a stateful set is frozen",
-                chaos(new Pause()).on("store-0")),
-            sustained(
-                "deployment-down",
-                "all pods of a deployment are down",
-                chaos(new Crash(KILL)).on("api-gw-0,api-gw-1,api-gw-2")),
-            sustained(
-                "node-not-ready",
-                "the node of a deployment's pod is down",
-                chaos(Crash.class).on("api-gw-0")),
-            sustained(
-                "node-disk-pressure",
-                "the disk of a node is full",
-                chaos(new Disk(FULL, Duration.ZERO)).on("store-0")),
-            repeated(
-                "node-flapping",
-                "a node is down for 90s every 4m",
-                chaos(Crash.class).on("api-gw-0").with("duration", "90s"),
-                "4m")));
   }
 
   @Override

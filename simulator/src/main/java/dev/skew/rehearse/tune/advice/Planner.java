@@ -75,15 +75,18 @@ final class Planner {
     SelectorCoverage everything =
         new SelectorCoverage(ruleSet.groups(), allSeries, scrapeMillisByJob);
     SelectorCoverage planned =
-        coverage(ruleSet, Plans.ALL.stream().map(PlannedSystem::job).distinct().toList());
+        coverage(
+            ruleSet, Plans.ALL.stream().flatMap(each -> each.jobs().stream()).distinct().toList());
     Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();
     for (PlannedSystem system : Plans.ALL) {
-      String servers = system.subject() == Subject.SERVERS ? system.job() : "service";
+      List<String> jobs =
+          new ArrayList<>(system.subject() == Subject.SERVERS ? system.jobs() : List.of("service"));
+      jobs.addAll(List.of("node", "client"));
       bySystem.put(
           system,
           system.equals(APPLICATION)
               ? new SelectorCoverage(ruleSet.groups(), applicationSeries, scrapeMillisByJob)
-              : coverage(ruleSet, List.of(servers, "node", "client")));
+              : coverage(ruleSet, jobs));
     }
     List<String> names = ruleSet.names();
     for (int i = 0; i < names.size(); i++) {
@@ -142,7 +145,8 @@ final class Planner {
     List<LabelMatcher> matchers = selector.allMatchers();
     Set<PlannedSystem> systems = new TreeSet<>();
     for (PlannedSystem system : Plans.ALL) {
-      if (series(system.job()).stream()
+      if (system.jobs().stream()
+          .flatMap(job -> series(job).stream())
           .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
         systems.add(system);
       }

@@ -5,6 +5,7 @@ import dev.skew.system.kubernetes.api.ApiObject;
 import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.Namespace;
+import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.Pod;
 import dev.skew.system.kubernetes.api.Scalable;
@@ -52,6 +53,19 @@ public record KubernetesSettings(
         .map(Image::spec)
         .findFirst()
         .orElse(ImageSpec.DEFAULT);
+  }
+
+  /** Puts a key that names no namespace into that of the scenario. */
+  public ObjectKey resolve(ObjectKey key) {
+    return key.namespace().isEmpty() ? new ObjectKey(key.kind(), namespace, key.name()) : key;
+  }
+
+  /** The deployments, stateful sets and cron jobs. */
+  public List<ObjectKey> workloads() {
+    return objects.stream()
+        .map(Manifest::key)
+        .filter(key -> isServer(key.kind()) || key.kind() == ObjectKind.CRON_JOB)
+        .toList();
   }
 
   /** The containers of all workloads and pods. */

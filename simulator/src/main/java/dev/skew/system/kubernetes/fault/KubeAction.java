@@ -45,17 +45,14 @@ public sealed interface KubeAction extends Fault {
   }
 
   default ObjectKey key(KubernetesSettings settings) {
-    ObjectKey given = object();
-    return given.namespace().isEmpty()
-        ? new ObjectKey(given.kind(), settings.namespace(), given.name())
-        : given;
+    return settings.resolve(object());
   }
 
   default ApiObject<?> target(KubernetesCluster cluster) {
     return cluster.api().get(key(cluster.settings()));
   }
 
-  private static void requireKind(ObjectKey object, ObjectKind... kinds) {
+  static void requireKind(ObjectKey object, ObjectKind... kinds) {
     if (!List.of(kinds).contains(object.kind())) {
       throw new IllegalArgumentException(
           "expected a %s, got %s"

@@ -45,7 +45,7 @@ public final class KubeActions {
   private static final List<ObjectKind> GENERATED =
       List.of(ObjectKind.POD, ObjectKind.REPLICA_SET, ObjectKind.JOB, ObjectKind.CLAIM);
 
-  private static final Flag<ObjectKey> OBJECT =
+  static final Flag<ObjectKey> OBJECT =
       new Flag<>(
           "object",
           "KIND/NAME",
@@ -53,7 +53,7 @@ public final class KubeActions {
           ObjectKey::toString,
           null,
           "the object, such as deployment/web");
-  private static final Flag<String> NAMESPACE =
+  static final Flag<String> NAMESPACE =
       new Flag<>(
           "namespace",
           "NAME",
@@ -284,7 +284,7 @@ public final class KubeActions {
     return new ObjectKey(kind, "", name(parts[1]));
   }
 
-  private static ObjectKey object(Arguments args) {
+  static ObjectKey object(Arguments args) {
     return new ObjectKey(args.get(OBJECT).kind(), args.get(NAMESPACE), args.get(OBJECT).name());
   }
 

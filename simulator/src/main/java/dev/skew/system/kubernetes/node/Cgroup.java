@@ -30,6 +30,7 @@ public final class Cgroup implements Processor {
   private double cpuSeconds;
   private long periods;
   private long throttledPeriods;
+  private double recentlyThrottled;
 
   /**
    * @param limit in thousandths of a CPU; 0 for none
@@ -98,7 +99,9 @@ public final class Cgroup implements Processor {
       seconds +=
           Math.max(workCores, Math.min(allowedCores, baseCores + workCores)) / PERIODS_PER_SECOND;
       periods += baseCores + workCores > 0 ? 1 : 0;
-      throttledPeriods += isLimited && (taken[slot] >= budget || baseCores > limitCores) ? 1 : 0;
+      int throttled = isLimited && (taken[slot] >= budget || baseCores > limitCores) ? 1 : 0;
+      throttledPeriods += throttled;
+      recentlyThrottled += (throttled - recentlyThrottled) / (5 * PERIODS_PER_SECOND);
       pendingNanos -= taken[slot] * 1_000L;
       taken[slot] = 0;
     }
@@ -135,6 +138,11 @@ public final class Cgroup implements Processor {
   /** The periods in which it ran. The kernel counts them only if it has a limit. */
   public long periods() {
     return periods;
+  }
+
+  /** The fraction of periods in which it was throttled, as a moving average over five seconds. */
+  public double recentlyThrottled() {
+    return recentlyThrottled;
   }
 
   public long throttledPeriods() {

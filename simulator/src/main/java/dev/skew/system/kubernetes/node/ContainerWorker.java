@@ -65,6 +65,13 @@ public final class ContainerWorker {
         isStarted && (readiness == null || readiness.isPassing()));
   }
 
+  /** Whether it has failed its latest readiness or liveness check although it was listening. */
+  public boolean isFailingProbe() {
+    return process != null
+        && ((readiness != null && readiness.isFailing())
+            || (liveness != null && liveness.isFailing()));
+  }
+
   boolean hasRun() {
     return process != null || last != null;
   }
@@ -150,7 +157,7 @@ public final class ContainerWorker {
       return;
     }
     try {
-      start(image, Environment.of(spec, pod.pod(), pod.services().store()));
+      start(image, Environment.of(spec, pod.pod().key(), pod.services().store()));
     } catch (IllegalArgumentException e) {
       state =
           new ContainerStatus.Waiting("CreateContainerConfigError", String.valueOf(e.getMessage()));

@@ -2,20 +2,23 @@ package dev.skew.system.kubernetes.node;
 
 import dev.skew.system.kubernetes.api.ConfigData;
 import dev.skew.system.kubernetes.api.Container;
+import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectStore;
-import dev.skew.system.kubernetes.api.Pod;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** Resolves the environment variables of a container when it starts. */
-final class Environment {
+public final class Environment {
   private Environment() {}
 
   /**
+   * The variables with their current values.
+   *
+   * @param pod the pod, or another object of its namespace
    * @throws IllegalArgumentException if a source or a key is missing
    */
-  static Map<String, String> of(Container container, Pod pod, ObjectStore store) {
+  public static Map<String, String> of(Container container, ObjectKey pod, ObjectStore store) {
     Map<String, String> values = new TreeMap<>();
     for (Container.Variable variable : container.variables()) {
       Container.Reference source = variable.source().orElse(null);
@@ -24,7 +27,7 @@ final class Environment {
         continue;
       }
       Optional<ConfigData> data =
-          store.find(ConfigData.class, pod.key().sibling(source.kind(), source.name()));
+          store.find(ConfigData.class, pod.sibling(source.kind(), source.name()));
       if (data.isEmpty() && !source.isOptional()) {
         throw new IllegalArgumentException(notFound(source));
       }

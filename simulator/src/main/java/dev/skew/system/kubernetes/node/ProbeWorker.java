@@ -16,6 +16,7 @@ final class ProbeWorker {
   private int streak;
   private boolean isPassing;
   private boolean hasFailed;
+  private boolean isFailing;
 
   /** A request, and its status if that arrived in time. */
   private static final class Attempt {
@@ -47,6 +48,11 @@ final class ProbeWorker {
   /** Whether it has ever reached its failure threshold. */
   boolean hasFailed() {
     return hasFailed;
+  }
+
+  /** Whether its latest attempt has failed although the process was listening. */
+  boolean isFailing() {
+    return isFailing;
   }
 
   void onSecond() {
@@ -102,6 +108,7 @@ final class ProbeWorker {
     boolean passed = failure.isEmpty();
     streak = passed == lastPassed ? streak + 1 : 1;
     lastPassed = passed;
+    isFailing = !passed && process.isListening();
     if (!passed) {
       pod.warn("Unhealthy", kind + " probe failed: " + failure);
     }

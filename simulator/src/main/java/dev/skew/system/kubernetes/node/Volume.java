@@ -14,8 +14,6 @@ public final class Volume {
   private final Claim claim;
   private long usedBytes = EMPTY_BYTES;
   private double usedInodes = EMPTY_INODES;
-  private long extraBytes;
-  private double extraFiles;
 
   Volume(Claim claim) {
     this.claim = claim;
@@ -47,14 +45,8 @@ public final class Volume {
     usedInodes = Math.max(EMPTY_INODES, Math.min((double) inodes(), usedInodes + files));
   }
 
-  /** Changes what its program writes per second in addition to the usual amount. */
-  public void addGrowth(long bytes, double files) {
-    extraBytes += bytes;
-    extraFiles += files;
-  }
-
   /** Adds one second of a program's writes. */
   void write(ImageSpec image) {
-    add(image.writtenBytes() + extraBytes, image.createdFiles() + extraFiles);
+    add(image.writtenBytes(), image.createdFiles());
   }
 }

@@ -183,6 +183,14 @@ public record FaultClass(
               "storm",
               "retries")
           .describedAs("retries amplify the load");
+  public static final FaultClass RELEASE =
+      new FaultClass(
+              181,
+              "bad-release",
+              "compare the start of the symptoms with the last rollouts (kubectl rollout history)",
+              List.of("ErrorBudgetBurn", "ServiceErrorBudgetBurn"),
+              "release")
+          .describedAs("a new version of a service has a defect");
   public static final FaultClass DNS =
       new FaultClass(
               190,

@@ -36,6 +36,8 @@ class TuningPlanTest {
         "absent(mysql_up); mysql",
         "vector(1); ''",
         "kube_pod_info > 0; kubernetes",
+        "container_memory_working_set_bytes > 0; kubernetes",
+        "kubelet_volume_stats_used_bytes > 0; kubernetes",
         "probe_success == 0; application",
         "queue_messages > 1000; application",
         "rate(http_client_request_duration_seconds_count{error_type=\"429\"}[1m]) > 0; application",

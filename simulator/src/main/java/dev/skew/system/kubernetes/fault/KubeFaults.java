@@ -1,0 +1,247 @@
+package dev.skew.system.kubernetes.fault;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.scenario.Placed;
+import dev.skew.system.kubernetes.api.ApiObject;
+import dev.skew.system.kubernetes.api.Container;
+import dev.skew.system.kubernetes.api.ObjectKey;
+import dev.skew.system.kubernetes.api.ObjectKind;
+import dev.skew.system.kubernetes.api.Quantity;
+import dev.skew.system.kubernetes.api.StatefulSet;
+import dev.skew.system.kubernetes.api.Templated;
+import dev.skew.system.kubernetes.cluster.KubernetesSettings;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.fault.spi.SearchEntry;
+import dev.skew.world.fault.spi.Verb;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The faults of workloads, and the maintenance of nodes. */
+public final class KubeFaults {
+  /** A fault of one workload. */
+  interface OnWorkload extends Fault {
+    /** Its namespace is empty for that of the scenario. */
+    ObjectKey object();
+
+    default ObjectKey key(KubernetesSettings settings) {
+      return settings.resolve(object());
+    }
+  }
+
+  /**
+   * A mistake in the manifests of a workload.
+   *
+   * @param amount a quantity; empty for the default of the mistake
+   */
+  public record Break(ObjectKey object, Mistake mistake, String amount) implements OnWorkload {
+    public Break {
+      KubeAction.requireKind(object, mistake.scope().kinds().toArray(ObjectKind[]::new));
+      if (!amount.isEmpty() && mistake.unit() == Mistake.Unit.NONE) {
+        throw new IllegalArgumentException(mistake.label() + " takes no --amount; remove it");
+      }
+      if (!amount.isEmpty() && mistake.unit().parse(amount) == 0) {
+        throw new IllegalArgumentException("--amount must be positive, got " + amount);
+      }
+    }
+
+    long amountOr(long fallback) {
+      return amount.isEmpty() ? fallback : mistake.unit().parse(amount);
+    }
+
+    List<FaultClass> classes() {
+      Stream<FaultClass> more =
+          object.kind() == ObjectKind.CRON_JOB ? Stream.of(KubeFaultClasses.JOB) : Stream.empty();
+      return Stream.concat(mistake.classes().stream(), more).distinct().toList();
+    }
+  }
+
+  /**
+   * Data that piles up in a volume.
+   *
+   * @param to the fraction of the volume's bytes or inodes that it ends with
+   */
+  public record Fill(ObjectKey object, boolean inodes, double to, Duration over)
+      implements OnWorkload {
+    public Fill {
+      KubeAction.requireKind(object, Mistake.Scope.SERVERS.kinds().toArray(ObjectKind[]::new));
+      if (to == 0) {
+        throw new IllegalArgumentException("--to must be positive");
+      }
+      if (over.toSeconds() < 1) {
+        throw new IllegalArgumentException("--over must be at least 1s");
+      }
+    }
+  }
+
+  public record Drain() implements Fault {
+    @Override
+    public boolean isRemedy() {
+      return true;
+    }
+  }
+
+  private static final Flag<Mistake> MISTAKE =
+      Flag.choice("with", Mistake.values(), null, "the mistake");
+  private static final Flag<String> AMOUNT =
+      new Flag<>(
+          "amount",
+          "QUANTITY",
+          KubeFaults::quantity,
+          text -> text,
+          "",
+          "the new limit or request, the leak per second, or the extra CPU, such as 64Mi or 500m");
+  private static final Flag<Boolean> INODES =
+      Flag.toggle("inodes", "use up its inodes instead of its bytes");
+  private static final Flag<Double> TO = Flag.probability("to", 1.0, "how full it gets");
+  private static final Flag<Duration> OVER =
+      Flag.duration("over", Duration.ofMinutes(5), "time until it is that full");
+
+  private KubeFaults() {}
+
+  public static List<FaultType<?>> all() {
+    return List.of(mistake(), fill(), drain());
+  }
+
+  private static FaultType<Break> mistake() {
+    return on("break", Break.class)
+        .with(MISTAKE, Break::mistake)
+        .with(AMOUNT, Break::amount)
+        .make(
+            "make a mistake in the manifests of a workload",
+            args -> new Break(KubeActions.object(args), args.get(MISTAKE), args.get(AMOUNT)))
+        .validate(
+            (fault, scope) ->
+                validate(fault, scope, workload -> lacks(fault.mistake(), workload, scope)))
+        .refuse(Breakage::refusal)
+        .apply(Breakage::start)
+        .locatedAt(fault -> fault.object().name())
+        .drill(
+            Stream.of(Mistake.values())
+                .flatMap(each -> each.classes().stream())
+                .distinct()
+                .toArray(FaultClass[]::new))
+        .drillBy(Break::classes)
+        .search(
+            search("crashing image", Mistake.CRASHING_IMAGE),
+            search("wrong liveness probe", Mistake.LIVENESS_PROBE),
+            search("low memory limit", Mistake.MEMORY_LIMIT),
+            search("low CPU limit", Mistake.CPU_LIMIT));
+  }
+
+  private static FaultType<Fill> fill() {
+    return on("fill", Fill.class)
+        .with(INODES, Fill::inodes)
+        .with(TO, Fill::to)
+        .with(OVER, Fill::over)
+        .make(
+            "fill the volume of a workload's first pod",
+            args ->
+                new Fill(KubeActions.object(args), args.get(INODES), args.get(TO), args.get(OVER)))
+        .validate((fault, scope) -> validate(fault, scope, KubeFaults::lacksVolume))
+        .refuse(VolumeFilling::refusal)
+        .apply(VolumeFilling::start)
+        .locatedAt(fault -> fault.object().name())
+        .drill(KubeFaultClasses.VOLUME, FaultClass.DISK);
+  }
+
+  private static FaultType<Drain> drain() {
+    return FaultType.of("kube", "drain", Drain.class)
+        .make(
+            "cordon nodes and evict their pods, within their disruption budgets",
+            args -> new Drain())
+        .select((fault, nodes, choices) -> choices.ofRole(KubernetesSettings.ROLE, nodes))
+        .apply(NodeDrain::start)
+        .search(SearchEntry.onEachNode("drain", KubernetesSettings.ROLE, ""));
+  }
+
+  private static <F extends OnWorkload> Verb.Builder<F> on(String name, Class<F> type) {
+    return FaultType.of("kube", name, type)
+        .withoutNodes()
+        .with(KubeActions.OBJECT, OnWorkload::object)
+        .with(KubeActions.NAMESPACE, fault -> fault.object().namespace());
+  }
+
+  private static String quantity(String text) {
+    Quantity.parseUnits(text);
+    return text;
+  }
+
+  private static SearchEntry search(String name, Mistake mistake) {
+    return SearchEntry.at(name, "--object", KubeFaults::servers, "")
+        .withFlags("--with " + mistake.label());
+  }
+
+  /** The deployments and stateful sets in the namespace of the scenario. */
+  private static List<String> servers(FaultScope scope) {
+    return scope.find(KubernetesSettings.class).stream()
+        .flatMap(
+            settings ->
+                settings.workloads().stream()
+                    .filter(key -> key.namespace().equals(settings.namespace())))
+        .filter(key -> key.kind() != ObjectKind.CRON_JOB)
+        .map(ObjectKey::toString)
+        .toList();
+  }
+
+  /** Finds the workload among those of the scenario, and checks its manifest. */
+  private static Optional<Reason> validate(
+      OnWorkload fault, FaultScope scope, Function<ApiObject<?>, Optional<Reason>> check) {
+    if (scope.isTopologyValid() && scope.withRole(KubernetesSettings.ROLE).isEmpty()) {
+      return Optional.of(Refusal.NO_NODES_OF_ROLE.with(KubernetesSettings.ROLE));
+    }
+    KubernetesSettings settings = scope.find(KubernetesSettings.class).orElse(null);
+    if (settings == null) {
+      return Optional.empty();
+    }
+    ObjectKey key = fault.key(settings);
+    List<ObjectKey> all = settings.workloads();
+    List<String> near =
+        all.stream()
+            .filter(each -> each.namespace().equals(key.namespace()))
+            .map(ObjectKey::toString)
+            .toList();
+    List<String> namespaces = all.stream().map(ObjectKey::namespace).distinct().toList();
+    return Refusal.ifUnknown("namespace", fault.object().namespace(), namespaces)
+        .or(
+            () ->
+                near.isEmpty()
+                    ? Optional.of(KubeRefusal.KUBE_NO_WORKLOADS.with(key.namespace()))
+                    : Optional.empty())
+        .or(() -> Refusal.ifUnknown("workload", key.toString(), near))
+        .or(
+            () ->
+                settings.objects().stream()
+                    .filter(each -> each.key().equals(key))
+                    .findFirst()
+                    .flatMap(each -> check.apply(each.preview())));
+  }
+
+  /** What a mistake needs and a workload does not have. */
+  private static Optional<Reason> lacks(Mistake mistake, ApiObject<?> workload, FaultScope scope) {
+    Container container = ((Templated) workload).template().spec().containers().get(0);
+    if (mistake != Mistake.STALE_SECRET) {
+      return Optional.empty();
+    }
+    if (SecretRotation.secretVariables(container).isEmpty()) {
+      return Optional.of(KubeRefusal.KUBE_NO_SECRET.with(workload));
+    }
+    return Placed.areKnown(scope) && SecretRotation.issuer(container.program(), scope).isEmpty()
+        ? Optional.of(KubeRefusal.KUBE_NO_DEPENDENCY.with(workload))
+        : Optional.empty();
+  }
+
+  private static Optional<Reason> lacksVolume(ApiObject<?> workload) {
+    boolean hasClaim =
+        !((Templated) workload).template().spec().claims().isEmpty()
+            || (workload instanceof StatefulSet set && !set.spec().claims().isEmpty());
+    return hasClaim ? Optional.empty() : Optional.of(KubeRefusal.KUBE_NO_VOLUME.with(workload));
+  }
+}
