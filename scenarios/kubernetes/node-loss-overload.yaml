@@ -3,8 +3,8 @@ teaches: "pods that fit by their requests can still overload the nodes that rema
 description: >
   Three nodes with two CPUs each are 75% busy. One loses power. Its pods get traffic for another
   minute and are replaced after five more, but the two other nodes cannot do the work of three.
-  Requests queue and time out. No pod moves back when the node returns, until a rollout spreads them.
-duration: 13m
+  Requests queue and time out. No pod moves back when the node returns; only new pods use it.
+duration: 14m
 
 topology:
   nodes:
@@ -35,10 +35,10 @@ workloads:
 
 timeline:
   - { at: 1m, fault: chaos node crash --nodes kubernetes-0 --duration 9m }
-  - { at: 11m, fault: chaos service release --service web --version v2.1.1 }
+  - { at: 11m, fault: chaos kube scale --object deployment/web --replicas 9 }
 
 expect:
   - { measure: request-success, comparator: at-least, value: 100%, end: 1m }
   - { measure: request-success, comparator: at-most, value: 85%, start: 3m, end: 6m, comment: all endpoints are alive }
   - { measure: request-success, comparator: at-most, value: 85%, start: 8m, end: 11m, comment: six pods are ready again }
-  - { measure: request-success, comparator: at-least, value: 99%, start: 12m }
+  - { measure: request-success, comparator: at-least, value: 99%, start: 13m }
