@@ -74,6 +74,7 @@ public final class ActionEquivalents {
                           .with("object", options.getOrDefault("--from", "cronjob/NAME")),
                       "namespace")
                   .with("job", name(2));
+          case "drain" -> ChaosLine.chaos(KubeFaults.Drain.class).on(name(1));
           case "cordon" -> ChaosLine.chaos(Mitigation.Cordon.class).on(name(1));
           case "uncordon" -> ChaosLine.chaos(Mitigation.Uncordon.class).on(name(1));
           default ->

@@ -51,6 +51,7 @@ class KubeActionsTest {
           kubectl -n shop scale deploy web --replicas=3 | use chaos kube scale --object deployment/web --namespace shop --replicas 3
           kubectl create job now --from cronjob/report | use chaos kube trigger --object cronjob/report --job now
           kubectl delete pod/web-0 --force | use chaos kube delete --object pod/web-0 --grace-period 0
+          kubectl drain kubernetes-0 --ignore-daemonsets | use chaos kube drain --nodes kubernetes-0
           kubectl apply -f web.yaml | use chaos kube apply --manifest JSON
           """)
   void anInvalidCommandIsRejectedWithTheScenario(String line, String message) {
