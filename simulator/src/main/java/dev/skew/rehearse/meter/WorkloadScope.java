@@ -8,6 +8,7 @@ import dev.skew.world.workload.History;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -19,12 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkloadScope {
 
-  public static final WorkloadScope ALL = new WorkloadScope(null);
+  public static final WorkloadScope ALL = new WorkloadScope(null, Integer.MAX_VALUE);
 
   private final @Nullable Set<NodeId> clients; // never iterated
 
-  private WorkloadScope(@Nullable Set<NodeId> clients) {
+  /** Placed servers have higher indexes than this. */
+  private final int lastExcludedIndex;
+
+  private WorkloadScope(@Nullable Set<NodeId> clients, int lastExcludedIndex) {
     this.clients = clients;
+    this.lastExcludedIndex = lastExcludedIndex;
   }
 
   public static WorkloadScope of(Scenario scenario, @Nullable String workload) {
@@ -35,15 +40,20 @@ public final class WorkloadScope {
         scenario.topology().withRole(Topology.CLIENT).stream()
             .map(node -> clientId(workload, node.id()));
     // A server's operations do not identify their workload, so they count for each possible one.
-    Stream<NodeId> servers =
-        scenario.workload(workload).stream()
-            .flatMap(each -> StoreUse.behind(each, scenario).stream())
-            .map(StoreUse::client);
-    return new WorkloadScope(Stream.concat(own, servers).collect(Collectors.toSet()));
+    List<StoreUse> uses =
+        scenario.workload(workload).map(each -> StoreUse.behind(each, scenario)).orElse(List.of());
+    Topology topology = scenario.topology();
+    return new WorkloadScope(
+        Stream.concat(own, uses.stream().map(StoreUse::client)).collect(Collectors.toSet()),
+        uses.stream().anyMatch(use -> use.isPlaced(topology))
+            ? topology.nodes().size()
+            : Integer.MAX_VALUE);
   }
 
   public boolean includes(Invocation invocation) {
-    return clients == null || clients.contains(invocation.client());
+    return clients == null
+        || clients.contains(invocation.client())
+        || invocation.client().index() > lastExcludedIndex;
   }
 
   /** Starts to track the service requests in scope, by the ID that service events carry. */

@@ -3,6 +3,7 @@ package dev.skew.rehearse.scenario;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.plugin.Plugin;
 import dev.skew.world.plugin.Plugins;
+import dev.skew.world.topology.NodeId;
 import java.util.List;
 
 /**
@@ -64,10 +65,16 @@ public record Placed(String program, String namespace, String workload, int repl
             .allMatch(each -> scope.find(each.defaults().getClass()).isPresent());
   }
 
-  /** Whether a topology has machines on which programs can be placed. */
-  public static boolean hasHosts(Topology topology) {
+  /** The machines on which programs can be placed. */
+  public static List<NodeId> hosts(Topology topology) {
     return Plugins.of(Host.class).stream()
-        .anyMatch(each -> !topology.withRole(each.name()).isEmpty());
+        .flatMap(each -> topology.withRole(each.name()).stream())
+        .map(Topology.Node::id)
+        .toList();
+  }
+
+  public static boolean hasHosts(Topology topology) {
+    return !hosts(topology).isEmpty();
   }
 
   /** Whether a system has servers, on machines of its own or on others. */

@@ -3,12 +3,13 @@ package dev.skew.rehearse.scenario;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A server's use of a data store as a client.
  *
- * @param client the server's node
+ * @param client the server's node, or a stand-in beyond the topology for a {@link Placed} program
  * @param store the role of the store's nodes, whose system has a {@link WorkloadTarget}
  * @param keyPrefix the start of all keys that it uses. A slash keeps them apart from the keys of
  *     workloads.
@@ -54,6 +55,21 @@ public record StoreUse(NodeId client, String store, String keyPrefix) {
         .filter(Workload::isSampled)
         .flatMap(each -> behind(each, scenario).stream())
         .map(StoreUse::store)
+        .distinct()
+        .toList();
+  }
+
+  /** Whether the client stands for instances that come and go. */
+  public boolean isPlaced(Topology topology) {
+    return client.index() >= topology.nodes().size();
+  }
+
+  /** The machines from which servers can use a store. */
+  public static List<NodeId> machines(String store, Scenario scenario) {
+    Topology topology = scenario.topology();
+    return of(store, scenario).stream()
+        .flatMap(
+            use -> use.isPlaced(topology) ? Placed.hosts(topology).stream() : Stream.of(use.client))
         .distinct()
         .toList();
   }

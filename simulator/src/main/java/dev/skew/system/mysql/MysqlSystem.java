@@ -164,8 +164,7 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
 
   @Override
   public List<Labels> failureSeries(Scenario scenario, String node) {
-    List<NodeId> users =
-        StoreUse.of(ServerConfig.ROLE, scenario).stream().map(StoreUse::client).toList();
+    List<NodeId> users = StoreUse.machines(ServerConfig.ROLE, scenario);
     List<String> peers =
         scenario.topology().nodes().stream()
             .filter(

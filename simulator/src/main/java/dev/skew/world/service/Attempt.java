@@ -107,6 +107,7 @@ final class Attempt {
         nanos,
         () -> {
           if (dependency.attempts.containsKey(id)) {
+            dependency.counters().add(Counter.REPLIES, result.isResponse() ? pending() : 0);
             fail(result, detail);
           }
         });

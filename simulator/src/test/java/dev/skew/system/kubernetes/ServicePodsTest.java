@@ -4,6 +4,7 @@ import static dev.skew.system.kubernetes.PodsRun.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.system.kubernetes.api.Edits;
 import dev.skew.system.kubernetes.api.Manifest;
@@ -13,6 +14,7 @@ import dev.skew.system.kubernetes.node.Credentials;
 import dev.skew.world.service.ServiceEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +49,16 @@ class ServicePodsTest {
             "images: [{ name: web, %s }]\nobjects: [%s]"
                 .formatted(image, deployment("web", 2, container)))
         .advanceTo(5);
+  }
+
+  @Test
+  void everyRecoveryCheckAcceptsAHealthyCluster() {
+    try (PodsRun run = web(PROBED)) {
+      assertThat(Stream.of("mysql", "service", "kubernetes"))
+          .flatMap(
+              role -> run.cluster().deployment(role).recoveryCheck().problems(5 * SimTime.SECOND))
+          .isEmpty();
+    }
   }
 
   @Test

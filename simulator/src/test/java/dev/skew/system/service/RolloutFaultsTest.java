@@ -64,6 +64,20 @@ class RolloutFaultsTest {
   }
 
   @Test
+  void aRejectedLoginCountsAsAResponse() {
+    try (SmallShop shop =
+        new SmallShop(
+            "configure --service orders --set KEY=old --wrong credential --dependency mysql")) {
+      shop.run("sleep 40");
+
+      assertThat(
+              shop.value(
+                  "rate(messages_received_total{service=\"orders\",destination=\"mysql\"}[30s]) / rate(messages_sent_total[30s])"))
+          .isBetween(0.95, 1.05);
+    }
+  }
+
+  @Test
   void aVariableCanReturnOnlyToAnEarlierValue() {
     try (SmallShop shop =
         new SmallShop(

@@ -47,8 +47,7 @@ final class MysqlRecoveryCheck implements RecoveryCheck {
   MysqlRecoveryCheck(ReplicationObservation servers, Cluster cluster) {
     this.servers = servers;
     this.cluster = cluster;
-    List<NodeId> users =
-        StoreUse.of(ServerConfig.ROLE, cluster.scenario()).stream().map(StoreUse::client).toList();
+    List<NodeId> users = StoreUse.machines(ServerConfig.ROLE, cluster.scenario());
     boolean hasWorkload =
         cluster.scenario().workloads().stream()
             .anyMatch(
