@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes;
 
+import static dev.skew.rehearse.tune.PlannedFault.once;
 import static dev.skew.rehearse.tune.PlannedFault.repeated;
 import static dev.skew.rehearse.tune.PlannedFault.sustained;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
@@ -12,6 +13,7 @@ import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.Scalable;
+import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 import dev.skew.system.kubernetes.fault.KubeAction;
 import dev.skew.system.kubernetes.fault.KubeFaults.Break;
@@ -51,8 +53,8 @@ final class KubernetesTuning {
     return List.of(
         sustained(
             "pod-crash-loop",
-            "a pod runs out of memory 48s after each restart",
-            chaos(new Break(WORKER, Mistake.LEAKING_IMAGE, "2750Ki"))),
+            "the pods of a deployment run out of memory 48s after each start",
+            chaos(new Break(GATEWAY, Mistake.LEAKING_IMAGE, "2750Ki"))),
         mistake(
             "pod-not-ready",
             "a pod of a stateful set fails its readiness probe",
@@ -97,9 +99,16 @@ final class KubernetesTuning {
   }
 
   private static List<PlannedFault> workloadFaults() {
+    Object unguarded =
+        Trees.nest(List.of("spec", "strategy", "rollingUpdate", "maxUnavailable"), "100%");
     return List.of(
-        mistake(
-            "deployment-down", "all pods of a deployment are down", WORKER, Mistake.WRONG_IMAGE),
+        once(
+            "deployment-down",
+            "all pods of a deployment are down",
+            chaos(new Break(GATEWAY, Mistake.WRONG_IMAGE, ""))
+                .then(
+                    chaos(
+                        new KubeAction.Patch(GATEWAY, KubeAction.PatchType.STRATEGIC, unguarded)))),
         mistake("deployment-deleted", "a deployment is deleted", WORKER, Mistake.DELETION),
         mistake("deployment-over-quota", "a quota stops a rollout", GATEWAY, Mistake.QUOTA),
         mistake(

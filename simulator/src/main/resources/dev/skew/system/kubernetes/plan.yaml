@@ -27,7 +27,7 @@ kubernetes:
     - kind: Deployment
       metadata: { name: svc-order }
       spec: { replicas: 2, template: &pod { spec: { containers: [{ resources: *resources, readinessProbe: *probe }] } } }
-    - { kind: Deployment, metadata: { name: worker }, spec: { strategy: { type: Recreate }, template: *pod } }
+    - { kind: Deployment, metadata: { name: worker }, spec: { template: *pod } }
     - kind: StatefulSet
       metadata: { name: store }
       spec:

@@ -31,7 +31,7 @@ class WorkloadRunbooksTest {
       delimiter = '|',
       textBlock =
           """
-          pod-crash-loop        | faulty-image worker      | PodOOMKilled            | broken-rollout    | deployment         | WORKLOAD=deploy/worker
+          pod-crash-loop        | faulty-image api-gw      | PodOOMKilled            | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
           pod-not-ready         | bad-probe store          | PodNotReady             | broken-rollout    | stateful set       | WORKLOAD=sts/store POD=store-2
           pod-crashing-image    | bad-release api-gw       | PodCrashLooping         | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
           pod-wrong-image       | wrong-image api-gw       | PodCannotStart          | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
@@ -41,7 +41,7 @@ class WorkloadRunbooksTest {
           pod-cpu-limit         | low-limit worker         | ContainerThrottled      | broken-rollout    | deployment         | WORKLOAD=deploy/worker
           pod-unschedulable     | high-request api-gw      | PodUnschedulable        | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
           pod-stale-secret      | stale-secret api-gw      | DependencyFailing       | stale-secret      | -                  | WORKLOAD=deploy/api-gw SECRET=api-gw
-          deployment-down       | wrong-image worker       | RolloutStuck            | broken-rollout    | deployment         | WORKLOAD=deploy/worker
+          deployment-down       | wrong-image api-gw       | RolloutStuck            | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
           deployment-deleted    | deleted worker           | WorkloadMissing         | missing-endpoints | no workload        | KIND=deployment NAME=worker
           deployment-over-quota | resource-quota api-gw    | QuotaExhausted          | pod-quota         | -                  | QUOTA=pod-limit RESOURCE=pods AMOUNT=20 WORKLOAD=deploy/api-gw
           autoscaler-at-maximum | faulty-image svc-order   | AutoscalerAtMaximum     | broken-rollout    | deployment         | WORKLOAD=deploy/svc-order
