@@ -28,9 +28,9 @@ record SearchCoverageText(Console console) {
       if (!targets.equals(header)) {
         header = targets;
         console.println();
-        row("", header);
+        row("", header, header);
       }
-      row(kind.getKey(), byTarget.values().stream().map(SearchCoverageText::cell).toList());
+      row(kind.getKey(), byTarget.values().stream().map(SearchCoverageText::cell).toList(), header);
     }
     console.paragraph("Coverage by intensity");
     console.println();
@@ -81,9 +81,12 @@ record SearchCoverageText(Console console) {
     return flags.isEmpty() ? "default" : flags.replaceFirst("^--(\\S+ )?", "");
   }
 
-  private void row(String name, List<String> cells) {
+  private void row(String name, List<String> cells, List<String> header) {
     StringBuilder row = new StringBuilder(String.format("  %-22s", name));
-    cells.forEach(cell -> row.append(String.format("%12s", cell)));
+    for (int i = 0; i < cells.size(); i++) {
+      int width = Math.max(12, header.get(i).length() + 1);
+      row.append(" ".repeat(Math.max(1, width - cells.get(i).length()))).append(cells.get(i));
+    }
     console.println(row.toString().stripTrailing());
   }
 
