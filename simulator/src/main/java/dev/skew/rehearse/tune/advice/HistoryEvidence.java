@@ -94,7 +94,7 @@ final class HistoryEvidence {
         FiringPeriod.merged(alarms),
         episodes,
         incidents,
-        new ThresholdProximity(worst(rule), 0, false, false),
+        new ThresholdProximity(worst(rule), 0, false, false, false),
         List.of(),
         notes("only partly", rule));
   }

@@ -96,7 +96,7 @@ public record SilenceDiagnosis(
     if (worst.pendingMillis() > 0) {
       String held = Durations.format(worst.pendingMillis() / 1000 * 1000);
       String required = Durations.format(rule.forMillis());
-      return worst.isPendingAtEnd()
+      return worst.isCutShort()
           ? new SilenceDiagnosis(
               false,
               "still pending after %s when the run ended (for: %s)".formatted(held, required))

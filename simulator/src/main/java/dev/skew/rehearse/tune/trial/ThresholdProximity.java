@@ -19,13 +19,19 @@ import java.util.stream.DoubleStream;
  * @param worst the value closest to its threshold or furthest beyond it; NaN if there was none
  * @param pendingMillis the longest time for which its condition was continuously true
  * @param isPendingAtEnd whether it was still true when a run ended
+ * @param isCutShort whether the end of a run interrupted the longest such time of a series; a
+ *     condition that has already reset after a longer time is not about to fire
  * @param isWorsening whether its value was still getting worse at the end, so that {@code worst} is
  *     not a peak
  */
 public record ThresholdProximity(
-    double worst, long pendingMillis, boolean isPendingAtEnd, boolean isWorsening) {
+    double worst,
+    long pendingMillis,
+    boolean isPendingAtEnd,
+    boolean isCutShort,
+    boolean isWorsening) {
 
-  static final ThresholdProximity NONE = new ThresholdProximity(Double.NaN, 0, false, false);
+  static final ThresholdProximity NONE = new ThresholdProximity(Double.NaN, 0, false, false, false);
 
   /** Few enough for the limits of a range query. */
   private static final int STEPS_PER_QUERY = 2_000;
@@ -53,18 +59,22 @@ public record ThresholdProximity(
       isWorsening = Math.abs(worst - before) > MIN_GROWTH * Math.abs(before);
     }
     Map<Labels, Long> since = new HashMap<>();
-    long longest = 0;
+    Map<Labels, Long> finished = new HashMap<>();
     for (AlertTransition each : transitions) {
       if (each.to() == AlertState.PENDING) {
         since.put(each.labels(), each.atMillis());
       } else if (since.containsKey(each.labels())) {
-        longest = Math.max(longest, each.atMillis() - since.remove(each.labels()));
+        finished.merge(each.labels(), each.atMillis() - since.remove(each.labels()), Math::max);
       }
     }
-    for (long sinceMillis : since.values()) {
-      longest = Math.max(longest, endMillis - sinceMillis);
+    long longest = finished.values().stream().reduce(0L, Math::max);
+    boolean isCutShort = false;
+    for (Map.Entry<Labels, Long> each : since.entrySet()) {
+      long millis = endMillis - each.getValue();
+      longest = Math.max(longest, millis);
+      isCutShort |= millis >= finished.getOrDefault(each.getKey(), 0L);
     }
-    return new ThresholdProximity(worst, longest, !since.isEmpty(), isWorsening);
+    return new ThresholdProximity(worst, longest, !since.isEmpty(), isCutShort, isWorsening);
   }
 
   private static double worstBetween(
@@ -99,6 +109,7 @@ public record ThresholdProximity(
         threshold.map(each -> values.reduce(Double.NaN, each::worse)).orElse(Double.NaN),
         runs.stream().mapToLong(ThresholdProximity::pendingMillis).max().orElse(0),
         runs.stream().anyMatch(ThresholdProximity::isPendingAtEnd),
+        runs.stream().anyMatch(ThresholdProximity::isCutShort),
         runs.stream().anyMatch(ThresholdProximity::isWorsening));
   }
 }

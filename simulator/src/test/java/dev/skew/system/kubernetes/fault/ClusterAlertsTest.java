@@ -243,5 +243,7 @@ class ClusterAlertsTest {
     assertThat(tuning.additions().keySet())
         .extracting(NamedFault::label)
         .containsExactly("pod-crash-loop");
+    assertThat(tuning.rules().get(0).silence().orElseThrow().reason())
+        .startsWith("pending for at most");
   }
 }
