@@ -64,30 +64,6 @@ class WorkloadScopeTest {
         """);
   }
 
-  @Test
-  void writesOfPodsCountForTheWorkloadBehindThem() throws ScenarioException {
-    assertAllMet(
-        """
-        name: lost-writes
-        duration: 60s
-        topology:
-          nodes: [{ role: kubernetes }, { role: mysql, count: 2 }, { role: client }]
-        services:
-          graph: [{ name: web }]
-          edges: [{ from: web, to: mysql }]
-        kubernetes:
-          objects: [{ kind: Deployment, metadata: { name: web } }]
-        workloads:
-          - { name: users, target: services, open: { rate: 5/s }, mix: { write: 1 } }
-        timeline:
-          - { at: 2s, fault: chaos network partition --nodes mysql-1, for: 9s }
-          - { at: 10s, fault: chaos node crash --nodes mysql-0 }
-          - { at: 12s, fault: chaos replication promote --node mysql-1 --force }
-        expect:
-          - { measure: acknowledged-writes-lost, workload: users, comparator: at-least, value: 1 }
-        """);
-  }
-
   private static void assertAllMet(String text) throws ScenarioException {
     Report report =
         new Simulation().run(RunRequest.of(ScenarioReader.read("test", text), 1), RunListener.NONE);

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.YamlData;
+import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.system.kubernetes.api.Edits;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.node.Cgroup;
 import dev.skew.system.kubernetes.node.Credentials;
 import dev.skew.world.service.ServiceEvent;
+import dev.skew.world.workload.HistoryObserver;
+import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,6 +61,27 @@ class ServicePodsTest {
           .flatMap(
               role -> run.cluster().deployment(role).recoveryCheck().problems(5 * SimTime.SECOND))
           .isEmpty();
+    }
+  }
+
+  @Test
+  void theQueriesOfPodsBelongToTheWorkloadBehindThem() {
+    try (PodsRun run = web(PROBED)) {
+      List<Invocation> invoked = new ArrayList<>();
+      run.cluster()
+          .history("replicas")
+          .observe(
+              new HistoryObserver() {
+                @Override
+                public void onInvoked(Invocation invocation) {
+                  invoked.add(invocation);
+                }
+              });
+      run.advanceTo(7);
+
+      assertThat(invoked)
+          .anyMatch(each -> run.cluster().guests().contains(each.client()))
+          .allMatch(WorkloadScope.of(run.cluster().scenario(), "users")::includes);
     }
   }
 
