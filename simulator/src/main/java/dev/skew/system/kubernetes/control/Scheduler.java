@@ -8,7 +8,9 @@ import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,26 +31,47 @@ final class Scheduler implements Controller {
 
   @Override
   public void sync() {
+    Map<Object, String> failures = new HashMap<>(); // never iterated
     store.all(Pod.class).stream()
         .filter(pod -> pod.node().isEmpty())
         .sorted(Comparator.comparing(Pod::serial))
-        .forEach(this::schedule);
+        .forEach(pod -> schedule(pod, failures));
   }
 
-  private void schedule(Pod pod) {
+  /**
+   * Binds a pod, or reports why it cannot.
+   *
+   * @param failures the messages since the last binding, so that equal pods are tried only once
+   */
+  private void schedule(Pod pod, Map<Object, String> failures) {
+    Object needs = List.of(pod.namespace(), pod.labels(), pod.spec());
+    Optional.ofNullable(failures.get(needs))
+        .or(() -> tryToBind(pod))
+        .ifPresentOrElse(
+            failure -> {
+              failures.put(needs, failure);
+              report(pod, failure);
+            },
+            failures::clear);
+  }
+
+  /** Returns the reason for a failure. */
+  private Optional<String> tryToBind(Pod pod) {
     List<Node> nodes = store.all(Node.class);
     Optional<String> obstacle = volumeProblem(pod);
     if (nodes.isEmpty()) {
-      report(pod, "no nodes available to schedule pods");
-    } else if (obstacle.isPresent()) {
-      report(pod, unavailable(nodes, obstacle.get()) + " not found");
-    } else {
-      NodeFit fit = new NodeFit(store, pod);
-      nodes.stream()
-          .filter(node -> fit.problems(node).isEmpty())
-          .max(Comparator.comparing(fit::score))
-          .ifPresentOrElse(node -> bind(pod, node), () -> report(pod, explain(fit, nodes)));
+      return Optional.of("no nodes available to schedule pods");
     }
+    if (obstacle.isPresent()) {
+      return Optional.of(unavailable(nodes, obstacle.get()) + " not found");
+    }
+    NodeFit fit = new NodeFit(store, pod);
+    Optional<Node> best =
+        nodes.stream()
+            .filter(node -> fit.problems(node).isEmpty())
+            .max(Comparator.comparing(fit::score));
+    best.ifPresent(node -> bind(pod, node));
+    return best.isPresent() ? Optional.empty() : Optional.of(explain(fit, nodes));
   }
 
   private void bind(Pod pod, Node node) {
