@@ -9,6 +9,8 @@ public final class Credentials {
   private final List<Revocation> revocations = new ArrayList<>();
 
   /**
+   * The rejection of a program by one of its dependencies.
+   *
    * @param values a container is affected if its environment holds one of them
    */
   public record Revocation(String program, String dependency, List<String> values) {}
