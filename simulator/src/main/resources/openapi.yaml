@@ -1229,6 +1229,10 @@ paths:
                 required: [claims, hints]
                 properties:
                   course: { $ref: "#/components/schemas/CourseDrill" }
+                  workloads:
+                    type: array
+                    items: { type: string }
+                    description: The Kubernetes workloads of the scenario, which a diagnosis can name instead of nodes.
                   claims:
                     type: array
                     items:

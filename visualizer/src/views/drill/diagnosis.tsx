@@ -35,7 +35,7 @@ export function Diagnosis() {
     >
       {!isOver && (
         <div className={styles.diagnosis}>
-          <DiagnosisForm who={who} />
+          <DiagnosisForm who={who} workloads={drill?.workloads ?? []} />
           <Button
             size="xs"
             variant="default"
@@ -57,13 +57,17 @@ export function Diagnosis() {
   );
 }
 
-function DiagnosisForm(props: { who: { who?: string } }) {
+function DiagnosisForm(props: { who: { who?: string }; workloads: string[] }) {
   const { data: map } = useLive(["map"], (details) => callApi("/api/sandboxes/{id}/map", details));
   const [faultClass, setFaultClass] = useState<string | null>(null);
   const [targets, setTargets] = useState<string[]>([]);
   const claim = usePost("/api/sandboxes/{id}/drill/claim");
   const classes = useFaultClasses();
   const nodes = map?.nodes ?? [];
+  const roles = [...new Set(nodes.map((node) => node.role))];
+  const names = nodes.map((node) => node.name);
+  // Options must be distinct.
+  const workloads = props.workloads.filter((each) => ![...roles, ...names].includes(each));
   return (
     <form
       className={styles.claim}
@@ -106,8 +110,9 @@ function DiagnosisForm(props: { who: { who?: string } }) {
           placeholder={targets.length === 0 ? "Affected nodes" : ""}
           className={styles.where ?? ""}
           data={[
-            { group: "Roles", items: [...new Set(nodes.map((node) => node.role))] },
-            { group: "Nodes", items: nodes.map((node) => node.name) },
+            { group: "Workloads", items: workloads },
+            { group: "Roles", items: roles },
+            { group: "Nodes", items: names },
           ]}
           value={targets}
           onChange={setTargets}

@@ -6,7 +6,6 @@ import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
-import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +35,7 @@ final class FaultLocations {
     }
     Names names = Names.of(scenario);
     Placed.in(names).forEach(each -> workloads.put(each.program(), each.workload()));
-    Plugins.of(Placed.Host.class)
-        .forEach(host -> host.workloads(names).forEach(each -> workloads.put(each, each)));
+    Placed.workloads(names).forEach(each -> workloads.put(each, each));
   }
 
   /** The node name without its index: {@code etcd} for {@code etcd-3}. */

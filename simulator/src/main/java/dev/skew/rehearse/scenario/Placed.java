@@ -57,6 +57,14 @@ public record Placed(String program, String namespace, String workload, int repl
         .toList();
   }
 
+  /** The workloads of all systems that run programs on their machines. */
+  public static List<String> workloads(FaultScope scope) {
+    return Plugins.of(Host.class).stream()
+        .flatMap(each -> each.workloads(scope).stream())
+        .distinct()
+        .toList();
+  }
+
   /** False if errors in a file may have hidden some. */
   public static boolean areKnown(FaultScope scope) {
     return !(scope instanceof Names)

@@ -20,6 +20,8 @@ import dev.skew.rehearse.review.Review;
 import dev.skew.rehearse.review.ReviewJson;
 import dev.skew.rehearse.review.ReviewMarkdown;
 import dev.skew.rehearse.review.ReviewPage;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -95,6 +97,7 @@ public record DrillEndpoints(
           return Bodies.json(
               json -> {
                 writeCourse(json, call.sandbox().plan(), log, run);
+                json.put("workloads", Placed.workloads(Names.of(run.request().scenario())));
                 json.putObjects(
                     "claims",
                     log.claims(),

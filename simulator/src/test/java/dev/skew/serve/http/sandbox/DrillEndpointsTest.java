@@ -63,6 +63,19 @@ class DrillEndpointsTest {
   }
 
   @Test
+  void workloadsAreOfferedAsPlaces() {
+    JsonNode created =
+        server.post(
+            "/api/sandboxes", "{\"scenario\": \"oom-loop\", \"speed\": 0, \"drill\": true}");
+
+    assertThat(
+            server.get("/api/sandboxes/" + created.get("id").asText() + "/drill").get("workloads"))
+        .extracting(JsonNode::asText)
+        .contains("web");
+    assertThat(server.get(sandbox + "/drill").get("workloads")).isEmpty();
+  }
+
+  @Test
   void faultClassesComeFromTheRegistry() {
     List<String> registered = FaultTypes.classes().stream().map(FaultClass::label).toList();
 
