@@ -11,6 +11,8 @@ public final class Autoscaler extends ApiObject<Autoscaler.Spec> {
   private static final long DEFAULT_DOWN_WINDOW_NANOS = 5 * SimTime.MINUTE;
 
   /**
+   * The bounds and targets of scaling.
+   *
    * @param percents the target utilization of the requests, by resource
    * @param hasBehavior whether {@code behavior} is set, which selects other limits for scaling up
    */
@@ -55,6 +57,8 @@ public final class Autoscaler extends ApiObject<Autoscaler.Spec> {
   }
 
   /**
+   * The result of the last evaluation.
+   *
    * @param percents the current utilization of each resource that could be measured
    */
   public record Status(int current, int desired, Map<String, Integer> percents) {}

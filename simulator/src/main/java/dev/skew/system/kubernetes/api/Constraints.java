@@ -23,6 +23,8 @@ public record Constraints(
   private static final long DEFAULT_TOLERATION_NANOS = 5 * SimTime.MINUTE;
 
   /**
+   * The taints that a pod accepts.
+   *
    * @param key empty for all
    * @param value empty for any
    * @param effect empty for all

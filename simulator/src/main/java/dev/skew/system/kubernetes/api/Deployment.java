@@ -12,6 +12,8 @@ public final class Deployment extends ApiObject<Deployment.Spec> implements Scal
   public static final String CHANGE_CAUSE = "kubernetes.io/change-cause";
 
   /**
+   * The desired pods, and how they are replaced.
+   *
    * @param rollingUpdate empty for the strategy {@code Recreate}
    */
   public record Spec(

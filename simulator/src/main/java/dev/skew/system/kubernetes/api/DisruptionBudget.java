@@ -6,6 +6,8 @@ import java.util.Optional;
 /** A pod disruption budget. */
 public final class DisruptionBudget extends ApiObject<DisruptionBudget.Spec> {
   /**
+   * The pods that it covers, and how many must stay available.
+   *
    * @param alwaysEvictsUnhealthy whether a pod that is not ready can be evicted while the budget is
    *     not met
    */

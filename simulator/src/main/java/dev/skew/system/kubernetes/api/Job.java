@@ -9,6 +9,8 @@ public final class Job extends ApiObject<Job.Spec> implements Templated {
   public static final String SUSPENDED = "Suspended";
 
   /**
+   * The work to do, and when to give up.
+   *
    * @param deadlineNanos the longest time from its start
    * @param ttlNanos how long it is kept after it has finished
    */
@@ -34,6 +36,8 @@ public final class Job extends ApiObject<Job.Spec> implements Templated {
   }
 
   /**
+   * The progress of its pods.
+   *
    * @param completionNanos present only if it has succeeded
    */
   public record Status(

@@ -5,11 +5,15 @@ import java.util.List;
 /** A service, which sends traffic to the ready pods that it selects. */
 public final class Service extends ApiObject<Service.Spec> {
   /**
+   * The pods and ports that receive its traffic.
+   *
    * @param selector without requirements, it selects no pod
    */
   public record Spec(Selector selector, List<Port> ports) {}
 
   /**
+   * A port, and where it leads in a pod.
+   *
    * @param target a number or the name of a container port
    */
   public record Port(int number, String target) {

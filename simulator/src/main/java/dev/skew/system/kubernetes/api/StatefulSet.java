@@ -11,6 +11,8 @@ public final class StatefulSet extends ApiObject<StatefulSet.Spec> implements Sc
   public static final String REVISION_LABEL = "controller-revision-hash";
 
   /**
+   * The desired pods and their volumes.
+   *
    * @param partition the first ordinal that is updated; empty for the strategy {@code OnDelete}
    * @param claims the specification of each claim template, by name
    */
@@ -43,6 +45,8 @@ public final class StatefulSet extends ApiObject<StatefulSet.Spec> implements Sc
   public record Revision(int number, String name, Template template, String changeCause) {}
 
   /**
+   * The pods by revision.
+   *
    * @param current the number of pods of the revision that all of them last shared
    * @param updated the number of pods of the latest revision
    */
