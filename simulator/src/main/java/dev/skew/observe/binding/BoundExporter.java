@@ -37,7 +37,10 @@ public final class BoundExporter implements Exporter {
     this.bindings = List.copyOf(bindings);
     this.process = Map.of("service", service, "node", node);
     this.source = source;
-    bindings.forEach(each -> metrics.computeIfAbsent(each.name(), name -> new BoundMetric(each)));
+    for (Binding each : bindings) {
+      metrics.computeIfAbsent(each.name(), name -> new BoundMetric(each));
+      routes.putIfAbsent(each.signal(), new HashMap<>()); // never iterated
+    }
   }
 
   @Override
@@ -64,9 +67,10 @@ public final class BoundExporter implements Exporter {
   }
 
   private List<Route> routesOf(Signal signal, List<String> attributes) {
-    return routes
-        .computeIfAbsent(signal, key -> new HashMap<>()) // never iterated
-        .computeIfAbsent(attributes, key -> newRoutes(signal, attributes));
+    Map<List<String>, List<Route>> known = routes.get(signal);
+    return known == null
+        ? List.of()
+        : known.computeIfAbsent(attributes, key -> newRoutes(signal, attributes));
   }
 
   private List<Route> newRoutes(Signal signal, List<String> attributes) {

@@ -62,7 +62,7 @@ public record NetworkCounters(
 
   private static List<LinkCounters> links(
       VirtualNetwork network, NodeId self, List<NodeId> nodes, boolean isOutgoing) {
-    List<LinkCounters> used = new ArrayList<>(network.guestLinks(self, isOutgoing));
+    List<LinkCounters> used = new ArrayList<>();
     for (NodeId peer : nodes) {
       LinkCounters link =
           isOutgoing ? network.countersIfUsed(self, peer) : network.countersIfUsed(peer, self);

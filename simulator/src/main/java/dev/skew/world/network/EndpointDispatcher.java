@@ -47,9 +47,9 @@ final class EndpointDispatcher {
       drop(delivery, DropReason.PROCESS_DOWN);
       return;
     }
-    link.receivedMessages++;
+    link.account.receivedMessages++;
     inFlight--;
-    link.receivedBytes += delivery.message().sizeBytes();
+    link.account.receivedBytes += delivery.message().sizeBytes();
     trace.record(delivery);
     endpoint.onMessage(delivery.from(), delivery.channel(), delivery.message());
   }

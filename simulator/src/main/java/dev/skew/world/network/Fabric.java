@@ -114,9 +114,8 @@ final class Fabric {
     Link link = new Link(seed, from.site, to.site, profile(from, to));
     row[target] = link;
     linkCount++;
-    if (!isLocal(from, to) && (from.isGuest() || to.isGuest())) {
-      from.machine.guestLinksOut.add(link);
-      to.machine.guestLinksIn.add(link);
+    if (from.isGuest() || to.isGuest()) {
+      link.account = link(from.machine.site.node(), to.machine.site.node());
     }
     if (source != target && !(overlays.isEmpty() && partitions.isEmpty())) {
       overlays.forEach(

@@ -17,6 +17,9 @@ public abstract class LinkCounters {
 
   private ErrorCounters errors = ErrorCounters.NONE;
 
+  /** Where its traffic is counted. That of guests counts for the link between their machines. */
+  LinkCounters account = this;
+
   /** The error counters, which most links of a large cluster never need. */
   static final class ErrorCounters {
 
@@ -38,10 +41,10 @@ public abstract class LinkCounters {
 
   /** The error counters for updating, allocated on first use. */
   ErrorCounters errors() {
-    if (errors == ErrorCounters.NONE) {
-      errors = new ErrorCounters();
+    if (account.errors == ErrorCounters.NONE) {
+      account.errors = new ErrorCounters();
     }
-    return errors;
+    return account.errors;
   }
 
   /** On the sender: messages passed to the network, including loopback. */

@@ -1,8 +1,6 @@
 package dev.skew.world.network;
 
 import dev.skew.world.network.LinkSelector.Site;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A node's location, endpoint and process state in the network. */
@@ -17,11 +15,6 @@ final class NetworkHost {
 
   /** The host whose links it shares: itself, unless it is a guest. */
   NetworkHost machine = this;
-
-  /** The used links between this machine or its guests and another's, of which one is a guest. */
-  final List<Link> guestLinksOut = new ArrayList<>(0);
-
-  final List<Link> guestLinksIn = new ArrayList<>(0);
 
   NetworkHost(Site site) {
     this.site = site;

@@ -11,7 +11,6 @@ import dev.skew.world.network.NetworkEvent.PartitionHealed;
 import dev.skew.world.network.NetworkEvent.PartitionStarted;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
-import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -69,12 +68,6 @@ public final class VirtualNetwork {
     queue.schedule(queue.nowNanos() + SimTime.MINUTE, payload -> streams.release(guest), null);
   }
 
-  /** The used links that leave a machine, or reach it, and have a guest at either end. */
-  public List<? extends LinkCounters> guestLinks(NodeId machine, boolean isOutgoing) {
-    NetworkHost host = fabric.host(machine);
-    return Collections.unmodifiableList(isOutgoing ? host.guestLinksOut : host.guestLinksIn);
-  }
-
   /** Removes a node: its process ends and its endpoint is released. */
   public void detach(NodeId node) {
     processDown(node);
@@ -125,9 +118,9 @@ public final class VirtualNetwork {
    */
   public void send(NodeId from, NodeId to, Channel channel, WireMessage message) {
     Link link = fabric.link(from, to);
-    link.sentMessages++;
+    link.account.sentMessages++;
     dispatcher.inFlight++;
-    link.sentBytes += message.sizeBytes();
+    link.account.sentBytes += message.sizeBytes();
     MessageDelivered delivery = new MessageDelivered(from, to, channel, message, queue.nowNanos());
     if (!fabric.host(from).running) {
       dispatcher.drop(delivery, DropReason.PROCESS_DOWN);

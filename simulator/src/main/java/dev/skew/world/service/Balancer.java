@@ -76,7 +76,10 @@ final class Balancer {
       return assign(instances, count);
     }
     roundRobinIndex = (roundRobinIndex + 1) % instances.size();
-    return instances.get(roundRobinIndex);
+    // Callers that start together would otherwise all use the same one of many pods at a time.
+    int offset =
+        context.isPlaced(service) ? Digests.slot(context.self.name(), instances.size()) : 0;
+    return instances.get((roundRobinIndex + offset) % instances.size());
   }
 
   /** Records the latency of an attempt, if the service prefers fast instances. */

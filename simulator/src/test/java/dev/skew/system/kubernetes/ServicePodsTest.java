@@ -13,6 +13,7 @@ import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.node.Cgroup;
 import dev.skew.system.kubernetes.node.Credentials;
 import dev.skew.world.service.ServiceEvent;
+import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
@@ -82,6 +83,37 @@ class ServicePodsTest {
       assertThat(invoked)
           .anyMatch(each -> run.cluster().guests().contains(each.client()))
           .allMatch(WorkloadScope.of(run.cluster().scenario(), "users")::includes);
+    }
+  }
+
+  @Test
+  void theTrafficOfPodsCountsForTheirMachines() {
+    try (PodsRun run = web(PROBED)) {
+      NodeId database = run.cluster().withRole("mysql").get(0);
+      NodeId machine =
+          run.cluster()
+              .guests()
+              .machineOf(run.kubernetes.worker(run.newest("web")).orElseThrow().address());
+
+      assertThat(run.cluster().network().countersIfUsed(machine, database).receivedMessages())
+          .isGreaterThan(10);
+    }
+  }
+
+  @Test
+  void callersDoNotTakeTheirTurnsInStep() {
+    String rest =
+        """
+            - { role: client }
+        services:
+          graph: [{ name: web }, { name: orders, work: 100ms, concurrency: 2, queue: 2 }]
+          edges: [{ from: web, to: orders, retry: { attempts: 0 } }]
+        workloads: [{ name: users, target: services, start: 3s, open: { rate: 100/s }, requests: { retries: 0 } }]
+        """;
+    String objects =
+        "objects: [%s, %s]".formatted(deployment("web", 30, ""), deployment("orders", 30, ""));
+    try (PodsRun run = new PodsRun(3, rest, objects)) {
+      assertThat(run.errorsUntil(8)).isLessThan(0.02);
     }
   }
 
