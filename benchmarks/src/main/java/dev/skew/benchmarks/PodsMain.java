@@ -44,11 +44,13 @@ public final class PodsMain {
   /** Takes the number of rounds. Run from the root of the checkout. */
   public static void main(String[] arguments) throws IOException, ScenarioException {
     RunCosts costs = new RunCosts(Model.DEFAULT.rules());
-    for (int scale : new int[] {1, 10}) {
-      costs.add(
-          "%d pods on %d nodes".formatted(30 * scale, 3 * scale),
-          SCENARIO.formatted(3 * scale, 2 * scale, 14 * scale, 30 * scale));
-    }
+    costs.add("30 pods on 3 nodes", scenario(1, 30));
+    costs.add("300 pods on 30 nodes", scenario(10, 30));
+    costs.add("300 pods on 30 nodes, 10 times the requests", scenario(10, 300));
     costs.measure(arguments).publish("pods");
+  }
+
+  private static String scenario(int scale, int requestsPerSecond) {
+    return SCENARIO.formatted(3 * scale, 2 * scale, 14 * scale, requestsPerSecond);
   }
 }
