@@ -18,6 +18,7 @@ import dev.skew.world.workload.HistoryObserver;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,8 +96,8 @@ class ServicePodsTest {
               .guests()
               .machineOf(run.kubernetes.worker(run.newest("web")).orElseThrow().address());
 
-      assertThat(run.cluster().network().countersIfUsed(machine, database).receivedMessages())
-          .isGreaterThan(10);
+      var link = run.cluster().network().countersIfUsed(machine, database);
+      assertThat(Objects.requireNonNull(link).receivedMessages()).isGreaterThan(10);
     }
   }
 
