@@ -8,11 +8,30 @@ import dev.skew.kernel.text.Problem;
  * @param check the name of the check, in kebab-case
  * @param problem the position and explanation
  * @param suggestion the suggested fix
+ * @param isNote whether it is a guess or a remark, which does not affect the exit code
+ * @param effect the proven consequence for the rule; {@code NONE} for a note
  */
-public record Finding(String check, Problem problem, String suggestion) {
+public record Finding(
+    String check, Problem problem, String suggestion, boolean isNote, Effect effect) {
+
+  /** What a problem does to an alert. */
+  public enum Effect {
+    CANNOT_FIRE,
+    /** It can fire, but does not hold through the failure that it is for. */
+    MISSES,
+    ALWAYS_FIRES,
+    /** It fires for much less than its threshold suggests. */
+    NOISY,
+    NONE
+  }
+
+  Finding with(Effect other) {
+    return new Finding(check, problem, suggestion, isNote, other);
+  }
 
   @Override
   public String toString() {
-    return "%s (%s)%n    suggestion: %s".formatted(problem, check, suggestion);
+    return "%s%s (%s)%n    suggestion: %s"
+        .formatted(isNote ? "note: " : "", problem, check, suggestion);
   }
 }

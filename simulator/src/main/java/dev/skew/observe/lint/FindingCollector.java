@@ -35,11 +35,22 @@ final class FindingCollector {
   void add(String check, String field, int offset, String reason, String suggestion) {
     Problem problem = locator.problem(field, offset, reason);
     if (problem != null) {
-      findings.add(new Finding(check, problem, suggestion));
+      findings.add(finding(check, problem, suggestion));
     }
   }
 
   void add(String check, YamlValue where, int offset, String reason, String suggestion) {
-    findings.add(new Finding(check, where.problem(offset, reason), suggestion));
+    findings.add(finding(check, where.problem(offset, reason), suggestion));
+  }
+
+  private static Finding finding(String check, Problem problem, String suggestion) {
+    Finding.Effect effect =
+        switch (check) {
+          case "always-fires" -> Finding.Effect.ALWAYS_FIRES;
+          case "no-buckets" -> Finding.Effect.CANNOT_FIRE;
+          case "own-partner" -> Finding.Effect.NOISY;
+          default -> Finding.Effect.NONE;
+        };
+    return new Finding(check, problem, suggestion, check.equals("rate-of-gauge"), effect);
   }
 }

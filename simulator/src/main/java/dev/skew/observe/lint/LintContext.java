@@ -5,6 +5,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ public final class LintContext {
   private final List<Labels> targets;
   private final SelectorCoverage coverage;
   private final Map<String, List<Expr>> recorded = new LinkedHashMap<>();
+  private final Map<Rule, RuleGroup> groupOf = new HashMap<>(); // never iterated
   private final Set<String> filtered = new HashSet<>(); // never iterated
   private final Set<String> counters = new HashSet<>(); // never iterated
 
@@ -31,6 +33,7 @@ public final class LintContext {
     this.scrapeMillis = scrapeMillis;
     this.targets = series.stream().filter(each -> each.metric().equals("up")).toList();
     this.coverage = new SelectorCoverage(groups, series);
+    groups.forEach(group -> group.rules().forEach(rule -> groupOf.put(rule, group)));
     groups.forEach(group -> group.rules().forEach(this::add));
     int before;
     do {
@@ -53,6 +56,18 @@ public final class LintContext {
         .filter(each -> ExprTrees.isCall(each, CounterCheck.RATES))
         .flatMap(each -> Stream.ofNullable(ExprTrees.selected(each)))
         .forEach(selector -> counters.add(selector.metric()));
+  }
+
+  /** The group of a rule, or one that is evaluated at every scrape if it is not in the set. */
+  RuleGroup groupOf(Rule rule) {
+    return groupOf.getOrDefault(rule, new RuleGroup("", "", scrapeMillis, 0, 0, List.of(rule)));
+  }
+
+  /** The recording rules that an expression reads, directly or indirectly. */
+  List<Rule> recordingRules(Expr expression) {
+    return coverage.dependencies(expression).stream()
+        .filter(Rule.Recording.class::isInstance)
+        .toList();
   }
 
   long scrapeMillis() {

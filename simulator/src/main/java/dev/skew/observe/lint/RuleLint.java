@@ -54,6 +54,17 @@ public final class RuleLint {
     return found;
   }
 
+  /** The findings and notes of an alert, followed by those of the recording rules that it reads. */
+  public static List<Finding> affecting(Rule.Alerting alert, LintContext context) {
+    List<Finding> found =
+        findings(CHECKS, alert, context.groupOf(alert), ProblemLocator.of(alert), context);
+    for (Rule rule : context.recordingRules(alert.expression())) {
+      findings(CHECKS, rule, context.groupOf(rule), ProblemLocator.of(rule), context)
+          .forEach(each -> found.add(each.with(Finding.Effect.NONE)));
+    }
+    return found;
+  }
+
   /** Only the aggregations that a target label keeps from combining targets. */
   public static List<Finding> splitAggregations(List<RuleGroup> groups, LintContext context) {
     return findings(List.of(new SplitAggregationCheck()), groups, context);

@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Reports the coverage and delivery of the rule files of {@code skew check}, taken as one set. */
 public final class CheckedRules {
@@ -206,12 +208,28 @@ public final class CheckedRules {
   }
 
   public static void writeFindings(JsonObject json, List<Finding> findings) {
-    json.putObjects(
-        "findings",
+    writeFindings(
+        json,
         findings,
         (out, each) ->
             out.put("check", each.check())
                 .put("problem", each.problem().toString())
                 .put("better", each.suggestion()));
+  }
+
+  /** Writes {@code findings} and, if there are any, {@code lintNotes}. */
+  public static void writeFindings(
+      JsonObject json, List<Finding> all, BiConsumer<JsonObject, Finding> fields) {
+    json.putObjects(
+        "findings",
+        all.stream().filter(each -> !each.isNote()).toList(),
+        fields.andThen(
+            (out, each) ->
+                out.put(
+                    "effect", each.effect().name().toLowerCase(Locale.ROOT).replace('_', '-'))));
+    List<Finding> notes = all.stream().filter(Finding::isNote).toList();
+    if (!notes.isEmpty()) {
+      json.putObjects("lintNotes", notes, fields);
+    }
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.scenario;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
@@ -103,11 +105,11 @@ public final class CheckCommand extends CliCommand {
       }
     }
     int problems = checked.stream().mapToInt(each -> each.problems().size()).sum();
-    int findings = checked.stream().mapToInt(each -> each.findings().size()).sum();
+    boolean hasFindings = checked.stream().anyMatch(CheckedFile::hasFindings);
     if (problems > 0 && !format.isJson()) {
       console.err().println(DisplayText.count(problems, "problem"));
     }
-    return problems > 0 ? ExitCode.BAD_INPUT : findings > 0 ? ExitCode.FAILED : ExitCode.MET;
+    return problems > 0 ? ExitCode.BAD_INPUT : hasFindings ? ExitCode.FAILED : ExitCode.MET;
   }
 
   private List<CheckedFile> check(CheckInputs inputs, MonitoringProfile profile) {
@@ -182,8 +184,8 @@ public final class CheckCommand extends CliCommand {
 
   private static void write(JsonObject json, CheckedFile checked, CheckedRules set) {
     json.put("file", checked.file().toString()).put("problems", checked.problems());
-    json.putObjects(
-        "findings",
+    CheckedRules.writeFindings(
+        json,
         checked.findings(),
         (out, finding) ->
             out.put("check", finding.check())

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The result of checking one file.
  *
  * @param problems errors that make the file unusable
- * @param findings lint findings in valid rules
+ * @param findings lint findings and notes in valid rules
  * @param notes messages that do not affect the exit code
  */
 record CheckedFile(
@@ -89,7 +89,11 @@ record CheckedFile(
         file, problems, rules.map(lint).orElse(List.of()), notes, rules, routing);
   }
 
+  boolean hasFindings() {
+    return findings.stream().anyMatch(each -> !each.isNote());
+  }
+
   boolean isClean() {
-    return problems.isEmpty() && findings.isEmpty();
+    return problems.isEmpty() && !hasFindings();
   }
 }
