@@ -52,7 +52,7 @@ class RuleCommandsTest {
     assertThat(json.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(json.out())
         .contains("\"problems\":[],\"findings\":[{\"check\":\"always-fires\",\"line\":1,")
-        .contains("\"better\":\"x > THRESHOLD\"}]");
+        .contains("\"better\":\"x > THRESHOLD\",\"effect\":\"always-fires\"}]");
   }
 
   @Test
