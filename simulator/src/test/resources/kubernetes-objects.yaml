@@ -11,7 +11,7 @@ kubernetes:
   images:
     - { name: web, tags: [v2.2.0] }
     - { name: report, runs: 40s }
-    - { name: db, writes: 1Ki }
+    - { name: store, writes: 1Ki }
   objects:
     - kind: Deployment
       metadata: { name: web }
@@ -22,7 +22,7 @@ kubernetes:
             containers:
               - resources: { requests: { cpu: 200m, memory: 256Mi }, limits: { cpu: 1, memory: 512Mi } }
     - kind: StatefulSet
-      metadata: { name: db }
+      metadata: { name: store }
       spec:
         volumeClaimTemplates:
           - metadata: { name: data }

@@ -241,6 +241,7 @@ public final class Monitoring implements RunListener {
     Discovery discovery = new Discovery(cluster, true, profile());
     LongSupplier clock = () -> millisAt(manager.nowNanos());
     manager.start(
+        cluster::injections,
         discovery::candidates,
         candidate -> history.continuing(candidate, scraper, clock),
         scenario.model().hasDynamicDiscovery() || Placed.hasHosts(scenario.topology()));

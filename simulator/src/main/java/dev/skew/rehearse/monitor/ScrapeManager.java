@@ -5,6 +5,7 @@ import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
 import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.world.fault.nemesis.Injection;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,11 +27,18 @@ final class ScrapeManager implements Onlooker {
   /** What discovery last reported, in its order. */
   private Map<Candidate, Known> known = Map.of();
 
+  private Supplier<List<Injection>> injections = List::of;
+  private List<LostTelemetry> lost = List.of();
+  private boolean isDynamic;
   private long nextRefreshNanos = Long.MAX_VALUE;
   private long nowNanos;
 
   /** A candidate's target as the scraper sees it. */
-  private record Known(ScrapeTarget target, boolean isListed) {}
+  private record Known(ScrapeTarget target, boolean isFound, boolean isLost) {
+    boolean isListed() {
+      return isFound && !isLost;
+    }
+  }
 
   ScrapeManager(Scraper scraper) {
     this.scraper = scraper;
@@ -40,12 +48,15 @@ final class ScrapeManager implements Onlooker {
    * @param asScraped gives the target that the scraper sees
    */
   void start(
+      Supplier<List<Injection>> injections,
       Supplier<List<Candidate>> discovery,
       Function<Candidate, ScrapeTarget> asScraped,
       boolean isDynamic) {
     this.discovery = discovery;
     this.asScraped = asScraped;
-    nextRefreshNanos = isDynamic ? REFRESH_NANOS : Long.MAX_VALUE;
+    this.injections = injections;
+    this.isDynamic = isDynamic;
+    nextRefreshNanos = REFRESH_NANOS;
     refresh();
   }
 
@@ -93,13 +104,31 @@ final class ScrapeManager implements Onlooker {
   private void refresh() {
     Map<Candidate, Known> before = known;
     known = new LinkedHashMap<>();
+    lost = LostTelemetry.in(injections.get());
     for (Candidate each : discovery.get()) {
       Known old = before.get(each);
-      ScrapeTarget target = old == null ? asScraped.apply(each) : old.target();
-      known.put(each, new Known(target, each.isListed()));
+      known.put(
+          each,
+          new Known(
+              old == null ? withLosses(each) : old.target(),
+              (old == null || isDynamic) ? each.isListed() : old.isFound(),
+              lost.stream().anyMatch(fault -> !fault.keepsTargets() && fault.covers(each))));
     }
     forEachListed(before, known, target -> scraper.remove(target.identity()));
     forEachListed(known, before, this::add);
+  }
+
+  private ScrapeTarget withLosses(Candidate candidate) {
+    ScrapeTarget target = asScraped.apply(candidate);
+    return new ScrapeTarget(
+        target.labels(),
+        sink -> {
+          if (lost.stream().noneMatch(fault -> fault.covers(candidate))) {
+            target.exporter().collect(sink);
+          }
+        },
+        target.request(),
+        target.config());
   }
 
   private static void forEachListed(

@@ -43,6 +43,11 @@ public record PlanTiming(
         MARGIN_MILLIS);
   }
 
+  /** The same phases around a fault of another length. */
+  public PlanTiming withFaultMillis(long millis) {
+    return new PlanTiming(historyMillis, warmUpMillis, millis, recoveryMillis);
+  }
+
   public long durationMillis() {
     return warmUpMillis + faultMillis + recoveryMillis;
   }

@@ -2,7 +2,6 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.promql.Durations;
-import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.Optional;
 
 /**
@@ -11,24 +10,38 @@ import java.util.Optional;
  * @param name the id of its timeline entry
  * @param isSustained whether it is injected once and cleared at the end of the fault period
  * @param every the interval at which it repeats during the fault period
+ * @param family the faults of one family differ only in size
+ * @param size its rank in the family, from 1; larger is worse
+ * @param hurtsUsers whether requests fail or become slow, so that someone should be paged
+ * @param use empty if it is aimed at every rule that reads its system
  */
 public record PlannedFault(
-    String name, String description, String command, boolean isSustained, Optional<String> every) {
+    String name,
+    String description,
+    String command,
+    boolean isSustained,
+    Optional<String> every,
+    String family,
+    int size,
+    boolean hurtsUsers,
+    Optional<FaultUse> use) {
+
+  /** A fault that is the only one of its family, and runs for every rule of its system. */
+  public PlannedFault(
+      String name,
+      String description,
+      String command,
+      boolean isSustained,
+      Optional<String> every) {
+    this(name, description, command, isSustained, every, name, 1, false, Optional.empty());
+  }
 
   public static PlannedFault sustained(String name, String description, String command) {
     return new PlannedFault(name, description, command, true, Optional.empty());
   }
 
-  public static PlannedFault sustained(String name, String description, ChaosLine command) {
-    return sustained(name, description, command.toString());
-  }
-
   public static PlannedFault once(String name, String description, String command) {
     return new PlannedFault(name, description, command, false, Optional.empty());
-  }
-
-  public static PlannedFault once(String name, String description, ChaosLine command) {
-    return once(name, description, command.toString());
   }
 
   public static PlannedFault repeated(
@@ -36,26 +49,21 @@ public record PlannedFault(
     return new PlannedFault(name, description, command, false, Optional.of(every));
   }
 
-  public static PlannedFault repeated(
-      String name, String description, ChaosLine command, String every) {
-    return repeated(name, description, command.toString(), every);
-  }
-
   PlannedFault withCommand(String other) {
-    return new PlannedFault(name, description, other, isSustained, every);
+    return new PlannedFault(
+        name, description, other, isSustained, every, family, size, hurtsUsers, use);
   }
 
-  void writeEntry(YamlWriter yaml, PlanTiming timing) {
+  void writeEntry(YamlWriter yaml, long startMillis, long millis) {
     yaml.beginItem()
         .put("id", name)
         .put("comment", description)
-        .put("at", Durations.format(timing.warmUpMillis()));
+        .put("at", Durations.format(startMillis));
     if (every.isPresent()) {
-      yaml.put("every", every.get())
-          .put("until", Durations.format(timing.warmUpMillis() + timing.faultMillis()));
+      yaml.put("every", every.get()).put("until", Durations.format(startMillis + millis));
     } else if (isSustained) {
-      yaml.put("for", Durations.format(timing.faultMillis()));
+      yaml.put("for", Durations.format(millis));
     }
-    yaml.put("fault", command).end();
+    yaml.put("fault", command.replace("${duration}", Durations.format(millis))).end();
   }
 }

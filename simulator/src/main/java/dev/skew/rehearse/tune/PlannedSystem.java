@@ -42,6 +42,21 @@ public record PlannedSystem(
     return new PlannedSystem(label, Subject.SERVERS, system.name(), resource, List.of(faults));
   }
 
+  /** The same, with the faults of the catalog {@code faults.yaml} beside its class. */
+  public static PlannedSystem ofCatalog(Plugin system, String label) {
+    return ofServers(
+        system,
+        label,
+        FaultCatalog.read(system.getClass(), "faults.yaml").toArray(PlannedFault[]::new));
+  }
+
+  /** A plan on three stateless servers, with the faults of a catalog beside a system's class. */
+  public static PlannedSystem ofCatalog(
+      Plugin system, Subject subject, ScrapeJob job, String catalog) {
+    return of(
+        subject, job, FaultCatalog.read(system.getClass(), catalog).toArray(PlannedFault[]::new));
+  }
+
   /** A plan on three stateless servers. */
   public static PlannedSystem of(Subject subject, ScrapeJob job, PlannedFault... faults) {
     return new PlannedSystem(
@@ -52,6 +67,11 @@ public record PlannedSystem(
         List.of(faults));
   }
 
+  /** Whether its topology leaves the request rate open. */
+  public boolean hasVariableRate() {
+    return subject == Subject.APPLICATION;
+  }
+
   /** All jobs that are characteristic of it. */
   public List<String> jobs() {
     return Stream.concat(Stream.of(job), otherJobs.stream()).toList();
@@ -59,6 +79,6 @@ public record PlannedSystem(
 
   @Override
   public int compareTo(PlannedSystem other) {
-    return Integer.compare(Plans.ALL.indexOf(this), Plans.ALL.indexOf(other));
+    return Integer.compare(Plans.indexOf(label), Plans.indexOf(other.label));
   }
 }

@@ -14,6 +14,10 @@ public final class Plans {
 
   private Plans() {}
 
+  static int indexOf(String label) {
+    return ALL.stream().map(PlannedSystem::label).toList().indexOf(label);
+  }
+
   public static PlannedSystem about(PlannedSystem.Subject subject) {
     return ALL.stream().filter(each -> each.subject() == subject).findFirst().orElseThrow();
   }

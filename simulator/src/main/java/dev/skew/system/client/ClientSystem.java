@@ -1,9 +1,5 @@
 package dev.skew.system.client;
 
-import static dev.skew.rehearse.tune.PlannedFault.sustained;
-import static dev.skew.world.fault.NodeSelector.Group.ALL;
-import static dev.skew.world.fault.grammar.ChaosLine.chaos;
-
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.lint.MetricFacts;
 import dev.skew.rehearse.incident.draft.VocabularySource;
@@ -13,9 +9,6 @@ import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.TuningSupport;
-import dev.skew.world.fault.NodeFault.Crash;
-import dev.skew.world.fault.ServiceFault.Fail;
-import dev.skew.world.fault.ServiceFault.Slow;
 import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.FaultType;
 import java.util.List;
@@ -54,19 +47,8 @@ public final class ClientSystem
   @Override
   public List<PlannedSystem> plans() {
     return List.of(
-        PlannedSystem.of(
-            PlannedSystem.Subject.CLIENTS,
-            ScrapeJob.CLIENT,
-            sustained(
-                "client-errors",
-                "the server fails 30% of all attempts",
-                chaos(Fail.class).with("service", "api-gw").with("share", "30%")),
-            sustained("client-outage", "all servers are down", chaos(Crash.class).on(ALL)),
-            sustained(
-                "client-latency",
-                "responses take 1.5s instead of 25ms",
-                chaos(new Slow("api-gw", 60))),
-            sustained("client-timeouts", "all requests time out", chaos(new Slow("api-gw", 400)))));
+        PlannedSystem.ofCatalog(
+            this, PlannedSystem.Subject.CLIENTS, ScrapeJob.CLIENT, "faults.yaml"));
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.util.function.Function;
 /**
  * The ways in which a release or a setting is bad, as the flags of its command state them.
  *
+ * @param status that of the failed requests; 0 for the default
  * @param leakedBytes per request
  * @param connectionLeak the fraction of the calls that do not return their connection
  * @param calls how often each call is made
@@ -30,6 +31,7 @@ import java.util.function.Function;
 record Flaws(
     double slowdown,
     double failShare,
+    int status,
     long leakedBytes,
     double connectionLeak,
     int calls,
@@ -66,6 +68,7 @@ record Flaws(
 
   Flaws {
     require(slowdown >= 1 && slowdown <= 100_000, "--slow must be in [1, 100000]");
+    require(status == 0 || failShare > 0, "--status requires --fail");
     require(calls >= 1 && calls <= 1_000, "--calls must be in [1, 1000]");
     require(leakedBytes <= MAX_LEAKED_BYTES, "--leak-memory must be at most 1GiB");
     boolean affectsCalls = connectionLeak > 0 || calls > 1 || wrong.isPresent();
@@ -84,18 +87,19 @@ record Flaws(
   }
 
   static Flaws leakingConnections(String dependency, double share) {
-    return new Flaws(1, 0, 0, share, 1, Optional.empty(), "", dependency);
+    return new Flaws(1, 0, 0, 0, share, 1, Optional.empty(), "", dependency);
   }
 
   /** A dependency no longer accepts the credential. */
   static Flaws rejectedBy(String dependency) {
-    return new Flaws(1, 0, 0, 0, 1, Optional.of(Defect.Mistake.CREDENTIAL), "", dependency);
+    return new Flaws(1, 0, 0, 0, 0, 1, Optional.of(Defect.Mistake.CREDENTIAL), "", dependency);
   }
 
   /** Adds the flags to a command. */
   static <F extends Fault> Verb.Builder<F> declare(Verb.Builder<F> verb, Function<F, Flaws> flaws) {
     return verb.with(SLOW, flaws.andThen(Flaws::slowdown))
         .with(FAIL, flaws.andThen(Flaws::failShare))
+        .with(ServiceFlags.STATUS, flaws.andThen(Flaws::status))
         .with(LEAK_MEMORY, flaws.andThen(Flaws::leakedBytes))
         .with(LEAK_CONNECTIONS, flaws.andThen(Flaws::connectionLeak))
         .with(CALLS, flaws.andThen(Flaws::calls))
@@ -108,6 +112,7 @@ record Flaws(
     return new Flaws(
         args.get(SLOW),
         args.get(FAIL),
+        args.get(ServiceFlags.STATUS),
         args.get(LEAK_MEMORY),
         args.get(LEAK_CONNECTIONS),
         args.get(CALLS),
@@ -148,7 +153,7 @@ record Flaws(
       effects.add(new Defect.Slowdown(slowdown));
     }
     if (failShare > 0) {
-      effects.add(new Defect.Errors(failShare));
+      effects.add(new Defect.Errors(failShare, status == 0 ? 500 : status));
     }
     if (leakedBytes > 0) {
       effects.add(new Defect.MemoryLeak(leakedBytes));

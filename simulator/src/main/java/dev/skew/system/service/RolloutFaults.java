@@ -266,7 +266,12 @@ final class RolloutFaults {
     return share == 0
         ? List.of(slow)
         : List.of(
-            slow, new ServiceFault.Fail(release.service(), share, ServiceFault.FailureKind.ERROR));
+            slow,
+            new ServiceFault.Fail(
+                release.service(),
+                share,
+                ServiceFault.FailureKind.ERROR,
+                release.flaws().status()));
   }
 
   private static void configure(ActiveFault<Configure> active) {

@@ -71,7 +71,8 @@ record ServiceControl(ServiceGraph graph) implements ServiceFault.Handler<Servic
                 old.slowness() * fault.factor(),
                 old.failShare(),
                 old.failsAs(),
-                old.extraPerSecond()));
+                old.extraPerSecond(),
+                old.failCode()));
   }
 
   @Override
@@ -79,7 +80,9 @@ record ServiceControl(ServiceGraph graph) implements ServiceFault.Handler<Servic
     Status status = fault.as() == ServiceFault.FailureKind.INVALID ? Status.INVALID : Status.ERROR;
     return onDegradation(
         fault.service(),
-        old -> new Trouble(old.slowness(), fault.share(), status, old.extraPerSecond()));
+        old ->
+            new Trouble(
+                old.slowness(), fault.share(), status, old.extraPerSecond(), fault.status()));
   }
 
   @Override
@@ -91,7 +94,8 @@ record ServiceControl(ServiceGraph graph) implements ServiceFault.Handler<Servic
                 old.slowness(),
                 old.failShare(),
                 old.failsAs(),
-                old.extraPerSecond() + fault.perSecond()));
+                old.extraPerSecond() + fault.perSecond(),
+                old.failCode()));
   }
 
   @Override

@@ -126,13 +126,15 @@ final class ServiceFaults {
                       .with(SERVICE, Fail::service)
                       .with(FAILURE_RATIO, Fail::share)
                       .with(FAILURE_KIND, Fail::as)
+                      .with(ServiceFlags.STATUS, Fail::status)
                       .make(
                           "fail requests to a service",
                           args ->
                               new Fail(
                                   args.get(SERVICE),
                                   args.get(FAILURE_RATIO),
-                                  args.get(FAILURE_KIND))))
+                                  args.get(FAILURE_KIND),
+                                  args.get(ServiceFlags.STATUS))))
               .drill(FaultClass.FAILING_SERVICE, FaultClass.RETRY_STORM)
               .search(
                   SearchEntry.at(

@@ -21,7 +21,24 @@ final class ServiceFlags {
   private static final Pattern TEXT = Pattern.compile("[ -&(-~]{1,300}");
   private static final Pattern WORD = Pattern.compile("[\\w./:=@%,-]*");
 
+  /** Is 0 without the flag. */
+  static final Flag<Integer> STATUS =
+      new Flag<>(
+          "status",
+          "STATUS",
+          ServiceFlags::status,
+          status -> status == 0 ? "" : status.toString(),
+          0,
+          "HTTP status of the failed requests, from 400 to 599 (default: 500)");
+
   private ServiceFlags() {}
+
+  private static int status(String text) {
+    if (!text.matches("[45][0-9][0-9]")) {
+      throw new IllegalArgumentException("must be an HTTP status from 400 to 599, got " + text);
+    }
+    return Integer.parseInt(text);
+  }
 
   /** Reads text that can be quoted and printed as it is. */
   static String text(String text) {

@@ -1,18 +1,15 @@
 package dev.skew.system.service;
 
-import static dev.skew.rehearse.tune.PlannedFault.sustained;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.tune.FaultCatalog;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.TuningSupport;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.Mitigation;
-import dev.skew.world.fault.NetworkFault.Partition;
-import dev.skew.world.fault.NodeFault.Crash;
-import dev.skew.world.fault.ServiceFault.Fail;
-import dev.skew.world.fault.ServiceFault.Slow;
 import java.time.Duration;
 import java.util.List;
 
@@ -22,34 +19,13 @@ interface ServiceTuning extends TuningSupport {
   @Override
   default List<PlannedSystem> plans() {
     return List.of(
-        PlannedSystem.ofServers(
-            this,
-            "services",
-            sustained(
-                "service-replica-down",
-                "one of two replicas of a service is down",
-                chaos(Crash.class).on("svc-order-0")),
-            sustained(
-                "service-errors",
-                "a backend fails 20% of its requests",
-                chaos(Fail.class).with("service", "database").with("share", "20%")),
-            sustained(
-                "service-outage",
-                "a backend fails all requests",
-                chaos(Fail.class).with("service", "database")),
-            sustained(
-                "service-slow",
-                "a backend takes 1.5s instead of 25ms",
-                chaos(new Slow("database", 60))),
-            sustained(
-                "service-timeouts",
-                "a backend takes 5s, and its callers time out",
-                chaos(new Slow("database", 200))),
-            sustained(
-                "service-partition",
-                "one backend replica is unreachable",
-                chaos(Partition.class).on("database-0"))),
-        ApplicationPlan.create());
+        PlannedSystem.ofCatalog(this, "services"),
+        new PlannedSystem(
+            "application",
+            PlannedSystem.Subject.APPLICATION,
+            ScrapeJob.BLACKBOX.label(),
+            "/dev/skew/system/service/application-plan.yaml",
+            FaultCatalog.read(ServiceTuning.class, "application-faults.yaml")));
   }
 
   @Override

@@ -19,8 +19,8 @@ public record Defect(Set<NodeId> instances, String endpoint, Effect effect) {
   /** What a defect does. An empty dependency means all dependencies. */
   public sealed interface Effect {}
 
-  /** A fraction of the requests fails with status 500 after its work. */
-  public record Errors(double share) implements Effect {}
+  /** A fraction of the requests fails with an HTTP status after its work. */
+  public record Errors(double share, int status) implements Effect {}
 
   /** The work takes longer. */
   public record Slowdown(double factor) implements Effect {}

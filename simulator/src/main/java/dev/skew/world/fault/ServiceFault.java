@@ -128,10 +128,21 @@ public sealed interface ServiceFault extends Fault {
     }
   }
 
-  /** Fails a fraction of a service's requests after processing them. */
-  record Fail(String service, double share, FailureKind as) implements ServiceFault {
+  /**
+   * Fails a fraction of a service's requests after processing them.
+   *
+   * @param status their HTTP status; 0 for that of the kind
+   */
+  record Fail(String service, double share, FailureKind as, int status) implements ServiceFault {
+
+    public Fail(String service, double share, FailureKind as) {
+      this(service, share, as, 0);
+    }
 
     public Fail {
+      if (status != 0 && as != FailureKind.ERROR) {
+        throw new IllegalArgumentException("specify either --as invalid or --status");
+      }
       if (!(share > 0 && share <= 1)) {
         throw new IllegalArgumentException("share must be in (0, 1], got " + share);
       }

@@ -31,6 +31,12 @@ record Defects(List<Defect> all) {
     return 1 - succeeding;
   }
 
+  /** The status of failed requests, which the latest defect decides. */
+  int errorStatus(String handler) {
+    List<Defect.Errors> errors = find(Defect.Errors.class, handler);
+    return errors.isEmpty() ? Status.ERROR.code() : errors.get(errors.size() - 1).status();
+  }
+
   long leakedBytesPerRequest(String handler) {
     long bytes = 0;
     for (Defect.MemoryLeak each : find(Defect.MemoryLeak.class, handler)) {

@@ -29,6 +29,12 @@ record Result(Status status, int code, String cause) {
     return new Result(status, status.code(), "");
   }
 
+  /** A request that was wrongly answered with an error. A 4xx does not count against the callee. */
+  static Result failure(int code) {
+    return new Result(
+        code >= 500 ? Status.ERROR : code == 429 ? Status.OVERLOADED : Status.INVALID, code, "");
+  }
+
   /** The failure of a call that its caller did not send. */
   static Result withheld(String cause) {
     return new Result(Status.ERROR, 503, cause);

@@ -7,10 +7,16 @@ package dev.skew.world.service;
  * @param failShare the fraction of requests that fail after their work is done
  * @param failsAs their status: {@link Status#ERROR} or {@link Status#INVALID}
  * @param extraPerSecond the rate of external requests, across all instances
+ * @param failCode the HTTP status that replaces {@code failsAs}; 0 for none
  */
-public record Trouble(double slowness, double failShare, Status failsAs, double extraPerSecond) {
+public record Trouble(
+    double slowness, double failShare, Status failsAs, double extraPerSecond, int failCode) {
 
   public static final Trouble NONE = new Trouble(1, 0, Status.ERROR, 0);
+
+  public Trouble(double slowness, double failShare, Status failsAs, double extraPerSecond) {
+    this(slowness, failShare, failsAs, extraPerSecond, 0);
+  }
 
   public Trouble {
     if (!(slowness > 0) || !(failShare >= 0 && failShare <= 1) || !(extraPerSecond >= 0)) {

@@ -51,14 +51,18 @@ final class Workbench {
     int injected =
         trouble.failShare() > 0 ? Counts.binomial(context.random, count, trouble.failShare()) : 0;
     if (injected > 0) {
-      failed.accept(injected, Result.of(trouble.failsAs()));
+      failed.accept(
+          injected,
+          trouble.failCode() == 0
+              ? Result.of(trouble.failsAs())
+              : Result.failure(trouble.failCode()));
     }
     int thrown = context.draw(count - injected, errorShare(job));
     if (thrown > 0) {
       context.record(
           new ServiceEvent.HandlerFailed(
               context.self, service, job.handler, job.isMessage(), thrown));
-      failed.accept(thrown, Result.ERROR);
+      failed.accept(thrown, Result.failure(context.defects().errorStatus(job.handler)));
     }
     if (injected + thrown < count) {
       passed.accept(count - injected - thrown);

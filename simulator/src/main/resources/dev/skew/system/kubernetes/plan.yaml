@@ -1,48 +1,57 @@
 topology:
   nodes:
     - { role: kubernetes, count: 3 }
+    - { role: service, service: payments }
     - { role: client }
 services:
   graph:
-    - { name: api-gw, endpoints: [{ name: GET /, calls: [svc-order] }] }
-    - { name: svc-order }
+    - { name: web, endpoints: [{ name: GET /, calls: [payments] }] }
+    - { name: payments, external: { rateLimit: 20/s } }
   edges:
-    - { from: api-gw, to: svc-order, retry: { attempts: 0 } }
+    - { from: web, to: payments, retry: { attempts: 0 } }
 kubernetes:
   images:
-    - { name: worker, cpu: 100m }
-    - { name: store, stores: 2Gi }
-    - { name: report, runs: 20s }
+    - { name: web, cpu: 100m }
+    - { name: store, memory: 16Mi, stores: 2Gi }
+    - { name: report, memory: 16Mi, runs: 20s }
   objects:
     - kind: Deployment
-      metadata: { name: api-gw }
+      metadata: { name: web }
       spec:
         replicas: 3
         template:
           spec:
             containers:
-              - env: [{ name: TOKEN, valueFrom: { secretKeyRef: { name: api-gw, key: token } } }]
-                resources: &resources { requests: { cpu: 200m, memory: 192Mi }, limits: { cpu: "1", memory: 256Mi } }
+              - env: [{ name: TOKEN, valueFrom: { secretKeyRef: { name: web, key: token } } }]
+                resources: { requests: { cpu: 200m, memory: 192Mi }, limits: { cpu: "1", memory: 256Mi } }
                 readinessProbe: &probe { httpGet: { path: /healthz, port: 8080 } }
-    - kind: Deployment
-      metadata: { name: svc-order }
-      spec: { replicas: 2, template: &pod { spec: { containers: [{ resources: *resources, readinessProbe: *probe }] } } }
-    - { kind: Deployment, metadata: { name: worker }, spec: { template: *pod } }
+    # The other workloads are small, so that sums over the namespace follow web.
     - kind: StatefulSet
       metadata: { name: store }
       spec:
         replicas: 3
-        template: *pod
+        template:
+          spec:
+            containers:
+              - resources: &small { requests: { cpu: 20m, memory: 24Mi }, limits: { cpu: 100m, memory: 32Mi } }
+                readinessProbe: *probe
         volumeClaimTemplates: [{ metadata: { name: data }, spec: { resources: { requests: { storage: 10Gi } } } }]
     - kind: CronJob
       metadata: { name: report }
-      spec: { schedule: "*/5 * * * *", concurrencyPolicy: Forbid, jobTemplate: { spec: { backoffLimit: 2 } } }
-    - { kind: Secret, metadata: { name: api-gw }, stringData: { token: example } }
-    - { kind: ResourceQuota, metadata: { name: pods }, spec: { hard: { pods: "40" } } }
-    - { kind: PodDisruptionBudget, metadata: { name: api-gw }, spec: { maxUnavailable: 1, selector: { matchLabels: { app: api-gw } } } }
+      spec:
+        schedule: "*/5 * * * *"
+        concurrencyPolicy: Forbid
+        jobTemplate: { spec: { backoffLimit: 2, template: { spec: { containers: [{ resources: *small }] } } } }
+    - { kind: Secret, metadata: { name: web }, stringData: { token: example } }
+    # Each limit admits 22 more pods of the size of web.
+    - kind: ResourceQuota
+      metadata: { name: pods }
+      spec:
+        hard: { pods: "28", cpu: 5060m, memory: 4872Mi, requests.cpu: 5060m, requests.memory: 4872Mi, limits.cpu: 25300m, limits.memory: 6496Mi }
+    - { kind: PodDisruptionBudget, metadata: { name: web }, spec: { maxUnavailable: 1, selector: { matchLabels: { app: web } } } }
     - kind: HorizontalPodAutoscaler
-      metadata: { name: svc-order }
-      spec: { scaleTargetRef: { kind: Deployment, name: svc-order }, minReplicas: 2, maxReplicas: 4 }
+      metadata: { name: web }
+      spec: { scaleTargetRef: { kind: Deployment, name: web }, minReplicas: 3, maxReplicas: 6 }
 workloads:
   - name: shop
     target: services

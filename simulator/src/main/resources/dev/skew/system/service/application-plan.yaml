@@ -11,11 +11,14 @@ topology:
     - { role: mysql, count: 2 }
     - { role: client }
 services:
-  default: { work: { percentiles: { p50: 20ms, p99: 80ms } } }
-  defaultEdge: { timeout: 3s, retry: { attempts: 0 } }
+  default:
+    concurrency: ${30*rate}
+    work: { percentiles: { p50: 20ms, p99: 80ms } }
+  defaultEdge: { timeout: 15s, retry: { attempts: 0 } }
   graph:
     - name: gateway
       work: 1ms
+      concurrency: 100000
       ingress:
         host: example.com
         certificateExpiresIn: 90d
@@ -23,17 +26,28 @@ services:
         healthCheck: { interval: 5s, fall: 2, rise: 1 }
     - name: web
       endpoints:
-        - { name: GET /, statuses: { 404: 1% }, calls: [{ to: mysql, cachedIn: pages }] }
+        - name: GET /
+          # No healthy request has one of these statuses, but a fault can cause each.
+          statuses: { 400: 0%, 401: 0%, 403: 0%, 404: 0%, 405: 0%, 408: 0%, 409: 0%, 413: 0%, 422: 0%, 423: 0%, 429: 0%, 501: 0%, 502: 0% }
+          calls: [{ to: mysql, cachedIn: pages }]
         - { name: POST /, share: 30%, calls: [orders, mysql] }
       jobs: [{ name: export, every: 2m, work: 5s, calls: [mysql] }]
     - name: orders
-      endpoints: [{ name: POST /, calls: [payments, { to: emails, optional: true }] }]
-    - { name: mailer }
+      endpoints:
+        - name: POST /
+          statuses: { 400: 0%, 401: 0%, 403: 0%, 404: 0%, 429: 0%, 502: 0% }
+          calls: [payments, { to: emails, optional: true }]
+    - { name: mailer, work: 500us }
     - { name: pages, work: 1ms, cache: { hitRatio: 90%, keys: 2000 } }
     - { name: emails, work: 1ms, messageQueue: { consumer: mailer, maxDeliveries: 300 } }
-    - { name: payments, external: { rateLimit: 20/s } }
+    - { name: payments, external: { rateLimit: "${5*rate}/s" } }
     - { name: prober, probes: [{ url: "https://example.com" }] }
   edges:
-    - { from: web, to: mysql, pool: { size: 10, wait: 2s } }
+    - { from: gateway, to: web, timeout: 60s }
+    - { from: web, to: mysql, timeout: 3s, pool: { size: 10, wait: 2s } }
 workloads:
-  - { name: shop, target: services, start: 5s, open: { rate: 4/s, sessions: 40 }, requests: { timeout: 15s } }
+  - name: shop
+    target: services
+    start: 5s
+    open: { rate: "${1*rate}/s", sample: 4/s, sessions: 40 }
+    requests: { timeout: 65s }

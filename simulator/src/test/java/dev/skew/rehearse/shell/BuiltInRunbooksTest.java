@@ -3,7 +3,6 @@ package dev.skew.rehearse.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
 import dev.skew.rehearse.runbook.Step;
@@ -14,6 +13,7 @@ import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.tune.PlannedScenarios;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.whatif.Fork;
@@ -172,9 +172,7 @@ class BuiltInRunbooksTest {
     String scenario =
         "name: application\nduration: 1h\ntimeline: [{ at: 1m, fault: chaos service %s }]\n%s"
             .formatted(
-                fault,
-                BundledText.read(
-                    Plans.class, Plans.about(PlannedSystem.Subject.APPLICATION).resource()));
+                fault, PlannedScenarios.topology(Plans.about(PlannedSystem.Subject.APPLICATION)));
     RunRequest request = RunRequest.of(ScenarioReader.read("application", scenario), 42);
     try (SingleUserShell session =
         new SingleUserShell(

@@ -2,14 +2,14 @@ package dev.skew.system.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.monitor.ScrapedScenario;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.PlanTiming;
-import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.PlannedScenarios;
 import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.RoutineEvent;
 import dev.skew.world.fault.TimelineEntry;
 import java.util.List;
@@ -23,17 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApplicationAlertsTest {
 
   private static final long MINUTE = 60_000;
-  private static final PlannedSystem PLAN = ApplicationPlan.create();
+  private static final PlannedSystem PLAN = Plans.about(PlannedSystem.Subject.APPLICATION);
 
   private static Scenario scenario(String fault) {
-    return new PlannedScenario(
-            "application",
-            Model.DEFAULT,
-            BundledText.read(ApplicationPlan.class, PLAN.resource()),
-            new PlanTiming(0, 3 * MINUTE, 8 * MINUTE, 0),
-            PLAN.faults())
-        .only(List.of(fault))
-        .read();
+    return PlannedScenarios.of(PLAN, fault, new PlanTiming(0, 3 * MINUTE, 8 * MINUTE, 0)).read();
   }
 
   /** The names of the alerts that fired, with an exclamation mark for a page. */

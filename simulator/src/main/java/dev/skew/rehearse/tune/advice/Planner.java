@@ -1,6 +1,5 @@
 package dev.skew.rehearse.tune.advice;
 
-import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
@@ -12,6 +11,7 @@ import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.PlannedSystem.Subject;
@@ -214,13 +214,15 @@ final class Planner {
   }
 
   private PlannedScenario scenario(PlannedSystem system, Model model) {
+    PlanTiming timing = PlanTiming.of(evaluated.getOrDefault(system, List.of()));
+    Map<PlannedFault, Long> faults = new HashMap<>();
+    system.faults().stream()
+        .filter(
+            each -> each.use().map(use -> use.choice().isEmpty() || use.isAlways()).orElse(true))
+        .filter(each -> !each.command().contains("scrape drop"))
+        .forEach(each -> faults.put(each, timing.faultMillis()));
     PlannedScenario planned =
-        new PlannedScenario(
-            system.label(),
-            model,
-            BundledText.read(PlannedSystem.class, system.resource()),
-            PlanTiming.of(evaluated.getOrDefault(system, List.of())),
-            system.faults());
+        PlannedScenario.of(system, model, PlannedScenario.BASE_RATE, timing, faults);
     return system.equals(APPLICATION) ? ServiceNames.adapt(planned, profile) : planned;
   }
 }

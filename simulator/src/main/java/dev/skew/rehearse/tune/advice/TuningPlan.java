@@ -66,6 +66,11 @@ public final class TuningPlan {
     return faults.isEmpty() ? this : new TuningPlan(planner, profile, kept);
   }
 
+  /** The planned faults that move what an alert reads, in the order of the plan. */
+  public List<PlannedFault> aimedAt(Rule.Alerting alert) {
+    return scenarios.stream().flatMap(each -> each.faults().stream()).toList();
+  }
+
   public List<Experiment> experiments() {
     return scenarios.stream()
         .map(each -> Experiment.byEntry(each.read().withMonitoring(profile)))

@@ -8,11 +8,13 @@ import dev.skew.world.fault.spi.FaultTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A scenario whose faults are injected one at a time, so that each alert has a known cause.
@@ -77,7 +79,7 @@ public record Experiment(
         var fault = all.get(Math.floorMod(first + turn, all.size()));
         Optional<NamedFault> name = Optional.of(fault.getKey());
         trials.add(
-            new TuningTrial(with(fault.getValue()), seed, isHeldOut, name, Optional.empty()));
+            new TuningTrial(runOf(fault.getValue()), seed, isHeldOut, name, Optional.empty()));
       }
       trials.add(idle(seed, isHeldOut));
     }
@@ -85,11 +87,42 @@ public record Experiment(
   }
 
   public TuningTrial idle(long seed, boolean isHeldOut) {
-    return new TuningTrial(with(List.of()), seed, isHeldOut, Optional.empty(), Optional.empty());
+    return new TuningTrial(
+        with(List.of(), Duration.ZERO), seed, isHeldOut, Optional.empty(), Optional.empty());
   }
 
-  private Scenario with(List<TimelineEntry> timeline) {
-    return variant(scenario, timeline, scenario.duration(), scenario.workloads());
+  /**
+   * If all entries start together, as in a plan, a run ends as long after its fault as the scenario
+   * does after its longest one.
+   */
+  private Scenario runOf(List<TimelineEntry> timeline) {
+    List<TimelineEntry> all = faults.values().stream().flatMap(List::stream).toList();
+    boolean isPlan = !rotates && all.stream().map(TimelineEntry::window).distinct().count() == 1;
+    Duration end = latestEnd(timeline);
+    return with(timeline, isPlan && !end.isZero() ? latestEnd(all).minus(end) : Duration.ZERO);
+  }
+
+  /** Zero if none of the entries has an end. */
+  private Duration latestEnd(List<TimelineEntry> entries) {
+    Duration end =
+        entries.stream()
+            .flatMap(Experiment::ends)
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    return Collections.min(List.of(end, scenario.duration()));
+  }
+
+  private static Stream<Duration> ends(TimelineEntry entry) {
+    if (entry.repeat() != null) {
+      return Stream.of(entry.repeat().until());
+    }
+    return entry.script().steps().stream()
+        .flatMap(step -> Stream.ofNullable(step.command().lasting()).map(step.after()::plus))
+        .map(entry.window().to()::plus);
+  }
+
+  private Scenario with(List<TimelineEntry> timeline, Duration saved) {
+    return variant(scenario, timeline, scenario.duration().minus(saved), scenario.workloads());
   }
 
   /** A variant without auto-remediation, drill or measured expectations. */

@@ -13,6 +13,7 @@ public enum Mistake implements Keyword {
   CRASHING_IMAGE(Scope.ANY, Unit.NONE, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
   LEAKING_IMAGE(Scope.SERVERS, Unit.BYTES, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
   BUSY_IMAGE(Scope.SERVERS, Unit.CPU, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
+  HEAVY_IMAGE(Scope.SERVERS, Unit.BYTES, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
   HANGING_IMAGE(Scope.CRON_JOBS, Unit.NONE, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
   MISSING_KEY(Scope.ANY, Unit.NONE, KubeFaultClasses.MISSING_KEY),
   READINESS_PROBE(Scope.SERVERS, Unit.NONE, KubeFaultClasses.PROBE),
@@ -22,6 +23,7 @@ public enum Mistake implements Keyword {
   MEMORY_REQUEST(Scope.ANY, Unit.BYTES, KubeFaultClasses.REQUEST),
   CPU_REQUEST(Scope.ANY, Unit.CPU, KubeFaultClasses.REQUEST),
   QUOTA(Scope.ANY, Unit.NONE, KubeFaultClasses.QUOTA),
+  STRAY_COPY(Scope.SERVERS, Unit.PODS, KubeFaultClasses.QUOTA),
   WRONG_SELECTOR(Scope.SERVERS, Unit.NONE, KubeFaultClasses.SELECTOR),
   STALE_SECRET(Scope.SERVERS, Unit.NONE, KubeFaultClasses.STALE_SECRET),
   SUSPENSION(Scope.CRON_JOBS, Unit.NONE, KubeFaultClasses.JOB),
@@ -45,6 +47,7 @@ public enum Mistake implements Keyword {
   /** What its amount measures. */
   enum Unit {
     NONE,
+    PODS,
     BYTES,
     CPU;
 
@@ -85,7 +88,8 @@ public enum Mistake implements Keyword {
 
   private String field() {
     return switch (this) {
-      case WRONG_IMAGE, CRASHING_IMAGE, LEAKING_IMAGE, BUSY_IMAGE, HANGING_IMAGE -> "image";
+      case WRONG_IMAGE, CRASHING_IMAGE, LEAKING_IMAGE, BUSY_IMAGE, HEAVY_IMAGE, HANGING_IMAGE ->
+          "image";
       case MEMORY_LIMIT, CPU_LIMIT, MEMORY_REQUEST, CPU_REQUEST -> unit.resource();
       default -> name();
     };

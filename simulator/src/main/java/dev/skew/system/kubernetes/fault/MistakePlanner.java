@@ -30,6 +30,7 @@ import dev.skew.world.fault.FaultScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -40,6 +41,9 @@ final class MistakePlanner {
   private static final String NEW_VARIABLE = "API_TOKEN";
   private static final String NEW_KEY = "api-token";
   private static final String QUOTA_NAME = "pod-limit";
+  private static final String COPY_NAME = "preview";
+  private static final String COPY_TAG = "test";
+  private static final long DEFAULT_COPIES = 10;
   private static final long DEFAULT_LEAK_BYTES = 1 << 20;
   private static final long DEFAULT_BUSY_MILLI_CPU = 1_000;
   private static final Duration FOREVER = Duration.ofDays(3_650);
@@ -94,6 +98,12 @@ final class MistakePlanner {
                   image.milliCpu() + fault.amountOr(DEFAULT_BUSY_MILLI_CPU),
                   image.memoryBytes(),
                   image.leakedBytes()));
+      case HEAVY_IMAGE ->
+          publish(
+              image.using(
+                  image.milliCpu(),
+                  image.memoryBytes() + fault.amountOr(image.memoryBytes()),
+                  image.leakedBytes()));
       case HANGING_IMAGE -> publish(image.exiting(FOREVER, 0, image.error()));
       case MISSING_KEY -> missingKey();
       case READINESS_PROBE -> probe("readinessProbe", container.readinessProbe());
@@ -101,6 +111,7 @@ final class MistakePlanner {
       case MEMORY_LIMIT, CPU_LIMIT -> lowLimit(fault.mistake().unit());
       case MEMORY_REQUEST, CPU_REQUEST -> highRequest(fault.mistake().unit());
       case QUOTA -> quota();
+      case STRAY_COPY -> strayCopy();
       case WRONG_SELECTOR -> wrongSelector();
       case STALE_SECRET -> new SecretRotation(kubernetes, scope).plan(workload);
       case SUSPENSION -> patch(workload, Trees.nest(List.of("spec", "suspend"), true));
@@ -272,6 +283,41 @@ final class MistakePlanner {
                 kubernetes
                     .api()
                     .put(Edits.restart(workload.manifest(), store.secondsAt(store.nowNanos()))));
+  }
+
+  /** A deployment whose pods serve nothing, and have the resources of the workload's container. */
+  private Damage strayCopy() {
+    ObjectKey key = workload.key().sibling(ObjectKind.DEPLOYMENT, COPY_NAME);
+    if (store.find(key).isPresent()) {
+      throw KubeRefusal.KUBE_ALREADY_BROKEN.exception(workload);
+    }
+    Object original =
+        ((List<?>)
+                Objects.requireNonNull(
+                    workload.manifest().get("spec", "template", "spec", "containers")))
+            .get(0);
+    Object copy =
+        Trees.map(
+            "name",
+            COPY_NAME,
+            "image",
+            "registry.example/" + COPY_NAME + ":" + COPY_TAG,
+            "resources",
+            Trees.copy(Trees.get(original, "resources")));
+    Object labels = Trees.map("app", COPY_NAME);
+    Object spec =
+        Trees.map(
+            "replicas", fault.amountOr(DEFAULT_COPIES),
+            "selector", Trees.map("matchLabels", labels),
+            "template",
+                Trees.map(
+                    "metadata",
+                    Trees.map("labels", labels),
+                    "spec",
+                    Trees.map("containers", List.of(copy))));
+    ImageSpec idle = ImageSpec.DEFAULT.using(ImageSpec.DEFAULT.milliCpu(), image.memoryBytes(), 0);
+    return Damage.of(new Change(key, null, Manifest.of(key, Map.of(), Map.of(), spec)), "")
+        .and(() -> kubernetes.registry().publish(COPY_NAME, COPY_TAG, idle));
   }
 
   private Damage wrongSelector() {

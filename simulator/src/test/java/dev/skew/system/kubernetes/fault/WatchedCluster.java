@@ -13,7 +13,6 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.system.kubernetes.KubernetesSystem;
 import dev.skew.system.kubernetes.api.ApiObject;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import java.util.ArrayList;
@@ -22,12 +21,13 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * A run of the cluster of the tuning plan.
+ * A run of a cluster with workloads of every kind.
  *
  * @param problems those of its recovery check, by second
  */
 record WatchedCluster(Report report, Cluster cluster, List<List<String>> problems) {
-  static final String TOPOLOGY = BundledText.read(KubernetesSystem.class, "plan.yaml");
+  static final String TOPOLOGY =
+      BundledText.read(WatchedCluster.class, "/kubernetes-workloads.yaml");
 
   static String scenario(String duration, String timeline) {
     return "name: test\nduration: %s\n%s\ntimeline: %s\n"

@@ -12,7 +12,9 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;
-import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.PlannedScenarios;
+import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.system.kubernetes.KubernetesSystem;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,21 +33,21 @@ class WorkloadRunbooksTest {
       delimiter = '|',
       textBlock =
           """
-          pod-crash-loop        | faulty-image api-gw      | PodOOMKilled            | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
+          pod-crash-loop        | faulty-image web         | PodOOMKilled            | broken-rollout    | deployment         | WORKLOAD=deploy/web
           pod-not-ready         | bad-probe store          | PodNotReady             | broken-rollout    | stateful set       | WORKLOAD=sts/store POD=store-2
-          pod-crashing-image    | bad-release api-gw       | PodCrashLooping         | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
-          pod-wrong-image       | wrong-image api-gw       | PodCannotStart          | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
-          pod-missing-key       | missing-key api-gw       | PodCannotStart          | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
-          pod-liveness-probe    | bad-probe api-gw         | PodCrashLooping         | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
-          pod-memory-limit      | low-limit api-gw         | PodOOMKilled            | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
-          pod-cpu-limit         | low-limit worker         | ContainerThrottled      | broken-rollout    | deployment         | WORKLOAD=deploy/worker
-          pod-unschedulable     | high-request api-gw      | PodUnschedulable        | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
-          pod-stale-secret      | stale-secret api-gw      | DependencyFailing       | stale-secret      | -                  | WORKLOAD=deploy/api-gw SECRET=api-gw
-          deployment-down       | wrong-image api-gw       | RolloutStuck            | broken-rollout    | deployment         | WORKLOAD=deploy/api-gw
-          deployment-deleted    | deleted worker           | WorkloadMissing         | missing-endpoints | no workload        | KIND=deployment NAME=worker
-          deployment-over-quota | resource-quota api-gw    | QuotaExhausted          | pod-quota         | -                  | QUOTA=pod-limit RESOURCE=pods AMOUNT=20 WORKLOAD=deploy/api-gw
-          autoscaler-at-maximum | faulty-image svc-order   | AutoscalerAtMaximum     | broken-rollout    | deployment         | WORKLOAD=deploy/svc-order
-          endpoints-missing     | wrong-selector svc-order | ServiceWithoutEndpoints | missing-endpoints | labels differ      | NAME=svc-order
+          pod-crashing-image    | bad-release web          | PodCrashLooping         | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          pod-wrong-image       | wrong-image web          | PodCannotStart          | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          pod-missing-key       | missing-key web          | PodCannotStart          | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          pod-liveness-probe    | bad-probe web            | PodCrashLooping         | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          pod-memory-limit      | low-limit web            | PodOOMKilled            | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          pod-cpu-limit         | low-limit web            | ContainerThrottled      | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          pod-unschedulable     | high-request web         | PodUnschedulable        | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          pod-stale-secret      | stale-secret web         | DependencyFailing       | stale-secret      | -                  | WORKLOAD=deploy/web SECRET=web
+          deployment-down       | wrong-image web          | RolloutStuck            | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          deployment-deleted    | deleted web              | WorkloadMissing         | missing-endpoints | no workload        | KIND=deployment NAME=web
+          deployment-over-quota | resource-quota web       | QuotaExhausted          | pod-quota         | -                  | QUOTA=pod-limit RESOURCE=pods AMOUNT=20 WORKLOAD=deploy/web
+          autoscaler-at-maximum | faulty-image web         | AutoscalerAtMaximum     | broken-rollout    | deployment         | WORKLOAD=deploy/web
+          endpoints-missing     | wrong-selector web | ServiceWithoutEndpoints | missing-endpoints | labels differ      | NAME=web
           job-failing           | failed-job report        | CronJobNotSucceeding    | cron-job          | job fails or hangs | NAME=report JOB=$(kubectl get jobs -o jsonpath={.items[-1].metadata.name})
           job-hanging           | faulty-image report      | CronJobNotSucceeding    | cron-job          | job fails or hangs | NAME=report JOB=$(kubectl get jobs -o jsonpath={.items[-1].metadata.name})
           job-suspended         | stopped-job report       | CronJobSuspended        | cron-job          | suspended          | NAME=report
@@ -85,14 +87,11 @@ class WorkloadRunbooksTest {
   }
 
   private static Scenario scenarioWith(String fault) {
-    PlannedFault planned =
-        new KubernetesSystem()
-            .plans().get(0).faults().stream()
-                .filter(each -> each.name().equals(fault))
-                .findFirst()
-                .orElseThrow();
+    PlannedSystem plan = new KubernetesSystem().plans().get(0);
+    PlanTiming lasting = new PlanTiming(0, 60_000, 3_600_000, 0);
+    String text = PlannedScenarios.of(plan, fault, lasting).text();
     return TestScenarios.read(
-        WatchedCluster.scenario(
-            "17m", "  - { at: 1m, fault: '%s' }".formatted(planned.command().replace("'", "''"))));
+        text.replaceAll("(?m)^ +for: 1h\\n| --duration 1h", "")
+            .replace("duration: 1h1m", "duration: 17m"));
   }
 }

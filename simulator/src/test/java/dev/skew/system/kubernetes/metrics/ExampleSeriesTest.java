@@ -50,8 +50,11 @@ class ExampleSeriesTest {
                 .replaceAll("[0-9a-f]{8}-[-0-9a-f]{27}", "0d1e")
                 .replaceAll("^10\\.(244|96)\\..*", "10.$1.0.2")
                 .replaceAll("^report-\\d+", "report-29000000")
-                .replaceAll("^(web|db)-[4-9bcdf]{2,}", "$1-5d8f7c9b4")
+                .replaceAll("^(web|store)-[4-9bcdf]{2,}", "$1-5d8f7c9b4")
                 .replaceAll("^(\\w+-\\w{8,9})-\\w{5}$", "$1-x2k9p"));
+    // The plan of skew tune has all limits in one quota.
+    labels.replace("namespace", "other", "default");
+    labels.replace("resourcequota", "compute", "pods");
     return Labels.of(labels);
   }
 

@@ -1,0 +1,48 @@
+package dev.skew.rehearse.tune;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.tune.rule.Trend;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The selectors whose series a fault moves. Patterns are regular expressions for a whole name.
+ *
+ * @param signal matches the signal that the metric is bound to, which is empty if there is none
+ * @param job matches the default scrape job
+ * @param when the change that must make the rule fire; empty for any change of a value
+ * @param selects the selector must match a series with these labels or, for a signal, attributes
+ * @param rejects the selector must match no such series; empty for no condition
+ * @param isFallback whether it applies only to rules at which nothing else is aimed
+ * @param growsPerSecond how fast the fault moves the value; 0 if it does so at once
+ * @param growsPerRequest the same, for each request that the plan sends
+ */
+public record Aim(
+    String metric,
+    String signal,
+    String job,
+    Part part,
+    Optional<Trend> when,
+    Map<String, String> selects,
+    Map<String, String> rejects,
+    boolean isFallback,
+    double growsPerSecond,
+    double growsPerRequest) {
+
+  /** What a selector reads of a histogram. Any other metric is a count. */
+  public enum Part implements Keyword {
+    ANY,
+    COUNT,
+    DURATION
+  }
+
+  /** Whether the fault causes a change that makes a rule fire. */
+  public boolean causes(Trend trend) {
+    if (when.isEmpty()) {
+      return trend != Trend.ABSENT && trend != Trend.PREDICTED;
+    }
+    return when.get() == trend
+        || (trend == Trend.DIFFERS && List.of(Trend.RISES, Trend.FALLS).contains(when.get()));
+  }
+}

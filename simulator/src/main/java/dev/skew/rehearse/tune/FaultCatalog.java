@@ -1,0 +1,154 @@
+package dev.skew.rehearse.tune;
+
+import static dev.skew.kernel.Checks.check;
+
+import dev.skew.kernel.text.BundledText;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.tune.rule.Trend;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the faults of a plan from a YAML list. An entry has these keys:
+ *
+ * <ul>
+ *   <li>{@code name}, {@code description}, {@code command}, {@code hurtsUsers} and {@code family},
+ *       as in {@link PlannedFault}. The command lasts for the fault period, unless the entry has
+ *       {@code every} or {@code once: true}.
+ *   <li>{@code aims}, {@code choice}, {@code always}, {@code blindSpotOf} and {@code buildUp}, as
+ *       in {@link FaultUse}. Each aim has the keys of an {@link Aim}.
+ *   <li>{@code variants} and {@code sizes}, two lists of maps. The entry gives one fault for each
+ *       combination. A map sets keys of the entry, or values for {@code ${key}} in its texts. Sizes
+ *       are in ascending order.
+ * </ul>
+ *
+ * <p>In a command, {@code ${duration}} is the fault period. In a command or a topology, {@code
+ * ${2*rate}} is twice the request rate of the plan.
+ */
+public final class FaultCatalog {
+
+  private static final YamlTree.Kind KIND = new YamlTree.Kind("fault catalog", "a list of faults");
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
+  private static final String[] KEYS =
+      "name description command once every hurtsUsers family variants sizes aims choice always blindSpotOf buildUp"
+          .split(" ", -1);
+  private static final String[] AIM_KEYS =
+      "metric signal job part when selects rejects fallback growsPerSecond growsPerRequest"
+          .split(" ", -1);
+
+  private final YamlValue entry;
+  private final Map<String, String> values = new HashMap<>(); // never iterated
+
+  private FaultCatalog(YamlValue entry, Map<String, String> variant, Map<String, String> size) {
+    this.entry = entry;
+    values.putAll(scalars(entry.fields(KEYS)));
+    values.putAll(variant);
+    values.putAll(size);
+  }
+
+  /** The faults in a resource beside a class. */
+  public static List<PlannedFault> read(Class<?> owner, String resource) {
+    Problems problems = new Problems(resource);
+    YamlValue root = YamlValue.read(BundledText.read(owner, resource), KIND, problems);
+    List<PlannedFault> faults = new ArrayList<>();
+    for (YamlValue entry : root == null ? List.<YamlValue>of() : root.items()) {
+      List<Map<String, String>> sizes = maps(entry, "sizes");
+      for (Map<String, String> variant : maps(entry, "variants")) {
+        for (int i = 0; i < sizes.size(); i++) {
+          faults.add(new FaultCatalog(entry, variant, sizes.get(i)).fault(i + 1));
+        }
+      }
+    }
+    check(problems.count() == 0, "invalid fault catalog: %s", problems.inOrder());
+    return List.copyOf(faults);
+  }
+
+  private static List<Map<String, String>> maps(YamlValue entry, String key) {
+    return entry.at(key) == null
+        ? List.of(Map.of())
+        : entry.itemsAt(key).stream().map(each -> scalars(each.entries())).toList();
+  }
+
+  private static Map<String, String> scalars(Map<String, YamlValue> fields) {
+    Map<String, String> texts = new TreeMap<>();
+    fields.forEach(
+        (key, value) -> {
+          if (value.isScalar()) {
+            texts.put(key, value.text());
+          }
+        });
+    return texts;
+  }
+
+  private PlannedFault fault(int size) {
+    Optional<String> every = Optional.of(text("every")).filter(each -> !each.isEmpty());
+    return new PlannedFault(
+        text("name"),
+        text("description"),
+        text("command"),
+        every.isEmpty() && !isSet("once"),
+        every,
+        text(values.containsKey("family") ? "family" : "name"),
+        size,
+        isSet("hurtsUsers"),
+        entry.at("aims") == null ? Optional.empty() : Optional.of(use()));
+  }
+
+  private FaultUse use() {
+    return new FaultUse(
+        entry.itemsAt("aims").stream().map(this::aim).toList(),
+        text("choice"),
+        isSet("always"),
+        text("blindSpotOf"),
+        Durations.parse(values.getOrDefault("buildUp", "0s")));
+  }
+
+  private Aim aim(YamlValue aim) {
+    Map<String, String> keys = scalars(aim.fields(AIM_KEYS));
+    return new Aim(
+        keys.getOrDefault("metric", ".*"),
+        keys.getOrDefault("signal", ".*"),
+        expand(keys.getOrDefault("job", ".*")),
+        Aim.Part.valueOf(keys.getOrDefault("part", "any").toUpperCase(Locale.ROOT)),
+        Optional.ofNullable(keys.get("when"))
+            .map(name -> Trend.valueOf(name.toUpperCase(Locale.ROOT))),
+        labels(aim.at("selects")),
+        labels(aim.at("rejects")),
+        Boolean.parseBoolean(keys.get("fallback")),
+        Double.parseDouble(keys.getOrDefault("growsPerSecond", "0")),
+        Double.parseDouble(keys.getOrDefault("growsPerRequest", "0")));
+  }
+
+  private Map<String, String> labels(@Nullable YamlValue map) {
+    Map<String, String> labels = scalars(map == null ? Map.of() : map.entries());
+    labels.replaceAll((name, value) -> expand(value));
+    return Collections.unmodifiableMap(labels);
+  }
+
+  private boolean isSet(String key) {
+    return Boolean.parseBoolean(values.get(key));
+  }
+
+  private String text(String key) {
+    return expand(values.getOrDefault(key, "")).strip();
+  }
+
+  private String expand(String text) {
+    return VARIABLE
+        .matcher(text)
+        .replaceAll(
+            match -> Matcher.quoteReplacement(values.getOrDefault(match.group(1), match.group())));
+  }
+}

@@ -1,0 +1,21 @@
+package dev.skew.rehearse.tune;
+
+import java.util.List;
+
+/**
+ * Decides for which rules a fault runs. A fault without it runs for every rule of its system.
+ *
+ * @param aims empty if it runs only when it is named
+ * @param choice of the families that share this name, only the first one that fits is aimed at a
+ *     rule; empty for no such limit
+ * @param isAlways whether it runs whenever its plan does, to show a gap
+ * @param blindSpotOf it also runs if this fault is aimed at a rule, which is unlikely to notice it
+ * @param buildUpMillis the time that it takes to reach its size
+ */
+public record FaultUse(
+    List<Aim> aims, String choice, boolean isAlways, String blindSpotOf, long buildUpMillis) {
+
+  public FaultUse {
+    aims = List.copyOf(aims);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.skew.system.host;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.monitor.LostTelemetry;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import java.util.List;
+import java.util.Optional;
+
+/** The fault that takes series away from the monitoring system. */
+final class ScrapeFaults {
+
+  private static final FaultClass LOST_TELEMETRY =
+      new FaultClass(
+              139,
+              "lost-telemetry",
+              "compare the number of targets and series with an earlier time (promql 'count by (job) (up)')",
+              List.of(),
+              "missing-metrics")
+          .describedAs("the monitoring system has lost targets or their metrics");
+
+  private static final Flag<String> JOB =
+      Flag.name("job", "default name of the scrape job, such as node or service (default: all)");
+  private static final Flag<String> NODE =
+      Flag.name("node", "node whose targets are affected (default: all)");
+  private static final Flag<Boolean> KEEP_TARGETS =
+      Flag.toggle("keep-targets", "the targets stay up, but answer without metrics");
+
+  static final FaultType<LostTelemetry> DROP =
+      FaultType.of("scrape", "drop", LostTelemetry.class)
+          .withoutNodes()
+          .with(JOB, LostTelemetry::job)
+          .with(NODE, LostTelemetry::node)
+          .with(KEEP_TARGETS, LostTelemetry::keepsTargets)
+          .make(
+              "remove targets from service discovery, so that their series disappear",
+              args -> new LostTelemetry(args.get(JOB), args.get(NODE), args.get(KEEP_TARGETS)))
+          .validate(ScrapeFaults::validate)
+          .drill(LOST_TELEMETRY);
+
+  private ScrapeFaults() {}
+
+  private static Optional<Reason> validate(LostTelemetry fault, FaultScope scope) {
+    List<String> jobs = ScrapeJob.all().stream().map(ScrapeJob::label).toList();
+    List<String> nodes = scope.members().stream().map(each -> each.id().name()).toList();
+    return Refusal.ifUnknown("job", fault.job(), jobs)
+        .or(() -> Refusal.ifUnknown("node", fault.node(), nodes));
+  }
+}
