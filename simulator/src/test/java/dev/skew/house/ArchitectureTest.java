@@ -89,6 +89,7 @@ class ArchitectureTest {
           "rehearse.placement",
           "rehearse.timeline",
           "rehearse.monitor",
+          "rehearse.adopt",
           "rehearse.measure",
           "rehearse.run",
           "rehearse.recording",

@@ -49,6 +49,7 @@ public final class SelectorCoverage {
   private final Map<String, List<Rule>> writersByMetric = new TreeMap<>();
   private final Map<Expr, PossibleSeries> results = new HashMap<>(); // never iterated
   private final List<String> metrics;
+  private Collection<String> otherMetrics = List.of();
   private final Map<String, Long> scrapeMillisByJob;
   private final Deque<Expr> inProgress = new ArrayDeque<>();
   private final Map<Rule, Long> evaluationMillis = new HashMap<>(); // never iterated
@@ -83,13 +84,25 @@ public final class SelectorCoverage {
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {
         evaluationMillis.merge(rule, group.intervalMillis(), Math::min);
-        for (String metric : rule instanceof Rule.Alerting ? ALERT_METRICS : List.of(rule.name())) {
+        for (String metric : metricsWrittenBy(rule)) {
           writersByMetric.computeIfAbsent(metric, name -> new ArrayList<>()).add(rule);
         }
       }
     }
     metrics =
         Stream.concat(seriesByMetric.keySet().stream(), writersByMetric.keySet().stream()).toList();
+  }
+
+  /**
+   * Adds names to suggest for an unknown metric, if the series are only some of those that exist.
+   */
+  public SelectorCoverage suggesting(Collection<String> names) {
+    otherMetrics = names;
+    return this;
+  }
+
+  public static List<String> metricsWrittenBy(Rule rule) {
+    return rule instanceof Rule.Alerting ? ALERT_METRICS : List.of(rule.name());
   }
 
   public RuleCoverage of(Rule rule) {
@@ -252,7 +265,8 @@ public final class SelectorCoverage {
 
     return PossibleSeries.empty(
         family.isEmpty()
-            ? SelectorDiagnosis.unknownMetric(selector, metrics)
+            ? SelectorDiagnosis.unknownMetric(
+                selector, Stream.concat(metrics.stream(), otherMetrics.stream()).toList())
             : SelectorDiagnosis.labelMismatch(selector, family));
   }
 
@@ -300,7 +314,8 @@ public final class SelectorCoverage {
             });
   }
 
-  private static Labels staticLabels(Rule rule) {
+  /** The labels that all series of a rule have. */
+  public static Labels staticLabels(Rule rule) {
     if (rule instanceof Rule.Recording recording) {
       return recording.labels().with(Labels.NAME, rule.name());
     }

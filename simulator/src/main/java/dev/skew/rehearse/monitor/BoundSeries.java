@@ -1,5 +1,6 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.BoundExporter;
 import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.history.ScheduledMetrics;
@@ -25,11 +26,20 @@ final class BoundSeries {
   /** The signals of a probe belong to the target of its URL, and all others to the process. */
   static Exporter exporter(
       Scenario scenario, DiscoveredTarget target, Consumer<SignalSink> source) {
+    return exporter(bindingsOf(scenario, target), target, source);
+  }
+
+  private static Exporter exporter(
+      List<Binding> bindings, DiscoveredTarget target, Consumer<SignalSink> source) {
     return new BoundExporter(
-        scenario.monitoring().metrics().bindingsOf(target.service(), scenario.model()),
+        bindings,
         target.service(),
         target.host(),
         sink -> source.accept(new ProbeFilter(target.probe().url(), sink)));
+  }
+
+  private static List<Binding> bindingsOf(Scenario scenario, DiscoveredTarget target) {
+    return scenario.monitoring().metrics().bindingsOf(target.service(), scenario.model());
   }
 
   /** The metrics of the signals that follow a schedule. */
@@ -51,9 +61,14 @@ final class BoundSeries {
 
   /** The series that these signals would have, without target labels. */
   static List<Labels> of(Scenario scenario, DiscoveredTarget target, PossibleSignals signals) {
-    boolean isV3 = scenario.monitoring().mode() == Mode.V3;
+    return of(bindingsOf(scenario, target), scenario.monitoring().mode(), target, signals);
+  }
+
+  static List<Labels> of(
+      List<Binding> bindings, Mode mode, DiscoveredTarget target, PossibleSignals signals) {
+    boolean isV3 = mode == Mode.V3;
     List<Labels> series = new ArrayList<>();
-    exporter(scenario, target, signals::collect)
+    exporter(bindings, target, signals::collect)
         .collect(
             new MetricSink() {
               @Override

@@ -4,12 +4,24 @@ import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.meter.Signal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Every signal with typical attributes, for checking rules without a scenario. */
-final class ExampleSignals {
+public final class ExampleSignals {
+  /** The application server that planned faults hit. */
+  public static final String SERVER = "web";
+
+  /** The other components of the planned application, by the first word of their signals. */
+  private static final Map<String, String> COMPONENTS =
+      Map.of(
+          "INGRESS", "gateway", "CACHE", "pages", "QUEUE", "emails", "MESSAGE", "mailer", "PROBE",
+          "prober");
+
+  private static final String CALLEE = "orders";
 
   private static final List<String> FAILURES = List.of("200", "500", "503", "504");
   private static final List<String> STATUSES =
@@ -27,6 +39,16 @@ final class ExampleSignals {
 
   private ExampleSignals() {}
 
+  /** The service of the planned application that has a signal. */
+  public static String componentOf(Signal signal) {
+    return COMPONENTS.getOrDefault(signal.name().split("_", 2)[0], SERVER);
+  }
+
+  /** The services of the planned application that have signals. */
+  public static List<String> components() {
+    return Stream.of(Signal.values()).map(ExampleSignals::componentOf).distinct().toList();
+  }
+
   /** The signals of a service that only calls other services. */
   static PossibleSignals ofCaller(List<String> peers) {
     PossibleSignals signals = new PossibleSignals();
@@ -41,18 +63,25 @@ final class ExampleSignals {
     return signals;
   }
 
-  /** The signals of all kinds of components together, with the names that bindings select. */
-  static PossibleSignals ofAll(List<String> peers, List<String> stores, List<Binding> bindings) {
-    PossibleSignals signals = ofCaller(peers);
-    signals.addCalls(peers.subList(0, 1), STATUSES);
-    signals.addQueries(stores);
+  /**
+   * The signals of a component of the planned application, with the names that bindings select. Any
+   * other service has those of all components.
+   */
+  static PossibleSignals of(String service, List<String> stores, List<Binding> bindings) {
+    Predicate<Signal> has =
+        signal -> !components().contains(service) || componentOf(signal).equals(service);
+    PossibleSignals signals = new PossibleSignals();
+    if (has.test(Signal.CALL_DURATION)) {
+      signals.addCalls(List.of(CALLEE), STATUSES);
+      signals.addQueries(stores);
+    }
     for (Signal signal : Signal.values()) {
-      if (!signal.attributes().contains("peer")) {
+      if (has.test(signal) && !signal.attributes().contains("peer")) {
         signals.add(
             signal,
             attribute ->
                 Stream.concat(
-                        valuesOf(signal, attribute, peers.get(0), stores).stream(),
+                        valuesOf(signal, attribute, stores).stream(),
                         selectedNames(attribute, bindings))
                     .toList());
       }
@@ -70,22 +99,23 @@ final class ExampleSignals {
         .limit(MAX_NAMES);
   }
 
-  private static List<String> valuesOf(
-      Signal signal, String attribute, String peer, List<String> stores) {
+  private static List<String> valuesOf(Signal signal, String attribute, List<String> stores) {
     return switch (attribute) {
       case "method" -> List.of("GET", "POST");
       case "route", "path" -> List.of("/");
       case "status" -> STATUSES;
       case "pool" -> stores;
       case "host" -> List.of("example.com");
-      case "backend" -> List.of(peer);
-      case "server" -> List.of(peer + "-0");
+      case "backend" -> List.of(SERVER);
+      case "server" -> List.of(SERVER + "-0");
+      case "queue", "cache" ->
+          List.of(componentOf(attribute.equals("queue") ? Signal.QUEUE_DEPTH : signal));
       case "result" ->
           signal == Signal.CACHE_LOOKUPS ? List.of("hit", "miss") : List.of("success", "failure");
       case "partition" -> List.of("0");
       case "target" -> List.of(URL);
       case "version" -> List.of(VERSION);
-      default -> List.of("example");
+      default -> List.of("export");
     };
   }
 }

@@ -26,6 +26,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeSettings;
 import dev.skew.observe.telemetry.Scraper;
+import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.observe.telemetry.TargetStatus;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.template.TemplateFacts.Server;
@@ -49,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -127,6 +129,11 @@ public final class Monitoring implements RunListener {
     return manager.listed().stream()
         .flatMap(each -> scraper.storedAs(each.target(), each.endpoint().failureSeries()).stream())
         .toList();
+  }
+
+  /** The target that a series was scraped from. */
+  public Optional<ScrapedTarget> targetOf(Labels series) {
+    return manager.targetOf(series);
   }
 
   /** The profile of the scenario. */
@@ -279,7 +286,12 @@ public final class Monitoring implements RunListener {
 
   /** The same, with history for the recording rules among these. */
   public RuleSetup hindsight(List<RuleGroup> others) {
-    RuleOutputOverlay series = new RuleOutputOverlay(history.scraped());
+    return hindsight(others, scraped -> scraped);
+  }
+
+  /** The same on a view of the scraped series. */
+  public RuleSetup hindsight(List<RuleGroup> others, UnaryOperator<SeriesSource> view) {
+    RuleOutputOverlay series = new RuleOutputOverlay(view.apply(history.scraped()));
     return history.recording(
         others,
         new RuleSetup(setup.engine(), series, series, setup.phases(), setup.server()),

@@ -2,6 +2,8 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.binding.Binding;
+import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Mode;
@@ -17,13 +19,17 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.simulation.SystemFactory;
+import dev.skew.world.meter.Signal;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The series of a cluster with every simulated system, including those that appear only during a
@@ -42,28 +48,41 @@ public final class ReferenceSeries {
 
   /** All series as they are stored under a profile. */
   public static List<Labels> of(MonitoringProfile profile) {
-    return of(profile, metric -> true);
-  }
-
-  /** Only the series whose metric name, before relabeling, matches the filter. */
-  static List<Labels> of(MonitoringProfile profile, Predicate<String> filter) {
-    return byJob(profile, filter, true).values().stream().flatMap(List::stream).toList();
+    return byTarget(profile, metric -> true).values().stream().flatMap(List::stream).toList();
   }
 
   /** Analyzes rules against the series and scrape intervals of a profile. */
   public static SelectorCoverage coverage(List<RuleGroup> groups, MonitoringProfile profile) {
-    return coverage(groups, profile, of(profile));
+    List<Labels> series =
+        byTarget(profile, SelectorCoverage.metricsReadBy(groups)).values().stream()
+            .flatMap(List::stream)
+            .toList();
+    return new SelectorCoverage(
+            groups, series, scrapeMillisByJob(profile), profile.mode(), Long.MAX_VALUE)
+        .suggesting(metrics(profile));
   }
 
-  static SelectorCoverage coverage(
-      List<RuleGroup> groups, MonitoringProfile profile, List<Labels> series) {
-    return new SelectorCoverage(
-        groups, series, scrapeMillisByJob(profile), profile.mode(), Long.MAX_VALUE);
+  /** The names of all metrics under a profile, before relabeling. */
+  public static Set<String> metrics(MonitoringProfile profile) {
+    Set<String> names = new TreeSet<>();
+    ScrapeJob.all().forEach(job -> names.addAll(metricsOf(job)));
+    for (String service : Stream.concat(Stream.of(""), profile.namedServices().stream()).toList()) {
+      profile
+          .metrics()
+          .bindingsOf(service, SCENARIO.model())
+          .forEach(each -> names.addAll(each.sampleNames()));
+    }
+    return names;
+  }
+
+  /** The names of the metrics of a job's exporters. */
+  public static List<String> metricsOf(ScrapeJob job) {
+    return exposed(job).stream().map(Labels::metric).distinct().toList();
   }
 
   /** The shortest scrape interval for each value of the {@code job} label. */
   public static Map<String, Long> scrapeMillisByJob(MonitoringProfile profile) {
-    return RunCoverage.scrapeMillisByJob(targets(profile, false), profile);
+    return RunCoverage.scrapeMillisByJob(targets(profile), profile);
   }
 
   /** The context in which to lint rules under a profile. */
@@ -82,55 +101,54 @@ public final class ReferenceSeries {
   }
 
   /**
-   * The stored series by default job name, without those of components that only an application
-   * has, such as an ingress or a queue.
+   * The stored series of each target.
+   *
+   * @param filter selects metrics by name, unless the profile may rename them
    */
-  public static Map<String, List<Labels>> byJob(MonitoringProfile profile) {
-    return byJob(profile, metric -> true, false);
-  }
-
-  /** The stored series by default job name, with examples of all components of an application. */
-  public static Map<String, List<Labels>> byJobWithExamples(MonitoringProfile profile) {
-    return byJob(profile, metric -> true, true);
-  }
-
-  private static Map<String, List<Labels>> byJob(
-      MonitoringProfile profile, Predicate<String> filter, boolean hasExamples) {
+  public static Map<ScrapedTarget, List<Labels>> byTarget(
+      MonitoringProfile profile, Predicate<String> filter) {
     Scraper scraper = new Scraper(new TimeSeriesStore(1), profile.scrapeSettings(), 0);
-    Map<String, List<Labels>> stored = new TreeMap<>();
-    for (DiscoveredTarget target : targets(profile, hasExamples)) {
-      List<Labels> series = stored.computeIfAbsent(target.job().label(), job -> new ArrayList<>());
-      target
-          .resolveIfValid(profile)
-          .ifPresent(
-              resolved -> {
-                List<Labels> scraped = new ArrayList<>();
-                for (Labels each : exposed(target, profile, hasExamples)) {
-                  if (each.metric().equals("up") || each.metric().startsWith("scrape_")) {
-                    series.add(
-                        resolved.labels().with(Labels.NAME, each.metric())); // never relabeled
-                  } else if (filter.test(each.metric())) {
-                    scraped.add(
-                        profile.mode() == Mode.V3
-                            ? each
-                            : each.with("le", each.get("le").replaceFirst("\\.0$", "")));
-                  }
-                }
-                series.addAll(
-                    scraper.storedAs(
-                        new ScrapeTarget(
-                            resolved.labels(),
-                            sink -> {},
-                            () -> ScrapeResponses.IMMEDIATE,
-                            Optional.of(resolved.config())),
-                        scraped));
-              });
+    Map<ScrapedTarget, List<Labels>> stored = new LinkedHashMap<>();
+    for (DiscoveredTarget target : targets(profile)) {
+      DiscoveredTarget.Resolved resolved = target.resolveIfValid(profile).orElse(null);
+      if (resolved == null) {
+        continue;
+      }
+      Predicate<String> isKept =
+          target.settings(profile).metricRelabeling().isEmpty() ? filter : metric -> true;
+      List<Labels> series = new ArrayList<>();
+      List<Labels> scraped = new ArrayList<>();
+      for (Labels each : exposed(target, profile, isKept)) {
+        if (each.metric().equals("up") || each.metric().startsWith("scrape_")) {
+          series.add(resolved.labels().with(Labels.NAME, each.metric())); // never relabeled
+        } else {
+          boolean isOld = profile.mode() == Mode.V2 && each.has("le");
+          scraped.add(isOld ? each.with("le", each.get("le").replaceFirst("\\.0$", "")) : each);
+        }
+      }
+      ScrapeTarget scrape =
+          new ScrapeTarget(
+              resolved.labels(),
+              sink -> {},
+              () -> ScrapeResponses.IMMEDIATE,
+              Optional.of(resolved.config()));
+      series.addAll(scraper.storedAs(scrape, scraped));
+      stored.put(new ScrapedTarget(target, resolved.labels()), series);
     }
     return stored;
   }
 
+  /**
+   * Whether a target is an example of the planned application, and not of the reference cluster.
+   */
+  public static boolean isOfApplication(DiscoveredTarget target) {
+    return ScrapeJob.ofServices().contains(target.job())
+        ? !SERVICES.contains(target.service())
+        : target.job().equals(ScrapeJob.BLACKBOX);
+  }
+
   /** The targets of the reference cluster, and those of one node for each system that it lacks. */
-  private static List<DiscoveredTarget> targets(MonitoringProfile profile, boolean hasExamples) {
+  private static List<DiscoveredTarget> targets(MonitoringProfile profile) {
     List<DiscoveredTarget> targets = new ArrayList<>(DiscoveredTarget.of(SCENARIO));
     for (SystemSchema system : SystemSchema.all()) {
       String role = system.name();
@@ -140,17 +158,18 @@ public final class ReferenceSeries {
         }
       }
     }
-    if (hasExamples) {
-      addExamples(targets, profile);
-    }
+    addExamples(targets, profile);
     return targets;
   }
 
-  /** Adds an instance of each service that the profile names, and a probe. */
+  /** Adds an instance of each planned component and each service of the profile, and a probe. */
   private static void addExamples(List<DiscoveredTarget> targets, MonitoringProfile profile) {
     DiscoveredTarget entry =
         targets.stream().filter(ReferenceSeries::isEntry).findFirst().orElseThrow();
-    for (String name : profile.namedServices()) {
+    for (String name :
+        Stream.concat(ExampleSignals.components().stream(), profile.namedServices().stream())
+            .distinct()
+            .toList()) {
       if (!SERVICES.contains(name)) {
         targets.add(
             new DiscoveredTarget(
@@ -170,7 +189,7 @@ public final class ReferenceSeries {
             entry.role(),
             entry.region(),
             ScrapeJob.BLACKBOX.port(),
-            entry.service(),
+            ExampleSignals.componentOf(Signal.PROBE_SUCCESS),
             new DiscoveredTarget.Probe(ExampleSignals.URL, "")));
   }
 
@@ -178,40 +197,41 @@ public final class ReferenceSeries {
     return target.service().equals(SERVICES.get(0)) && !target.job().equals(ScrapeJob.NODE);
   }
 
-  /** The series of the first target of each job, without target labels. */
-  static Map<ScrapeJob, List<Labels>> exposed(MonitoringProfile profile) {
-    Map<ScrapeJob, List<Labels>> series = new TreeMap<>();
-    for (DiscoveredTarget target : targets(profile, true)) {
-      series.computeIfAbsent(target.job(), job -> exposed(target, profile, true));
-    }
+  private static List<Labels> exposed(ScrapeJob job) {
+    List<Labels> series =
+        new ArrayList<>(EXPOSED.getOrDefault(job.label(), List.of(Labels.of(Labels.NAME, "up"))));
+    Plugins.named(SystemFactory.class, job.label())
+        .ifPresent(system -> series.addAll(system.exportedSeries()));
+    Plugins.of(TargetSource.class).forEach(each -> series.addAll(each.exampleSeries(job)));
     return series;
   }
 
   private static List<Labels> exposed(
-      DiscoveredTarget target, MonitoringProfile profile, boolean hasExamples) {
-    String job = target.job().label();
+      DiscoveredTarget target, MonitoringProfile profile, Predicate<String> filter) {
     Map<String, String> names = profile.metrics().displacedNames();
+    String service = target.service();
+    boolean isExample = isOfApplication(target) || profile.namedServices().contains(service);
+    boolean isServer =
+        service.equals(ExampleSignals.SERVER) || !ExampleSignals.components().contains(service);
     List<Labels> series = new ArrayList<>();
-    for (Labels each : EXPOSED.getOrDefault(job, List.of(Labels.of(Labels.NAME, "up")))) {
-      series.add(each.with(Labels.NAME, names.getOrDefault(each.metric(), each.metric())));
+    for (Labels each : exposed(target.job())) {
+      String name = names.getOrDefault(each.metric(), each.metric());
+      if (filter.test(name) && (isServer || name.matches("up|(scrape|process)_.*"))) {
+        series.add(each.with(Labels.NAME, name));
+      }
     }
-    Plugins.named(SystemFactory.class, job)
-        .ifPresent(system -> series.addAll(system.exportedSeries()));
-    Plugins.of(TargetSource.class).forEach(each -> series.addAll(each.exampleSeries(target.job())));
-    if (!target.service().isEmpty() && !target.job().equals(ScrapeJob.NODE)) {
-      boolean isExample =
-          hasExamples && (isEntry(target) || profile.namedServices().contains(target.service()));
-      List<String> peers = SERVICES.subList(1, SERVICES.size());
-      series.addAll(
-          BoundSeries.of(
-              SCENARIO.withMonitoring(profile),
-              target,
-              isExample
-                  ? ExampleSignals.ofAll(
-                      peers,
-                      stores(),
-                      profile.metrics().bindingsOf(target.service(), SCENARIO.model()))
-                  : ExampleSignals.ofCaller(peers)));
+    if (!service.isEmpty() && !target.job().equals(ScrapeJob.NODE)) {
+      List<Binding> bindings = profile.metrics().bindingsOf(service, SCENARIO.model());
+      List<PossibleSignals> signals = new ArrayList<>();
+      if (!isOfApplication(target)) {
+        signals.add(ExampleSignals.ofCaller(SERVICES.subList(1, SERVICES.size())));
+      }
+      if (isExample) {
+        signals.add(ExampleSignals.of(service, stores(), bindings));
+      }
+      List<Binding> read =
+          bindings.stream().filter(each -> each.sampleNames().stream().anyMatch(filter)).toList();
+      signals.forEach(each -> series.addAll(BoundSeries.of(read, profile.mode(), target, each)));
     }
     return series;
   }

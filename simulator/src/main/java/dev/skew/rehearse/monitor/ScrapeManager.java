@@ -1,15 +1,18 @@
 package dev.skew.rehearse.monitor;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.world.fault.nemesis.Injection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -29,6 +32,10 @@ final class ScrapeManager implements Onlooker {
 
   private Supplier<List<Injection>> injections = List::of;
   private List<LostTelemetry> lost = List.of();
+
+  /** Also those that are gone, whose series remain. Never iterated. */
+  private final Map<Labels, ScrapedTarget> targets = new HashMap<>();
+
   private boolean isDynamic;
   private long nextRefreshNanos = Long.MAX_VALUE;
   private long nowNanos;
@@ -73,6 +80,10 @@ final class ScrapeManager implements Onlooker {
     return !failures.isEmpty();
   }
 
+  Optional<ScrapedTarget> targetOf(Labels series) {
+    return Optional.ofNullable(targets.get(ScrapedTarget.keyOf(series)));
+  }
+
   List<Candidate> listed() {
     return known.entrySet().stream()
         .filter(each -> each.getValue().isListed())
@@ -113,6 +124,11 @@ final class ScrapeManager implements Onlooker {
               old == null ? withLosses(each) : old.target(),
               (old == null || isDynamic) ? each.isListed() : old.isFound(),
               lost.stream().anyMatch(fault -> !fault.keepsTargets() && fault.covers(each))));
+      if (old == null) {
+        Labels labels = each.lasting().labels();
+        targets.put(
+            ScrapedTarget.keyOf(labels), new ScrapedTarget(each.endpoint().target(), labels));
+      }
     }
     forEachListed(before, known, target -> scraper.remove(target.identity()));
     forEachListed(known, before, this::add);

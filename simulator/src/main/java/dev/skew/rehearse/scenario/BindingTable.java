@@ -85,15 +85,25 @@ final class BindingTable {
   private static final Field<Entry, Optional<List<String>>> SERVICES =
       Field.of("services", SERVICE_NAMES, Entry::services, "Those that export it (default: all).");
 
+  private static final Field<Entry, Boolean> ASSUMED =
+      Field.of(
+          "assumed",
+          Scalars.BOOLEAN,
+          Entry::isAssumed,
+          "Marks a guess, on which a verdict is [assumed](../docs/adoption.md#basis).");
+
   static final ObjectShape<Entry> BINDING =
       ObjectShape.of(
               "metric-binding",
               new Entry("", List.of(), Optional.empty()),
               "Exports a signal under a metric name.")
-          .with(NAME, SIGNAL, TYPE, HELP, LABELS, WHERE, UNIT, BUCKETS, FLAG, SERVICES)
+          .with(NAME, SIGNAL, TYPE, HELP, LABELS, WHERE, UNIT, BUCKETS, FLAG, SERVICES, ASSUMED)
           .check(BindingTable::checkForm, NAME, SIGNAL, TYPE, LABELS, UNIT, BUCKETS, FLAG)
           .check(BindingTable::checkVariables, SIGNAL, LABELS, WHERE)
-          .make(values -> new Entry("", List.of(binding(values)), values.get(SERVICES)));
+          .make(
+              values ->
+                  new Entry(
+                      "", List.of(binding(values)), values.get(SERVICES), values.get(ASSUMED)));
 
   private BindingTable() {}
 

@@ -20,9 +20,15 @@ public final class MetricPresets {
   public static final List<String> DEFAULTS =
       List.of("opentelemetry", "ingress-nginx", "blackbox", "generic");
 
+  /** The preset with Skew's own names. */
+  public static final String GENERIC = "generic";
+
+  /** The other presets whose metric names identify a library or a program. */
+  public static final List<String> RECOGNIZED =
+      List.of("micrometer", "grpc", "haproxy", "haproxy-exporter");
+
   public static final List<String> NAMES =
-      Stream.concat(DEFAULTS.stream(), Stream.of("micrometer", "prometheus", "grpc", "haproxy"))
-          .toList();
+      Stream.of(DEFAULTS, RECOGNIZED, List.of("prometheus")).flatMap(List::stream).toList();
 
   private static final Map<String, List<Binding>> CACHE = new ConcurrentHashMap<>();
 

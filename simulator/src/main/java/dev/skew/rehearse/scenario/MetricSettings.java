@@ -5,6 +5,7 @@ import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.telemetry.Metric;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +35,25 @@ public record MetricSettings(List<Entry> entries) {
    *
    * @param preset its name; empty for an own binding
    * @param services those that it applies to; empty for all
+   * @param isAssumed whether nobody has confirmed that the metric means the signal
    */
-  public record Entry(String preset, List<Binding> bindings, Optional<List<String>> services) {
+  public record Entry(
+      String preset, List<Binding> bindings, Optional<List<String>> services, boolean isAssumed) {
+    Entry(String preset, List<Binding> bindings, Optional<List<String>> services) {
+      this(preset, bindings, services, false);
+    }
+
+    /** Whether one of its bindings has series of this name. */
+    public boolean exports(String sample) {
+      return bindings.stream()
+          .anyMatch(each -> sample.startsWith(each.name()) && each.sampleNames().contains(sample));
+    }
 
     static Entry of(String preset) {
       return new Entry(preset, MetricPresets.bindingsOf(preset), Optional.empty());
     }
 
-    boolean isOwn() {
+    public boolean isOwn() {
       return preset.isEmpty();
     }
 
@@ -69,6 +81,13 @@ public record MetricSettings(List<Entry> entries) {
     all.removeIf(each -> own.stream().anyMatch(other -> other.name().equals(each.name())));
     all.addAll(own);
     return all;
+  }
+
+  /** The entry that has series of this name; an own binding comes before a preset. */
+  public Optional<Entry> entryOf(String sample) {
+    return entries.stream()
+        .filter(each -> each.exports(sample))
+        .max(Comparator.comparing(Entry::isOwn));
   }
 
   /** The default presets that the profile does not list itself. */

@@ -105,6 +105,11 @@ public record MonitoringProfile(
         other, evaluationInterval, global, jobs, source, services, metrics);
   }
 
+  /** The same profile with other metric names. */
+  public MonitoringProfile withMetrics(MetricSettings other) {
+    return new MonitoringProfile(mode, evaluationInterval, global, jobs, source, services, other);
+  }
+
   /** The default profile with the metric names of this one, which belong to the processes. */
   public MonitoringProfile onlyMetrics() {
     return new MonitoringProfile(

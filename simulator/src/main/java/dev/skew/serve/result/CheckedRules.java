@@ -7,11 +7,15 @@ import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.template.AlertTemplate;
-import dev.skew.rehearse.monitor.ProfileProposal;
-import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.AlertGroup;
+import dev.skew.rehearse.adopt.AssumedBinding;
+import dev.skew.rehearse.adopt.Basis;
+import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.io.PrintStream;
@@ -24,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the coverage and delivery of the rule files of {@code skew check}, taken as one set. */
 public final class CheckedRules {
@@ -33,12 +38,15 @@ public final class CheckedRules {
   private final RuleFile all;
   private final long testable;
   private final List<Rule.Alerting> alerts;
-  private final SelectorCoverage coverage;
-  private final Optional<ProfileProposal> proposal;
+  private final MonitoringProfile profile;
+  private final boolean adopts;
+  private final Adoption adoption;
+  private @Nullable Optional<ProfileProposal> proposal;
 
   /** The groups of the text report, in order. */
   private enum Status {
     TESTABLE("testable"),
+    ASSUMED("assumed"),
     PARTLY("partly"),
     LABEL_MISMATCH("not tested"),
     UNKNOWN_METRIC("not tested");
@@ -49,7 +57,11 @@ public final class CheckedRules {
       this.label = label;
     }
 
-    static Status of(RuleCoverage coverage) {
+    static Status of(AdoptedAlert alert) {
+      RuleCoverage coverage = alert.coverage();
+      if (coverage.isTestable() && alert.basis() == Basis.ASSUMED) {
+        return ASSUMED;
+      }
       if (coverage.isTestable()) {
         return coverage.gaps().isEmpty() ? TESTABLE : PARTLY;
       }
@@ -59,16 +71,28 @@ public final class CheckedRules {
     }
   }
 
-  public CheckedRules(List<RuleFile> files, MonitoringProfile profile) {
+  /**
+   * @param adopts whether the names that the rules select are adopted
+   */
+  public CheckedRules(List<RuleFile> files, MonitoringProfile profile, boolean adopts) {
     this.all = RuleFile.merge("", files);
     this.alerts = alertsOf(all);
-    this.coverage =
-        alerts.isEmpty()
-            ? new SelectorCoverage(all.groups(), List.of())
-            : ReferenceSeries.coverage(all.groups(), profile);
-    this.testable = alerts.stream().map(coverage::of).filter(RuleCoverage::isTestable).count();
-    this.proposal =
-        testable == alerts.size() ? Optional.empty() : ProfileProposal.find(all.groups(), coverage);
+    this.profile = profile;
+    this.adopts = adopts;
+    this.adoption = new Adoption(all.groups(), List.of(), profile, adopts);
+    this.testable = adoption.alerts().stream().filter(each -> each.coverage().isTestable()).count();
+  }
+
+  /** The profile with the presets and bindings that the rules need. */
+  public MonitoringProfile profile() {
+    return adoption.profile();
+  }
+
+  private Optional<ProfileProposal> proposal() {
+    if (proposal == null) {
+      proposal = ProfileProposal.find(all.groups(), profile);
+    }
+    return proposal;
   }
 
   private static List<Rule.Alerting> alertsOf(RuleFile file) {
@@ -90,26 +114,67 @@ public final class CheckedRules {
     if (alerts.isEmpty()) {
       return;
     }
+    long assumed =
+        adoption.alerts().stream().filter(each -> Status.of(each) == Status.ASSUMED).count();
     out.printf(
-        "%n%d of %s can be exercised%s.%n",
+        "%n%d of %s can be exercised%s%s.%n",
         testable,
         DisplayText.count(alerts.size(), "alert"),
+        assumed == 0 ? "" : ", " + assumed + " of them on assumed metrics",
         all.skipped().isEmpty()
             ? ""
             : "; " + DisplayText.count(all.skipped().size(), "rule") + " skipped");
     Map<Status, List<String>> lines = new EnumMap<>(Status.class);
-    for (Rule.Alerting alert : alerts) {
-      RuleCoverage result = coverage.of(alert);
-      Status status = Status.of(result);
-      String reason = result.gaps().isEmpty() ? "" : ": " + result.reason(all.skipped());
+    for (AdoptedAlert alert : adoption.alerts()) {
+      Status status = Status.of(alert);
+      String reason = alert.coverage().gaps().isEmpty() ? "" : ": " + alert.reason(all.skipped());
       if (status != Status.TESTABLE || verbose || testable < alerts.size()) {
         lines
             .computeIfAbsent(status, key -> new ArrayList<>())
-            .add("  %-10s  %s%s".formatted(status.label, title(alert), reason));
+            .add("  %-10s  %s%s".formatted(status.label, title(alert.rule()), reason));
       }
     }
     lines.values().forEach(group -> printLimited(out, group, verbose));
-    proposal.ifPresent(proposed -> print(out, proposed));
+    printAdoption(out, verbose);
+    if (!adopts) {
+      proposal().ifPresent(proposed -> print(out, proposed));
+    }
+  }
+
+  private void printAdoption(PrintStream out, boolean verbose) {
+    List<String> names = new ArrayList<>();
+    for (AlertGroup group : adoption.groups()) {
+      if (!group.names().isEmpty()) {
+        names.add(
+            "  %s: %s"
+                .formatted(
+                    DisplayText.count(group.alerts().size(), "alert"), group.describeNames()));
+      }
+    }
+    adoption
+        .rulerLabels()
+        .forEach(
+            (name, value) ->
+                names.add(
+                    0, "  external label of Thanos Ruler: " + LabelMatcher.equal(name, value)));
+    if (!names.isEmpty()) {
+      out.printf("%nNames taken from the rules, which Skew cannot verify:%n");
+      printLimited(out, names, verbose);
+    }
+    if (!adoption.assumed().isEmpty()) {
+      out.printf(
+          "%nAssumed from the name of a metric. To confirm one, add it to the metrics of a profile:%n");
+      printLimited(
+          out,
+          adoption.assumed().stream()
+              .map(
+                  each ->
+                      "  - %s # %s"
+                          .formatted(
+                              each.yaml().isEmpty() ? each.metric() : each.yaml(), each.reason()))
+              .toList(),
+          verbose);
+    }
   }
 
   private static void printLimited(PrintStream out, List<String> lines, boolean verbose) {
@@ -137,10 +202,10 @@ public final class CheckedRules {
     if (alerts.isEmpty()) {
       return;
     }
-    DeliveryCheck check = new DeliveryCheck(routing, coverage);
     List<String> undelivered = new ArrayList<>();
     Map<String, Integer> limits = new LinkedHashMap<>();
     for (Rule.Alerting alert : alerts) {
+      DeliveryCheck check = deliveryCheck(routing, alert);
       check
           .whyNeverDelivered(alert, nowMillis)
           .ifPresentOrElse(
@@ -156,29 +221,47 @@ public final class CheckedRules {
             out.printf("  note: %s (%s)%n", limit, DisplayText.count(count, "alert")));
   }
 
+  private DeliveryCheck deliveryCheck(Routing routing, Rule.Alerting alert) {
+    return new DeliveryCheck(routing, adoption.of(alert).analysis());
+  }
+
   /** Writes the fields for one rule file of the set. */
   public void writeCoverage(JsonObject json, RuleFile file) {
     json.putObjects(
         "alerts",
         alertsOf(file),
         (out, alert) -> {
-          RuleCoverage result = coverage.of(alert);
-          alert(alert, result.reason(all.skipped())).writeTo(out);
-          out.put("testable", result.isTestable())
-              .putObjects("unmatched", result.gaps(), CheckedRules::gap);
+          AdoptedAlert adopted = adoption.of(alert);
+          alert(alert, adopted.reason(all.skipped())).writeTo(out);
+          out.put("testable", adopted.coverage().isTestable())
+              .putObjects("unmatched", adopted.coverage().gaps(), CheckedRules::gap);
+          if (adopted.coverage().isTestable()) {
+            out.put("basis", adopted.basis().label())
+                .put("group", adopted.group())
+                .put("names", adopted.names())
+                .putObjects("assumed", adopted.assumed(), CheckedRules::assumption);
+          }
         });
     json.putObjects(
         "skipped",
         file.skipped(),
         (out, rule) ->
             out.put("rule", rule.name()).put("place", rule.place()).put("reason", rule.reason()));
-    if (proposal.isPresent()) {
+    Optional<ProfileProposal> proposed = proposal();
+    if (proposed.isPresent()) {
       json.putObject("proposedProfile")
-          .put("builtIn", proposal.get().builtIn().orElse(null))
-          .put("yaml", proposal.get().yaml())
-          .put("testable", proposal.get().testable())
+          .put("builtIn", proposed.get().builtIn().orElse(null))
+          .put("yaml", proposed.get().yaml())
+          .put("testable", proposed.get().testable())
           .put("alerts", alerts.size());
     }
+  }
+
+  private static void assumption(JsonObject json, AssumedBinding binding) {
+    json.put("metric", binding.metric())
+        .put("signal", binding.signal().name().toLowerCase(Locale.ROOT))
+        .put("reason", binding.reason())
+        .put("yaml", binding.yaml());
   }
 
   private static void gap(JsonObject json, Gap gap) {
@@ -190,13 +273,12 @@ public final class CheckedRules {
 
   /** Writes the fields for a routing file. */
   public void writeDelivery(JsonObject json, Routing routing, long nowMillis) {
-    DeliveryCheck check = new DeliveryCheck(routing, coverage);
     json.put(
         "undelivered",
         alerts.stream()
             .flatMap(
                 alert ->
-                    check
+                    deliveryCheck(routing, alert)
                         .whyNeverDelivered(alert, nowMillis)
                         .map(reason -> alert(alert, reason))
                         .stream()));

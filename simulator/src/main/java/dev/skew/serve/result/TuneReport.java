@@ -6,7 +6,7 @@ import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
-import dev.skew.rehearse.monitor.ProfileProposal;
+import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.PlannedScenario;

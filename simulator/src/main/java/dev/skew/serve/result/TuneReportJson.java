@@ -1,7 +1,7 @@
 package dev.skew.serve.result;
 
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.rehearse.monitor.ProfileProposal;
+import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.advice.UntestedRule;
 import dev.skew.rehearse.tune.report.FaultResponse;

@@ -1,7 +1,7 @@
 package dev.skew.serve.result;
 
 import dev.skew.observe.promql.Durations;
-import dev.skew.rehearse.monitor.ProfileProposal;
+import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;

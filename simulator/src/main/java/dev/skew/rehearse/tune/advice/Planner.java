@@ -3,13 +3,14 @@ package dev.skew.rehearse.tune.advice;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.Reading;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
@@ -21,16 +22,16 @@ import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Selects the systems whose metrics a set of rules reads, and sizes their runs. */
 final class Planner {
@@ -43,72 +44,61 @@ final class Planner {
   private static final PlannedSystem CLOCKS = Plans.about(Subject.CLOCKS);
   private static final PlannedSystem HOSTS = Plans.about(Subject.HOSTS);
 
-  private final MonitoringProfile profile;
-  private final List<Labels> allSeries;
-  private final List<Labels> applicationSeries;
-  private final Map<String, List<Labels>> seriesByJob;
-  private final Map<String, Long> scrapeMillisByJob;
+  private final Adoption adoption;
   private final Set<PlannedSystem> selected = new TreeSet<>();
   private final Map<PlannedSystem, List<RuleInputs>> evaluated = new TreeMap<>();
   private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
-  private final Map<VectorSelector, Set<PlannedSystem>> systemsBySelector = new HashMap<>();
-
   private final IdentityHashMap<Rule.Alerting, Placement> placed = new IdentityHashMap<>();
 
   /** The scenarios that have the series of a rule. */
   private record Placement(String rule, List<String> scenarios) {}
 
-  Planner(MonitoringProfile profile) {
-    this.profile = profile;
-    Map<String, List<Labels>> examples = ReferenceSeries.byJobWithExamples(profile);
-    this.allSeries = examples.values().stream().flatMap(List::stream).toList();
-    this.applicationSeries =
-        Stream.of("service", APPLICATION.job(), "node", "client")
-            .flatMap(job -> examples.getOrDefault(job, List.of()).stream())
-            .toList();
-    this.seriesByJob = ReferenceSeries.byJob(profile);
-    this.scrapeMillisByJob = ReferenceSeries.scrapeMillisByJob(profile);
+  Planner(Adoption adoption) {
+    this.adoption = adoption;
+  }
+
+  /** Whether the scenario of a system has a target. */
+  private static boolean has(PlannedSystem system, DiscoveredTarget target) {
+    String job = target.job().label();
+    if (job.equals("node") || job.equals("client")) {
+      return true;
+    }
+    if (ReferenceSeries.isOfApplication(target)) {
+      return system.equals(APPLICATION);
+    }
+    return system.subject() == Subject.SERVERS
+        ? system.jobs().contains(job)
+        : job.equals("service");
   }
 
   void add(RuleSet ruleSet) {
-    RuleInputs.Resolver resolver = new RuleInputs.Resolver(ruleSet.groups());
-    SelectorCoverage everything =
-        new SelectorCoverage(ruleSet.groups(), allSeries, scrapeMillisByJob);
-    SelectorCoverage planned =
-        coverage(
-            ruleSet, Plans.ALL.stream().flatMap(each -> each.jobs().stream()).distinct().toList());
-    Map<PlannedSystem, SelectorCoverage> bySystem = new TreeMap<>();
-    for (PlannedSystem system : Plans.ALL) {
-      List<String> jobs =
-          new ArrayList<>(system.subject() == Subject.SERVERS ? system.jobs() : List.of("service"));
-      jobs.addAll(List.of("node", "client"));
-      bySystem.put(
-          system,
-          system.equals(APPLICATION)
-              ? new SelectorCoverage(ruleSet.groups(), applicationSeries, scrapeMillisByJob)
-              : coverage(ruleSet, jobs));
-    }
     List<String> names = ruleSet.names();
     for (int i = 0; i < names.size(); i++) {
       Rule.Alerting rule = ruleSet.alerts().get(i);
       if (ExpressionTraits.isHeartbeat(rule)) {
         continue;
       }
-      RuleCoverage coverage = everything.of(rule);
-      RuleInputs inputs = resolver.of(rule);
+      AdoptedAlert alert = adoption.of(rule);
+      RuleCoverage coverage = alert.coverage();
+      RuleInputs inputs = new RuleInputs.Resolver(alert.groups()).of(rule);
       List<PlannedSystem> possible =
-          bySystem.entrySet().stream()
-              .filter(each -> each.getValue().of(rule).isTestable())
-              .map(Map.Entry::getKey)
+          Plans.ALL.stream()
+              .filter(
+                  each ->
+                      coverage.isTestable()
+                          && alert.coverage(target -> has(each, target)).isTestable())
               .toList();
       if (!coverage.isTestable()) {
         untested.put(
             rule,
             new UntestedRule(
-                names.get(i), Cause.NO_SERIES, coverage.reason(), unknownMetric(coverage)));
+                names.get(i), Cause.NO_SERIES, alert.reason(List.of()), unknownMetric(coverage)));
       } else if (inputs.excess().isPresent()) {
         untested.put(rule, new UntestedRule(names.get(i), Cause.TOO_LONG, inputs.excess().get()));
-      } else if (possible.isEmpty() && !planned.of(rule).isTestable()) {
+      } else if (possible.isEmpty()
+          && !alert
+              .coverage(target -> Plans.ALL.stream().anyMatch(each -> has(each, target)))
+              .isTestable()) {
         String reason = "its system has no automatic plan; use a scenario that has it";
         untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
       } else if (possible.isEmpty()) {
@@ -116,7 +106,7 @@ final class Planner {
             "it combines the metrics of several systems; use a scenario that has all of them";
         untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
       } else {
-        select(inputs, possible);
+        select(alert, inputs, possible);
         placed.put(
             rule,
             new Placement(names.get(i), possible.stream().map(PlannedSystem::label).toList()));
@@ -124,12 +114,11 @@ final class Planner {
     }
   }
 
-  private void select(RuleInputs inputs, List<PlannedSystem> possible) {
+  private void select(AdoptedAlert alert, RuleInputs inputs, List<PlannedSystem> possible) {
     Set<PlannedSystem> read = new TreeSet<>();
-    for (VectorSelector each : inputs.selectors()) {
-      read.addAll(systemsBySelector.computeIfAbsent(each, this::systemsOf));
-    }
-
+    alert.readings().stream()
+        .collect(Collectors.groupingBy(Reading::selector, LinkedHashMap::new, Collectors.toList()))
+        .forEach((selector, readings) -> read.addAll(systemsOf(selector, readings)));
     boolean isAboutClocks = read.equals(Set.of(CLOCKS));
     for (PlannedSystem system : possible) {
       if (read.contains(system)) {
@@ -141,26 +130,23 @@ final class Planner {
     }
   }
 
-  private Set<PlannedSystem> systemsOf(VectorSelector selector) {
-    List<LabelMatcher> matchers = selector.allMatchers();
+  private static Set<PlannedSystem> systemsOf(VectorSelector selector, List<Reading> readings) {
     Set<PlannedSystem> systems = new TreeSet<>();
     for (PlannedSystem system : Plans.ALL) {
-      if (system.jobs().stream()
-          .flatMap(job -> series(job).stream())
-          .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
+      if (readings.stream()
+          .anyMatch(each -> !each.isOfApplication() && system.jobs().contains(each.job()))) {
         systems.add(system);
       }
     }
     // The smaller plans are preferred, so an application runs only for series that they lack.
-    if (systems.isEmpty()
-        && applicationSeries.stream()
-            .anyMatch(series -> matchers.stream().allMatch(each -> each.matches(series)))) {
+    if (systems.isEmpty() && readings.stream().anyMatch(Reading::isOfApplication)) {
       return Set.of(APPLICATION);
     }
     // A client metric can single out backends, as with server_address="etcd".
     List<PlannedSystem> backends =
-        series("client").stream()
-            .filter(series -> matchers.stream().allMatch(each -> each.matches(series)))
+        readings.stream()
+            .filter(each -> each.job().equals("client"))
+            .flatMap(each -> each.series().stream())
             .map(Planner::backend)
             .toList();
     if (!backends.contains(CLIENTS)) {
@@ -179,17 +165,6 @@ final class Planner {
         .filter(system -> system.subject() == Subject.SERVERS && system.job().equals(destination))
         .findFirst()
         .orElse(CLIENTS);
-  }
-
-  private SelectorCoverage coverage(RuleSet ruleSet, Collection<String> jobs) {
-    return new SelectorCoverage(
-        ruleSet.groups(),
-        jobs.stream().flatMap(job -> series(job).stream()).toList(),
-        scrapeMillisByJob);
-  }
-
-  private List<Labels> series(String job) {
-    return seriesByJob.getOrDefault(job, List.of());
   }
 
   private static Optional<String> unknownMetric(RuleCoverage coverage) {
@@ -223,6 +198,6 @@ final class Planner {
         .forEach(each -> faults.put(each, timing.faultMillis()));
     PlannedScenario planned =
         PlannedScenario.of(system, model, PlannedScenario.BASE_RATE, timing, faults);
-    return system.equals(APPLICATION) ? ServiceNames.adapt(planned, profile) : planned;
+    return system.equals(APPLICATION) ? ServiceNames.adapt(planned, adoption.profile()) : planned;
   }
 }

@@ -2,11 +2,10 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.lint.SelectorCoverage;
-import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.backtest.History;
-import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.monitor.RunCoverage;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.advice.Tuning.Seeds;
 import dev.skew.rehearse.tune.rule.Candidates;
@@ -19,11 +18,9 @@ import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
 import dev.skew.rehearse.tune.trial.TrialRunner;
 import dev.skew.rehearse.tune.trial.TuningTrial;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +35,6 @@ import java.util.stream.Stream;
  */
 public final class Tuner {
 
-  private static final int MAX_TESTABLE_ALERTS = 200;
   private static final int MAX_SEEDS = 100_000;
 
   /**
@@ -49,6 +45,8 @@ public final class Tuner {
    * @param quiet additional seeds that run without a fault
    * @param rates overrides of the weekly rates of routine events
    * @param untested gives the reason if the experiments cannot test a rule
+   * @param adopted the names under which the rules and the old ones are tested; empty if they are
+   *     tested as written
    */
   public record Setup(
       RuleSet ruleSet,
@@ -58,7 +56,24 @@ public final class Tuner {
       Optional<Seeds> quiet,
       Map<String, Double> rates,
       Optional<History> history,
-      Function<Rule.Alerting, Optional<String>> untested) {
+      Function<Rule.Alerting, Optional<String>> untested,
+      Optional<Adoption> adopted) {
+
+    /** The adopted names, or else the rules as written under the profile of the experiments. */
+    public Adoption adoption() {
+      return adopted.orElseGet(
+          () ->
+              Adoption.asWritten(
+                  ruleSet.groups(),
+                  experiments.isEmpty()
+                      ? MonitoringProfile.DEFAULT
+                      : experiments.get(0).scenario().monitoring()));
+    }
+
+    Setup adopting(Adoption names) {
+      return new Setup(
+          ruleSet, experiments, seeds, old, quiet, rates, history, untested, Optional.of(names));
+    }
 
     public static Setup of(RuleSet ruleSet, List<Experiment> experiments, Seeds seeds) {
       return new Setup(
@@ -69,31 +84,41 @@ public final class Tuner {
           Optional.empty(),
           Map.of(),
           Optional.empty(),
-          rule -> Optional.empty());
+          rule -> Optional.empty(),
+          Optional.empty());
     }
 
     public Setup against(RuleSet other) {
       return new Setup(
-          ruleSet, experiments, seeds, Optional.of(other), quiet, rates, history, untested);
+          ruleSet,
+          experiments,
+          seeds,
+          Optional.of(other),
+          quiet,
+          rates,
+          history,
+          untested,
+          adopted);
     }
 
     public Setup quietSeeds(long first, long last) {
       Optional<Seeds> range = Optional.of(Seeds.of(first, last));
-      return new Setup(ruleSet, experiments, seeds, old, range, rates, history, untested);
+      return new Setup(ruleSet, experiments, seeds, old, range, rates, history, untested, adopted);
     }
 
     public Setup rates(Map<String, Double> overrides) {
       Map<String, Double> checked = RoutineRates.checked(overrides);
-      return new Setup(ruleSet, experiments, seeds, old, quiet, checked, history, untested);
+      return new Setup(
+          ruleSet, experiments, seeds, old, quiet, checked, history, untested, adopted);
     }
 
     public Setup history(History evidence) {
       return new Setup(
-          ruleSet, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested);
+          ruleSet, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested, adopted);
     }
 
     public Setup untested(Function<Rule.Alerting, Optional<String>> reason) {
-      return new Setup(ruleSet, experiments, seeds, old, quiet, rates, history, reason);
+      return new Setup(ruleSet, experiments, seeds, old, quiet, rates, history, reason, adopted);
     }
   }
 
@@ -114,16 +139,21 @@ public final class Tuner {
    */
   public Tuner(SimulationRunner simulation, Setup setup) {
     this.setup = setup;
-    validate(simulation);
+    validate();
     this.filled = AddedHistory.to(setup);
     List<RuleGroup> builtIn =
         setup.experiments.isEmpty()
             ? List.of()
             : setup.experiments.get(0).scenario().builtInRules();
-    evaluators.add(evaluator(setup.ruleSet, true, setup.untested));
+    evaluators.add(evaluator(setup.ruleSet, true, setup.untested, setup.adopted));
     evaluators.add(
-        evaluator(RuleSet.of(builtIn, setup.ruleSet.routing()), false, rule -> Optional.empty()));
-    setup.old.ifPresent(old -> evaluators.add(evaluator(old, false, setup.untested)));
+        evaluator(
+            RuleSet.of(builtIn, setup.ruleSet.routing()),
+            false,
+            rule -> Optional.empty(),
+            Optional.empty()));
+    setup.old.ifPresent(
+        old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted)));
     this.runner = new TrialRunner(simulation, List.copyOf(evaluators));
     Seeds seeds = setup.seeds;
     for (Experiment each : filled.experiments()) {
@@ -139,13 +169,21 @@ public final class Tuner {
   }
 
   private RuleEvaluator evaluator(
-      RuleSet rules, boolean variesThresholds, Function<Rule.Alerting, Optional<String>> untested) {
+      RuleSet rules,
+      boolean variesThresholds,
+      Function<Rule.Alerting, Optional<String>> untested,
+      Optional<Adoption> adopted) {
     var sampled = SampledRules.in(rules, setup.experiments);
     return RuleEvaluator.of(
-        rules, variesThresholds, rule -> untested.apply(rule).or(() -> sampled.apply(rule)));
+        rules,
+        variesThresholds,
+        rule -> untested.apply(rule).or(() -> sampled.apply(rule)),
+        adopted
+            .map(each -> each.views(rules.alerts()))
+            .orElseGet(() -> List.of(RuleView.of(rules.groups()))));
   }
 
-  private void validate(SimulationRunner simulation) {
+  private void validate() {
     if (setup.ruleSet.alerts().isEmpty()) {
       throw new IllegalArgumentException("no alerting rules to evaluate; add at least one");
     }
@@ -163,32 +201,6 @@ public final class Tuner {
             each.scenario().name() + ": no faults to detect; add a fault to the timeline");
       }
     }
-    long testable =
-        setup.ruleSet.alerts().size() > MAX_TESTABLE_ALERTS ? testableAlerts(simulation) : 0;
-    if (testable > MAX_TESTABLE_ALERTS) {
-      throw new IllegalArgumentException(
-          "%,d alerting rules that can be exercised exceed the limit of %d; split the files"
-              .formatted(testable, MAX_TESTABLE_ALERTS));
-    }
-  }
-
-  /** Estimates the count from the series of the first two scrapes of each scenario. */
-  private long testableAlerts(SimulationRunner simulation) {
-    Map<String, Long> scrapes = new HashMap<>();
-    List<Labels> series = new ArrayList<>();
-    for (Experiment each : setup.experiments) {
-      Duration scrape = each.scenario().monitoring().longestScrapeInterval();
-      TuningTrial probe =
-          each.idle(setup.seeds.first(), false).withDuration(scrape.multipliedBy(2));
-      Monitoring monitoring = probe.monitoring();
-      simulation.run(probe.request(), monitoring);
-      scrapes.putAll(RunCoverage.scrapeMillisByJob(each.scenario()));
-      series.addAll(RunCoverage.series(monitoring));
-    }
-    SelectorCoverage coverage = new SelectorCoverage(setup.ruleSet.groups(), series, scrapes);
-    return setup.ruleSet.alerts().stream()
-        .filter(rule -> setup.untested.apply(rule).isEmpty() && coverage.of(rule).isTestable())
-        .count();
   }
 
   /** The total number of runs. */

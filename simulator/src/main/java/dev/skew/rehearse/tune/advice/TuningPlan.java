@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.PlannedFault;
@@ -17,12 +18,12 @@ public final class TuningPlan {
   public static final int DEFAULT_SEEDS = 4;
 
   private final Planner planner;
-  private final MonitoringProfile profile;
+  private final Adoption adoption;
   private final List<PlannedScenario> scenarios;
 
-  private TuningPlan(Planner planner, MonitoringProfile profile, List<PlannedScenario> scenarios) {
+  private TuningPlan(Planner planner, Adoption adoption, List<PlannedScenario> scenarios) {
     this.planner = planner;
-    this.profile = profile;
+    this.adoption = adoption;
     this.scenarios = scenarios;
   }
 
@@ -33,10 +34,32 @@ public final class TuningPlan {
    */
   public static TuningPlan of(
       RuleSet ruleSet, Optional<RuleSet> against, MonitoringProfile profile, Model model) {
-    Planner planner = new Planner(profile);
+    return of(ruleSet, against, profile, model, true);
+  }
+
+  /**
+   * The same.
+   *
+   * @param adopts whether the names that the rules select are adopted
+   */
+  public static TuningPlan of(
+      RuleSet ruleSet,
+      Optional<RuleSet> against,
+      MonitoringProfile profile,
+      Model model,
+      boolean adopts) {
+    Adoption adoption =
+        new Adoption(
+            ruleSet.groups(), against.map(RuleSet::groups).orElse(List.of()), profile, adopts);
+    Planner planner = new Planner(adoption);
     against.ifPresent(planner::add);
     planner.add(ruleSet);
-    return new TuningPlan(planner, profile, planner.scenarios(model));
+    return new TuningPlan(planner, adoption, planner.scenarios(model));
+  }
+
+  /** The names under which the rules are tested. */
+  public Adoption adoption() {
+    return adoption;
   }
 
   public List<PlannedScenario> scenarios() {
@@ -63,7 +86,7 @@ public final class TuningPlan {
             .map(each -> each.only(faults))
             .filter(each -> !each.faults().isEmpty())
             .toList();
-    return faults.isEmpty() ? this : new TuningPlan(planner, profile, kept);
+    return faults.isEmpty() ? this : new TuningPlan(planner, adoption, kept);
   }
 
   /** The planned faults that move what an alert reads, in the order of the plan. */
@@ -73,14 +96,15 @@ public final class TuningPlan {
 
   public List<Experiment> experiments() {
     return scenarios.stream()
-        .map(each -> Experiment.byEntry(each.read().withMonitoring(profile)))
+        .map(each -> Experiment.byEntry(each.read().withMonitoring(adoption.profile())))
         .toList();
   }
 
   /** A tuning of the rules that were planned for. */
   public Tuner.Setup setup(RuleSet ruleSet, Tuning.Seeds seeds) {
     return Tuner.Setup.of(ruleSet, experiments(), seeds)
-        .untested(rule -> untested(rule).map(UntestedRule::reason));
+        .untested(rule -> untested(rule).map(UntestedRule::reason))
+        .adopting(adoption);
   }
 
   Optional<UntestedRule> untested(Rule.Alerting rule) {

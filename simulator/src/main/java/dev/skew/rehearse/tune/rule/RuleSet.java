@@ -19,10 +19,6 @@ import java.util.Set;
  */
 public record RuleSet(List<RuleGroup> groups, Routing routing, List<Rule.Alerting> alerts) {
 
-  /**
-   * Includes rules that cannot be exercised; {@link dev.skew.rehearse.tune.advice.Tuner} has a
-   * lower limit for the others.
-   */
   private static final int MAX_ALERTS = 5_000;
 
   public RuleSet {

@@ -9,6 +9,8 @@ import dev.skew.observe.alert.TransitionSink;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.adopt.RuleView;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
@@ -18,6 +20,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -26,21 +29,37 @@ import java.util.function.Function;
  * Evaluates a rule set and its candidate thresholds on a finished run. Thread-safe.
  *
  * @param untested for each alert, the reason why it must not be evaluated, if any
+ * @param views each alert is in one of them
  */
 public record RuleEvaluator(
-    RuleSet ruleSet, List<Candidates> candidates, List<Optional<String>> untested) {
+    RuleSet ruleSet,
+    List<Candidates> candidates,
+    List<Optional<String>> untested,
+    List<RuleView> views) {
 
   public static RuleEvaluator of(
       RuleSet ruleSet,
       boolean variesThresholds,
       Function<Rule.Alerting, Optional<String>> untested) {
-    SelectorCoverage graph = new SelectorCoverage(ruleSet.groups(), List.of());
+    return of(ruleSet, variesThresholds, untested, List.of(RuleView.of(ruleSet.groups())));
+  }
+
+  public static RuleEvaluator of(
+      RuleSet ruleSet,
+      boolean variesThresholds,
+      Function<Rule.Alerting, Optional<String>> untested,
+      List<RuleView> views) {
+    Map<Rule, SelectorCoverage> graphs = new IdentityHashMap<>();
+    for (RuleView view : views) {
+      SelectorCoverage graph = new SelectorCoverage(view.groups(), List.of());
+      view.alerts().forEach(each -> graphs.put(each, graph));
+    }
     List<Candidates> candidates = new ArrayList<>();
     for (RuleGroup group : ruleSet.groups()) {
       for (Rule rule : group.rules()) {
         if (rule instanceof Rule.Alerting alert) {
           long recorded =
-              graph.dependencies(rule.expression()).stream()
+              Objects.requireNonNull(graphs.get(rule)).dependencies(rule.expression()).stream()
                   .filter(Rule.Recording.class::isInstance)
                   .mapToLong(each -> ExpressionTraits.windowMillis(each.expression()))
                   .max()
@@ -51,7 +70,7 @@ public record RuleEvaluator(
       }
     }
     return new RuleEvaluator(
-        ruleSet, List.copyOf(candidates), ruleSet.alerts().stream().map(untested).toList());
+        ruleSet, List.copyOf(candidates), ruleSet.alerts().stream().map(untested).toList(), views);
   }
 
   /**
@@ -68,15 +87,61 @@ public record RuleEvaluator(
       long eventMillis,
       long endMillis) {}
 
-  /** Rules that the series cannot exercise are not evaluated. */
-  RuleSetResult evaluate(Input input) {
+  /** An alert with its input, and what it did if it was evaluated. */
+  private record Evaluated(
+      RuleCoverage coverage, Input input, Optional<List<AlertTransition>> transitions) {}
+
+  /**
+   * Rules that the series cannot exercise are not evaluated.
+   *
+   * @param inputs gives the run as a view sees it
+   */
+  RuleSetResult evaluate(Function<RuleView, Input> inputs) {
+    Set<Rule> excluded = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (int i = 0; i < untested.size(); i++) {
+      if (untested.get(i).isPresent()) {
+        excluded.add(ruleSet.alerts().get(i));
+      }
+    }
+    Map<Rule, Evaluated> byRule = new IdentityHashMap<>();
+    views.forEach(view -> evaluate(view, inputs.apply(view), excluded, byRule));
+    List<Evaluated> all =
+        ruleSet.alerts().stream().map(each -> Objects.requireNonNull(byRule.get(each))).toList();
+    List<List<AlertTransition>> transitions =
+        all.stream().map(each -> each.transitions.orElse(List.of())).toList();
+    List<Observation> observations = new ArrayList<>();
+    if (all.isEmpty()) {
+      return new RuleSetResult(observations, List.of());
+    }
+    Notifications notifications =
+        new Notifications(
+            ruleSet, transitions, all.get(0).input.startMillis, all.get(0).input.endMillis);
+    for (int i = 0; i < all.size(); i++) {
+      Candidates rule = candidates.get(i);
+      Input input = all.get(i).input;
+      observations.add(
+          all.get(i).transitions.isPresent()
+              ? new Observation(
+                  all.get(i).coverage,
+                  input.endMillis - input.startMillis,
+                  FiringPeriod.of(transitions.get(i), input.startMillis),
+                  episodes(rule, input),
+                  List.of(),
+                  ThresholdProximity.of(rule, transitions.get(i), input),
+                  notifications.problems(i),
+                  notifications.warnings(i))
+              : Observation.untested(all.get(i).coverage, List.of()));
+    }
+    return new RuleSetResult(observations, notifications.delivered());
+  }
+
+  private static void evaluate(
+      RuleView view, Input input, Set<Rule> excluded, Map<Rule, Evaluated> results) {
     SelectorCoverage analysis =
-        new SelectorCoverage(ruleSet.groups(), input.series, input.scrapeMillisByJob);
-    List<RuleCoverage> coverage = ruleSet.alerts().stream().map(analysis::of).toList();
+        new SelectorCoverage(view.groups(), input.series, input.scrapeMillisByJob);
     Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (int i = 0; i < coverage.size(); i++) {
-      Rule.Alerting rule = ruleSet.alerts().get(i);
-      if ((untested.get(i).isEmpty() && coverage.get(i).isTestable())
+    for (Rule.Alerting rule : AlertingConfig.of(view.groups()).alerts()) {
+      if ((!excluded.contains(rule) && analysis.of(rule).isTestable())
           || ExpressionTraits.isHeartbeat(rule)) {
         needed.add(rule);
         analysis.dependencies(rule.expression()).stream()
@@ -85,30 +150,20 @@ public record RuleEvaluator(
       }
     }
     List<RuleGroup> groups =
-        ruleSet.groups().stream()
+        view.groups().stream()
             .map(group -> group.with(group.rules().stream().filter(needed::contains).toList()))
             .filter(group -> !group.rules().isEmpty())
             .toList();
-    List<List<AlertTransition>> transitions = replay(groups, ruleSet.alerts(), input.setup, input);
-    Notifications notifications =
-        new Notifications(ruleSet, transitions, input.startMillis, input.endMillis);
-    List<Observation> observations = new ArrayList<>();
-    for (int i = 0; i < coverage.size(); i++) {
-      Candidates rule = candidates.get(i);
-      observations.add(
-          needed.contains(rule.rule())
-              ? new Observation(
-                  coverage.get(i),
-                  input.endMillis - input.startMillis,
-                  FiringPeriod.of(transitions.get(i), input.startMillis),
-                  episodes(rule, input),
-                  List.of(),
-                  ThresholdProximity.of(rule, transitions.get(i), input),
-                  notifications.problems(i),
-                  notifications.warnings(i))
-              : Observation.untested(coverage.get(i), List.of()));
+    List<List<AlertTransition>> transitions = replay(groups, view.alerts(), input.setup, input);
+    for (int i = 0; i < transitions.size(); i++) {
+      Rule.Alerting rule = view.alerts().get(i);
+      results.put(
+          rule,
+          new Evaluated(
+              analysis.of(rule),
+              input,
+              Optional.of(transitions.get(i)).filter(each -> needed.contains(rule))));
     }
-    return new RuleSetResult(observations, notifications.delivered());
   }
 
   private static List<List<Episode>> episodes(Candidates rule, Input input) {

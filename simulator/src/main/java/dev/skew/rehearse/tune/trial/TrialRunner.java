@@ -72,13 +72,15 @@ public record TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluator
     for (RuleEvaluator each : evaluators) {
       results.add(
           each.evaluate(
-              new RuleEvaluator.Input(
-                  monitoring.hindsight(each.ruleSet().groups()),
-                  series,
-                  scrapes,
-                  start,
-                  event,
-                  end)));
+              view ->
+                  new RuleEvaluator.Input(
+                      monitoring.hindsight(
+                          view.groups(), scraped -> view.source(scraped, monitoring)),
+                      view.labels(series, monitoring),
+                      scrapes,
+                      start,
+                      event,
+                      end)));
     }
     Optional<String> defect =
         isComplete

@@ -9,6 +9,7 @@ import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
+import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
 import dev.skew.serve.cli.input.ScenarioFile;
@@ -56,6 +57,7 @@ final class TuneScenarios {
   private boolean isDryRun;
 
   @Mixin private ProfileOption profile = new ProfileOption();
+  @Mixin private AdoptOption adoption = new AdoptOption();
   @Mixin private ModelOption model = new ModelOption();
 
   /** The user's scenarios, which may be none, and the settings that all runs share. */
@@ -114,7 +116,8 @@ final class TuneScenarios {
     if (!files.isEmpty()) {
       return Optional.empty();
     }
-    TuningPlan plan = TuningPlan.of(ruleSet, against, selection.profile(), selection.model());
+    TuningPlan plan =
+        TuningPlan.of(ruleSet, against, selection.profile(), selection.model(), adoption.adopts());
     try {
       plan = plan.only(faults);
     } catch (IllegalArgumentException e) {
@@ -134,6 +137,7 @@ final class TuneScenarios {
         + (isPerEntry ? " --per-entry" : "")
         + (faults.isEmpty() ? "" : " --faults " + String.join(",", faults))
         + profile.argument()
+        + adoption.argument()
         + model.argument();
   }
 }

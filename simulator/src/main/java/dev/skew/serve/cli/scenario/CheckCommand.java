@@ -16,6 +16,7 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
@@ -75,6 +76,7 @@ public final class CheckCommand extends CliCommand {
 
   @Mixin private ProfileOption profileOption = new ProfileOption();
 
+  @Mixin private AdoptOption adoption = new AdoptOption();
   @Mixin private ModelOption model = new ModelOption();
 
   @Mixin private TextOrJson format = new TextOrJson();
@@ -91,7 +93,10 @@ public final class CheckCommand extends CliCommand {
     MonitoringProfile profile = profile(inputs);
     List<CheckedFile> checked = check(inputs, profile);
     CheckedRules set =
-        new CheckedRules(checked.stream().flatMap(each -> each.rules().stream()).toList(), profile);
+        new CheckedRules(
+            checked.stream().flatMap(each -> each.rules().stream()).toList(),
+            profile,
+            adoption.adopts());
     inputs.ignored().forEach(file -> console.note(file + ": ignored; unknown type of file"));
     if (format.isJson()) {
       checked.forEach(each -> console.printJson(json -> write(json, each, set)));

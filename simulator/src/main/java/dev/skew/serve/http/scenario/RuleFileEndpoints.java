@@ -44,7 +44,7 @@ public record RuleFileEndpoints(Executor blocking) {
     Scenario reference = request.referenceScenario();
     MonitoringSetup setup = request.read(reference);
     MonitoringProfile profile = reference.monitoring();
-    CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile);
+    CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile, true);
     return Bodies.json(
         json -> {
           CheckedRules.writeFindings(

@@ -1,0 +1,161 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.SkippedRule;
+import dev.skew.observe.lint.RuleCoverage;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.MetricSettings;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An alert with the names under which it is tested. */
+public final class AdoptedAlert {
+  private final Rule.Alerting rule;
+  private final RuleTracer.Trace trace;
+  private final NamedExamples examples;
+  private final Naming own;
+  private final List<String> refusals;
+
+  /**
+   * @param own the part of the naming of the examples that the alert itself needs
+   */
+  AdoptedAlert(
+      Rule.Alerting rule,
+      RuleTracer.Trace trace,
+      NamedExamples examples,
+      Naming own,
+      List<String> refusals) {
+    this.rule = rule;
+    this.trace = trace;
+    this.examples = examples;
+    this.own = own;
+    this.refusals = refusals;
+  }
+
+  public Rule.Alerting rule() {
+    return rule;
+  }
+
+  /** Whether the series of all simulated systems together can exercise it. */
+  public RuleCoverage coverage() {
+    return analysis().of(rule);
+  }
+
+  /** Whether the series of these targets can exercise it. */
+  public RuleCoverage coverage(Predicate<DiscoveredTarget> isPresent) {
+    return examples.analysis(isPresent).of(rule);
+  }
+
+  /** The analysis of the alert and the rules that it reads, under its names. */
+  public SelectorCoverage analysis() {
+    return examples.analysis();
+  }
+
+  /** The alert and the rules that can affect it. */
+  public List<RuleGroup> groups() {
+    return examples.groups();
+  }
+
+  /** Why its selectors match nothing, and why any of their names were not adopted. */
+  public String reason(List<SkippedRule> skipped) {
+    String gaps = coverage().reason(skipped);
+    return gaps.isEmpty() || refusals.isEmpty() ? gaps : String.join("; ", refusals) + "; " + gaps;
+  }
+
+  public List<Reading> readings() {
+    return examples.readings();
+  }
+
+  /** The weakest basis among the metrics that it reads. */
+  public Basis basis() {
+    return entries()
+        .map(each -> each.isAssumed() ? Basis.ASSUMED : each.isOwn() ? Basis.DECLARED : Basis.KNOWN)
+        .max(Comparator.naturalOrder())
+        .orElse(Basis.KNOWN);
+  }
+
+  /** The assumed bindings that it reads. */
+  public List<AssumedBinding> assumed() {
+    return entries()
+        .filter(MetricSettings.Entry::isAssumed)
+        .map(each -> examples.assumption(each.bindings().get(0)))
+        .distinct()
+        .toList();
+  }
+
+  private Stream<MetricSettings.Entry> entries() {
+    return metrics().stream()
+        .flatMap(metric -> examples.profile().metrics().entryOf(metric).stream());
+  }
+
+  /** The scraped metrics that it reads, also through recording rules. */
+  public Set<String> metrics() {
+    return trace.selections().stream()
+        .map(Selection::metric)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The adopted labels, as in {@code namespace="shop"}. */
+  public List<String> names() {
+    return chosen()
+        .map(each -> LabelMatcher.equal(each.label(), each.value()).toString())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The namespace, application or installation that it selects; empty if it selects none, and so
+   * applies to all.
+   */
+  public String group() {
+    List<Predicate<Naming.Step>> kinds =
+        List.of(
+            each -> LabelKinds.isNamespace(each.label()),
+            each -> each.label().equals("job") && !each.source().service().isEmpty(),
+            each ->
+                each.isTarget()
+                    && !each.source().service().isEmpty()
+                    && !LabelKinds.isInstallation(each.label()),
+            each -> each.label().equals("cluster"));
+    return kinds.stream()
+        .flatMap(kind -> chosen().filter(kind))
+        .map(Naming.Step::value)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Leaves out the labels that only have to exist. */
+  private Stream<Naming.Step> chosen() {
+    return own.steps().stream()
+        .filter(each -> !each.to().equals(WantedValue.ANY) && !each.to().equals(WantedValue.PART));
+  }
+
+  Naming ownNaming() {
+    return own;
+  }
+
+  Naming naming() {
+    return examples.naming();
+  }
+
+  RuleTracer.Trace trace() {
+    return trace;
+  }
+
+  /** Whether it has fewer gaps than the same alert under other names. */
+  boolean isBetterThan(AdoptedAlert other) {
+    RuleCoverage mine = coverage();
+    RuleCoverage theirs = other.coverage();
+    return mine.isTestable() == theirs.isTestable()
+        ? mine.gaps().size() < theirs.gaps().size()
+        : mine.isTestable();
+  }
+}

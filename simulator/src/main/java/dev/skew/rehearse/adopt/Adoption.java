@@ -1,0 +1,250 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.MetricPresets;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The names under which a set of rules is tested. Only its views are thread-safe. */
+public final class Adoption {
+  private final MonitoringProfile declared;
+  private final Map<Rule.Alerting, RuleTracer> tracers = new IdentityHashMap<>();
+  private final Labels rulerLabels;
+  private final MetricChoice choice;
+  private final NamedExamples.Shared shared;
+  private final Evidence evidence = new Evidence();
+  private final List<AdoptedAlert> alerts = new ArrayList<>();
+  private final IdentityHashMap<Rule.Alerting, AdoptedAlert> byRule = new IdentityHashMap<>();
+
+  /** Adopts the metric names and label values that the rules select and the profile leaves open. */
+  public static Adoption of(List<RuleGroup> groups, MonitoringProfile declared) {
+    return new Adoption(groups, List.of(), declared, true);
+  }
+
+  /** Adopts nothing. */
+  public static Adoption asWritten(List<RuleGroup> groups, MonitoringProfile declared) {
+    return new Adoption(groups, List.of(), declared, false);
+  }
+
+  /**
+   * @param earlier another version of the rules, which is tested in the same runs. Only {@link
+   *     #of(Rule.Alerting)} and {@link #views} know its alerts.
+   */
+  public Adoption(
+      List<RuleGroup> groups, List<RuleGroup> earlier, MonitoringProfile declared, boolean adopts) {
+    this.declared = declared;
+    this.rulerLabels = adopts ? RulerLabels.of(groups) : Labels.EMPTY;
+    List<Rule.Alerting> rules = new ArrayList<>();
+    List<RuleTracer.Trace> traces = new ArrayList<>();
+    Set<Selection> selections = new LinkedHashSet<>();
+    for (List<RuleGroup> version : List.of(groups, earlier)) {
+      RuleTracer tracer = new RuleTracer(RulerLabels.addedTo(version, rulerLabels));
+      for (Rule.Alerting rule : AlertingConfig.of(version).alerts()) {
+        RuleTracer.Trace trace = tracer.of(rule);
+        tracers.put(rule, tracer);
+        rules.add(rule);
+        traces.add(trace);
+        evidence.add(tracer.fileOf(rule), trace);
+        selections.addAll(adopts ? trace.selections() : List.of());
+      }
+    }
+
+    Predicate<String> isRead =
+        SelectorCoverage.metricsReadBy(groups).or(SelectorCoverage.metricsReadBy(earlier));
+    KnownSeries asDeclared = new KnownSeries(declared, isRead);
+    Set<String> metrics = ReferenceSeries.metrics(declared);
+    Set<String> spellings = new TreeSet<>(metrics);
+    MetricPresets.NAMES.forEach(
+        name ->
+            MetricPresets.bindingsOf(name).forEach(each -> spellings.addAll(each.sampleNames())));
+    this.choice =
+        new MetricChoice(
+            asDeclared,
+            selections,
+            name -> !spellings.contains(name) && evidence.isMisspelled(name, spellings));
+    MonitoringProfile profile = choice.profile();
+    this.shared =
+        new NamedExamples.Shared(
+            profile.equals(declared) ? asDeclared : new KnownSeries(profile, isRead),
+            ReferenceSeries.scrapeMillisByJob(profile),
+            adopts ? spellings : metrics,
+            choice.assumed().stream()
+                .collect(Collectors.toMap(AssumedBinding::metric, each -> each)));
+
+    for (int i = 0; i < rules.size(); i++) {
+      AdoptedAlert written =
+          alert(rules.get(i), traces.get(i), Naming.NONE, Naming.NONE, List.of());
+      alerts.add(adopts ? named(written) : written);
+    }
+    List<Naming.Step> common = commonSteps();
+    alerts.replaceAll(each -> sharing(each, common));
+    alerts.forEach(each -> byRule.put(each.rule(), each));
+    alerts.subList(AlertingConfig.of(groups).alerts().size(), alerts.size()).clear();
+  }
+
+  private RuleTracer tracer(Rule.Alerting rule) {
+    return Objects.requireNonNull(tracers.get(rule));
+  }
+
+  private AdoptedAlert alert(
+      Rule.Alerting rule,
+      RuleTracer.Trace trace,
+      Naming naming,
+      Naming own,
+      List<String> refusals) {
+    NamedExamples examples =
+        new NamedExamples(shared, trace.selections(), tracer(rule).groups(trace.rules()), naming);
+    return new AdoptedAlert(rule, trace, examples, own, refusals);
+  }
+
+  /** A rule that matches as it is keeps Skew's names, unless faults may not hit what it selects. */
+  private AdoptedAlert named(AdoptedAlert written) {
+    NamingDraft draft =
+        new NamingDraft(
+            shared.known(),
+            evidence,
+            tracer(written.rule()).fileOf(written.rule()),
+            written.trace());
+    if (draft.naming().steps().isEmpty() && draft.refusals().isEmpty()) {
+      return written;
+    }
+    AdoptedAlert named =
+        alert(written.rule(), written.trace(), draft.naming(), draft.naming(), draft.refusals());
+    boolean isOptional =
+        draft.naming().steps().stream()
+            .anyMatch(
+                each -> !each.source().service().isEmpty() && !each.to().equals(WantedValue.PART));
+    return written.isBetterThan(named) || (isOptional && written.coverage().gaps().isEmpty())
+        ? written
+        : named;
+  }
+
+  /** The steps that no alert contradicts. */
+  private List<Naming.Step> commonSteps() {
+    Map<List<Object>, Set<Naming.Step>> byKey = new LinkedHashMap<>();
+    alerts.stream()
+        .filter(each -> each.coverage().isTestable())
+        .flatMap(each -> each.ownNaming().steps().stream())
+        .forEach(step -> byKey.computeIfAbsent(step.key(), key -> new LinkedHashSet<>()).add(step));
+    return byKey.values().stream().filter(each -> each.size() == 1).flatMap(Set::stream).toList();
+  }
+
+  /** Common names let alerts inhibit each other and be routed as in production. */
+  private AdoptedAlert sharing(AdoptedAlert alert, List<Naming.Step> common) {
+    if (common.isEmpty() || !alert.coverage().isTestable()) {
+      return alert;
+    }
+    Set<String> selected = new TreeSet<>();
+    alert.trace().selections().forEach(each -> selected.addAll(each.labels()));
+    Naming naming =
+        alert
+            .ownNaming()
+            .with(
+                common.stream()
+                    .filter(
+                        step ->
+                            LabelKinds.isNamespace(step.label())
+                                || LabelKinds.isInstallation(step.label())
+                                || step.label().equals("job"))
+                    .filter(step -> !selected.contains(step.label()))
+                    .toList());
+    if (naming.equals(alert.naming())) {
+      return alert;
+    }
+    AdoptedAlert sharing = alert(alert.rule(), alert.trace(), naming, alert.ownNaming(), List.of());
+    return alert.isBetterThan(sharing) ? alert : sharing;
+  }
+
+  /** The user's profile with the chosen presets and assumed bindings, for all runs. */
+  public MonitoringProfile profile() {
+    return shared.known().profile();
+  }
+
+  /** In the order of the rules. */
+  public List<AdoptedAlert> alerts() {
+    return Collections.unmodifiableList(alerts);
+  }
+
+  /** An alert of the adopted rules, which must be the same object. */
+  public AdoptedAlert of(Rule.Alerting rule) {
+    return Objects.requireNonNull(byRule.get(rule), rule.name());
+  }
+
+  /** The assumed bindings that testable alerts read. */
+  public List<AssumedBinding> assumed() {
+    return alerts.stream()
+        .filter(each -> each.coverage().isTestable())
+        .flatMap(each -> each.assumed().stream())
+        .distinct()
+        .sorted(Comparator.comparing(AssumedBinding::metric))
+        .toList();
+  }
+
+  /** The labels that Thanos Ruler is assumed to add to the series that it records. */
+  public Labels rulerLabels() {
+    return rulerLabels;
+  }
+
+  /** The groups of the testable alerts, largest first. */
+  public List<AlertGroup> groups() {
+    Map<String, List<AdoptedAlert>> byName = new TreeMap<>();
+    alerts.stream()
+        .filter(each -> each.coverage().isTestable())
+        .forEach(each -> byName.computeIfAbsent(each.group(), key -> new ArrayList<>()).add(each));
+    List<AlertGroup> groups = new ArrayList<>();
+    byName.forEach(
+        (name, own) ->
+            groups.add(
+                new AlertGroup(name, own, profileText(own, byName.getOrDefault("", List.of())))));
+    groups.sort(
+        Comparator.comparing((AlertGroup each) -> each.name().isEmpty())
+            .thenComparing(each -> -each.alerts().size()));
+    return groups;
+  }
+
+  private String profileText(List<AdoptedAlert> own, List<AdoptedAlert> general) {
+    List<Naming.Step> steps = new ArrayList<>();
+    Set<String> metrics = new TreeSet<>();
+    for (AdoptedAlert each : Stream.concat(own.stream(), general.stream()).toList()) {
+      steps.addAll(each.ownNaming().steps());
+      metrics.addAll(each.metrics());
+    }
+    return ProfileText.of(
+        declared, profile().mode(), Naming.NONE.with(steps), choice.linesFor(metrics));
+  }
+
+  /** The alerts of one version of the rules, divided by the names under which they see a run. */
+  public List<RuleView> views(List<Rule.Alerting> rules) {
+    Map<Naming, List<Rule.Alerting>> byNaming = new LinkedHashMap<>();
+    rules.forEach(
+        each -> byNaming.computeIfAbsent(of(each).naming(), key -> new ArrayList<>()).add(each));
+    List<RuleView> views = new ArrayList<>();
+    byNaming.forEach(
+        (naming, own) -> {
+          BitSet needed = new BitSet();
+          own.forEach(each -> needed.or(of(each).trace().rules()));
+          views.add(new RuleView(naming, own, tracer(own.get(0)).groups(needed)));
+        });
+    return views;
+  }
+}

@@ -1,0 +1,199 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlFlow;
+import dev.skew.observe.binding.Binding;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.telemetry.FloatText;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.rehearse.monitor.ExampleSignals;
+import dev.skew.rehearse.scenario.MetricPresets;
+import dev.skew.rehearse.scenario.MetricSettings;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Chooses the presets and the assumed bindings that give rules the metrics that they read. */
+final class MetricChoice {
+  private static final int MAX_ASSUMED = 300;
+
+  /** The top of Micrometer's percentile histograms, whose timers have no buckets by default. */
+  private static final List<Double> TIMER_BOUNDS = List.of(15.0, 30.0);
+
+  private final MonitoringProfile declared;
+  private final KnownSeries known;
+  private final Map<String, List<Selection>> unknown = new TreeMap<>();
+  private final List<MetricSettings.Entry> entries = new ArrayList<>();
+
+  /** The YAML of each added entry. */
+  private final Map<MetricSettings.Entry, String> lines = new LinkedHashMap<>();
+
+  private final List<AssumedBinding> assumed = new ArrayList<>();
+  private final Mode mode;
+
+  /**
+   * @param known the series under the declared profile
+   * @param isMisspelled whether the name of a metric is probably a mistake
+   */
+  MetricChoice(
+      KnownSeries known, Collection<Selection> selections, Predicate<String> isMisspelled) {
+    this.known = known;
+    this.declared = known.profile();
+    this.entries.addAll(declared.metrics().entries());
+    Map<String, List<Selection>> byMetric = new TreeMap<>();
+    selections.forEach(
+        each -> byMetric.computeIfAbsent(each.metric(), key -> new ArrayList<>()).add(each));
+    byMetric.forEach(
+        (metric, uses) -> {
+          if (needsBinding(metric, uses)) {
+            unknown.put(metric, uses);
+          }
+        });
+    addPresets();
+    Map<MetricGuess, List<Selection>> guesses = new LinkedHashMap<>();
+    unknown.forEach(
+        (metric, uses) ->
+            MetricGuess.of(metric)
+                .filter(guess -> !isMisspelled.test(metric))
+                .ifPresent(
+                    guess ->
+                        guesses.computeIfAbsent(guess, key -> new ArrayList<>()).addAll(uses)));
+    guesses.forEach((guess, uses) -> assume(new BindingDraft(guess, uses)));
+    this.mode = declared.source().isEmpty() && hasOldBounds(selections) ? Mode.V2 : declared.mode();
+  }
+
+  /** Prometheus 3 stores {@code le="1"} as {@code le="1.0"}. */
+  private static boolean hasOldBounds(Collection<Selection> selections) {
+    List<String> bounds =
+        selections.stream()
+            .flatMap(each -> each.matchersOf("le").stream())
+            .filter(each -> each.kind() == LabelMatcher.Kind.EQUAL)
+            .map(LabelMatcher::value)
+            .toList();
+    return bounds.stream().anyMatch(each -> each.matches("\\d+"))
+        && bounds.stream().noneMatch(each -> each.matches("\\d+\\.0"));
+  }
+
+  /** A name that Skew or a data store also uses is the team's if its rules do not match those. */
+  private boolean needsBinding(String metric, List<Selection> uses) {
+    if (metric.isEmpty() || declared.metrics().entryOf(metric).isPresent()) {
+      return false;
+    }
+    if (known.of(metric).isEmpty()) {
+      return true;
+    }
+    return KnownSeries.isSkewsOwn(metric)
+        ? uses.stream().noneMatch(known::matches)
+        : known.binding(metric).isEmpty()
+            && uses.stream().anyMatch(use -> !known.matches(use) && known.namedBy(use).isEmpty());
+  }
+
+  /** Of presets that have the same metric, the one whose labels the rules select comes first. */
+  private void addPresets() {
+    List<String> names = new ArrayList<>(MetricPresets.RECOGNIZED);
+    names.sort(Comparator.comparingLong(name -> -fit(MetricPresets.bindingsOf(name))));
+    for (String name : names) {
+      List<String> samples = new ArrayList<>();
+      List<Selection> buckets = new ArrayList<>();
+      for (Binding each : MetricPresets.bindingsOf(name)) {
+        samples.addAll(each.sampleNames());
+        if (each.form() == Binding.Form.SUMMARY && unknown.containsKey(each.name() + "_bucket")) {
+          samples.add(each.name() + "_bucket");
+          buckets.addAll(Objects.requireNonNull(unknown.get(each.name() + "_bucket")));
+        }
+      }
+      if (samples.stream().anyMatch(unknown::containsKey)) {
+        add(buckets.isEmpty() ? name : withBuckets(name, buckets));
+        samples.forEach(unknown::remove);
+      }
+    }
+  }
+
+  private static String withBuckets(String preset, List<Selection> uses) {
+    Set<Double> bounds = new TreeSet<>(Binding.Unit.SECONDS.defaultBuckets());
+    bounds.addAll(TIMER_BOUNDS);
+    bounds.addAll(BindingDraft.selectedBounds(uses));
+    return new YamlFlow()
+        .put("preset", preset)
+        .list("buckets", bounds.stream().map(FloatText::plain).toList())
+        .toString();
+  }
+
+  private long fit(List<Binding> preset) {
+    long fit = 0;
+    for (Binding binding : preset) {
+      for (String sample : binding.sampleNames()) {
+        for (Selection use : unknown.getOrDefault(sample, List.of())) {
+          fit +=
+              Stream.concat(use.labels().stream(), use.groupings().stream())
+                  .filter(binding.labels()::containsKey)
+                  .count();
+        }
+      }
+    }
+    return fit;
+  }
+
+  private void assume(BindingDraft draft) {
+    MetricGuess guess = draft.guess();
+    if (!draft.isConsistent() || assumed.size() >= MAX_ASSUMED) {
+      return;
+    }
+    String component = ExampleSignals.componentOf(guess.signal());
+    boolean isShared =
+        component.equals(ExampleSignals.SERVER) && declared.namedServices().isEmpty();
+    YamlFlow entry = draft.entry(isShared ? List.of(component) : List.of());
+    String confirmed = entry.toString();
+    if (add(entry.put("assumed", true).toString())) {
+      assumed.add(new AssumedBinding(guess.name(), guess.signal(), guess.meaning(), confirmed));
+    }
+  }
+
+  /** Returns false if a profile cannot hold the entry, or not beside the others. */
+  private boolean add(String yaml) {
+    MetricSettings.Entry entry;
+    try {
+      entry = MonitoringProfile.read("", "metrics: [" + yaml + "]").metrics().entries().get(0);
+    } catch (BadFileException e) {
+      return false;
+    }
+    MetricSettings earlier = new MetricSettings(entries);
+    if (entry.bindings().stream()
+        .flatMap(each -> each.sampleNames().stream())
+        .anyMatch(sample -> earlier.entryOf(sample).isPresent())) {
+      return false;
+    }
+    entries.add(entry);
+    lines.put(entry, yaml);
+    return true;
+  }
+
+  /** The declared profile with the chosen entries. */
+  MonitoringProfile profile() {
+    return lines.isEmpty() && mode == declared.mode()
+        ? declared
+        : declared.withMetrics(new MetricSettings(entries)).withMode(mode);
+  }
+
+  List<AssumedBinding> assumed() {
+    return assumed;
+  }
+
+  /** The YAML of the chosen entries that export any of these series. */
+  List<String> linesFor(Set<String> samples) {
+    return lines.entrySet().stream()
+        .filter(each -> samples.stream().anyMatch(each.getKey()::exports))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+}

@@ -1,0 +1,86 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.kernel.text.BundledText;
+import dev.skew.observe.binding.Binding;
+import dev.skew.world.meter.Signal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The signal that the name of a team's own metric suggests, by the table {@code metric-names.txt}.
+ *
+ * @param name without the suffixes of a histogram
+ * @param where the attributes that its series must have, such as a status of 5xx
+ * @param meaning a phrase for the user who reviews it
+ */
+public record MetricGuess(
+    String name,
+    Signal signal,
+    Binding.Form form,
+    Binding.Unit unit,
+    Map<String, String> where,
+    String meaning) {
+  private static final Pattern SUFFIX = Pattern.compile("_(bucket|sum|count)$");
+  private static final Pattern MILLISECONDS = Pattern.compile("_(ms|millis|milliseconds)(_|$)");
+  private static final String UNCLEAR = "unclear";
+
+  private record Row(
+      String signal, String kind, String where, String regex, Pattern name, String meaning) {}
+
+  private static final List<Row> ROWS =
+      BundledText.lines(MetricGuess.class, "metric-names.txt").stream()
+          .map(line -> line.split(" +", 5))
+          .map(
+              words ->
+                  new Row(
+                      words[0],
+                      words[1],
+                      words[2],
+                      words[3],
+                      Pattern.compile(words[3], Pattern.CASE_INSENSITIVE),
+                      words[4]))
+          .toList();
+
+  /**
+   * Empty if the meaning is unclear, or the name belongs to a known exporter.
+   *
+   * @param sample the name of a series, such as {@code latency_seconds_bucket}
+   */
+  public static Optional<MetricGuess> of(String sample) {
+    if (sample.length() > 200 || KnownSeries.hasExporterPrefix(sample)) {
+      return Optional.empty();
+    }
+    String family = SUFFIX.matcher(sample).replaceFirst("");
+    for (Row row : ROWS) {
+      boolean isHistogram = row.kind.equals("histogram");
+      String name = isHistogram ? family : sample;
+      if (row.name.matcher(name).matches() && !(isHistogram && family.equals(sample))) {
+        return row.signal.equals(UNCLEAR) ? Optional.empty() : Optional.of(of(name, row));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static MetricGuess of(String name, Row row) {
+    Signal signal = Signal.valueOf(row.signal.toUpperCase(Locale.ROOT));
+    Binding.Form form = Binding.Form.valueOf(row.kind.toUpperCase(Locale.ROOT));
+    boolean isMillis =
+        signal.isTime() && form != Binding.Form.COUNTER && MILLISECONDS.matcher(name).find();
+    String[] where = row.where.split("=", 2);
+    return new MetricGuess(
+        name,
+        signal,
+        form,
+        isMillis ? Binding.Unit.MILLISECONDS : Binding.Unit.SECONDS,
+        where.length == 2 ? Map.of(where[0], where[1]) : Map.of(),
+        row.meaning);
+  }
+
+  /** The attribute of its signal that a label of this name stands for, if any. */
+  public Optional<String> attributeOf(String label) {
+    return LabelKinds.attributes(label).filter(signal.attributes()::contains).findFirst();
+  }
+}

@@ -1,0 +1,119 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.binding.Binding;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The known series of the metrics that one alert reads, under a naming. */
+final class NamedExamples {
+  /**
+   * What all alerts of an adoption share.
+   *
+   * @param metrics the names to suggest for an unknown one
+   * @param assumed by metric
+   */
+  record Shared(
+      KnownSeries known,
+      Map<String, Long> scrapeMillisByJob,
+      Set<String> metrics,
+      Map<String, AssumedBinding> assumed) {}
+
+  private final Shared shared;
+  private final Set<Selection> selections;
+  private final List<RuleGroup> groups;
+  private final Naming naming;
+  private @Nullable SelectorCoverage analysis;
+
+  NamedExamples(Shared shared, Set<Selection> selections, List<RuleGroup> groups, Naming naming) {
+    this.shared = shared;
+    this.selections = selections;
+    this.groups = groups;
+    this.naming = naming;
+  }
+
+  Naming naming() {
+    return naming;
+  }
+
+  List<RuleGroup> groups() {
+    return groups;
+  }
+
+  MonitoringProfile profile() {
+    return shared.known.profile();
+  }
+
+  AssumedBinding assumption(Binding binding) {
+    return shared.assumed.getOrDefault(
+        binding.name(),
+        new AssumedBinding(
+            binding.name(), binding.signal(), "marked as assumed in the profile", ""));
+  }
+
+  SelectorCoverage analysis() {
+    if (analysis == null) {
+      analysis = analysis(target -> true);
+    }
+    return analysis;
+  }
+
+  SelectorCoverage analysis(Predicate<DiscoveredTarget> isPresent) {
+    Map<String, Long> scrapes = new HashMap<>(shared.scrapeMillisByJob); // never iterated
+    List<Labels> series = new ArrayList<>();
+    for (String metric : selections.stream().map(Selection::metric).distinct().toList()) {
+      for (KnownSeries.Example each : shared.known.of(metric)) {
+        if (isPresent.test(each.target().discovered())) {
+          Labels named = naming.apply(each.labels(), each.target());
+          series.add(named);
+          scrapes.putIfAbsent(named.get("job"), scrapes.getOrDefault(each.labels().get("job"), 0L));
+        }
+      }
+    }
+    return new SelectorCoverage(groups, series, scrapes, profile().mode(), Long.MAX_VALUE)
+        .suggesting(shared.metrics);
+  }
+
+  List<Reading> readings() {
+    List<Reading> readings = new ArrayList<>();
+    for (Selection selection : selections) {
+      Map<List<Object>, Reading> byJob = new LinkedHashMap<>();
+      for (KnownSeries.Example each : shared.known.of(selection.metric())) {
+        if (selection.matches(naming.apply(each.labels(), each.target()))) {
+          DiscoveredTarget target = each.target().discovered();
+          byJob
+              .computeIfAbsent(
+                  List.of(target.job(), ReferenceSeries.isOfApplication(target)),
+                  key -> reading(selection, target))
+              .series()
+              .add(each.labels());
+        }
+      }
+      readings.addAll(byJob.values());
+    }
+    return readings;
+  }
+
+  private Reading reading(Selection selection, DiscoveredTarget target) {
+    boolean isBound =
+        target.job().equals(ScrapeJob.BLACKBOX) || ScrapeJob.ofServices().contains(target.job());
+    return new Reading(
+        selection.selector(),
+        target.job().label(),
+        ReferenceSeries.isOfApplication(target),
+        shared.known.binding(selection.metric()).filter(each -> isBound).map(Binding::signal),
+        new ArrayList<>());
+  }
+}

@@ -1,0 +1,284 @@
+package dev.skew.rehearse.adopt;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.ExampleSignals;
+import dev.skew.rehearse.monitor.ScrapedTarget;
+import dev.skew.rehearse.scenario.JobSettings;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Infers the names under which the selectors of one alert match. The first selector that needs a
+ * label decides its value, so selectors that contradict each other are not accommodated.
+ */
+final class NamingDraft {
+  private static final String EXPORTED = "exported_";
+  private static final Pattern ALL = Pattern.compile(".*");
+  private static final Pattern HOST = Pattern.compile("([^:]+):.*");
+  private static final Pattern NUMBER = Pattern.compile("[^:]+-(\\d):.*");
+  private static final Pattern FIRST = Pattern.compile("[^:]+-0:.*");
+
+  /** The attributes of signals whose values a team chooses. */
+  private static final Set<String> NAMED =
+      Set.of(
+          "route", "path", "host", "backend", "service", "queue", "name", "pool", "cache", "peer");
+
+  /** No signal measures the depth of a queue of dead letters. */
+  private static final Pattern BACKLOG_QUEUE_EXCLUDED =
+      Pattern.compile("(?i).*(dlq|dead|poison|parking|[-_.]dl$).*");
+
+  private final KnownSeries known;
+  private final Evidence evidence;
+  private final String file;
+  private final Set<String> refusals = new LinkedHashSet<>();
+  private Naming naming = Naming.NONE;
+
+  NamingDraft(KnownSeries known, Evidence evidence, String file, RuleTracer.Trace trace) {
+    this.known = known;
+    this.evidence = evidence;
+    this.file = file;
+    Map<Selection, Source> sources = new LinkedHashMap<>();
+    for (Selection each : trace.selections()) {
+      sourceOf(each, trace).ifPresent(source -> sources.put(each, source));
+    }
+    sources.forEach(
+        (use, source) ->
+            use.labels().forEach(label -> adopt(source, use, label, use.matchersOf(label))));
+    Set<LabelMatcher> shared = new LinkedHashSet<>();
+    sources.keySet().forEach(use -> shared.addAll(use.matchers()));
+    shared.removeIf(
+        each -> !trace.joins().contains(each.name()) && !LabelKinds.isInstallation(each.name()));
+    sources.forEach((use, source) -> adoptJoined(source, use, shared));
+  }
+
+  Naming naming() {
+    return naming;
+  }
+
+  /** Why names that the alert selects were not adopted. */
+  List<String> refusals() {
+    return List.copyOf(refusals);
+  }
+
+  /** Any program exports {@code up}, so without another hint it stands for the application. */
+  private Optional<Source> sourceOf(Selection use, RuleTracer.Trace trace) {
+    List<Source> all = use.metric().isEmpty() ? List.of() : known.sources(use.metric()).toList();
+    boolean isTeams = known.profile().metrics().entryOf(use.metric()).isPresent();
+    if (all.isEmpty() || (KnownSeries.isSkewsOwn(use.metric()) && !isTeams)) {
+      return Optional.empty();
+    }
+    String component =
+        known
+            .binding(use.metric())
+            .map(each -> ExampleSignals.componentOf(each.signal()))
+            .orElse(ExampleSignals.SERVER);
+    return known
+        .namedBy(use)
+        .or(
+            () ->
+                all.size() == 1
+                    ? Optional.of(all.get(0))
+                    : besides(use, trace).filter(all::contains))
+        .or(() -> all.stream().filter(each -> each.service().equals(component)).findFirst())
+        .or(() -> all.stream().filter(each -> each.service().isEmpty()).findFirst());
+  }
+
+  /** The only source of another metric that the alert selects in the same way. */
+  private Optional<Source> besides(Selection use, RuleTracer.Trace trace) {
+    return trace.selections().stream()
+        .filter(each -> !each.metric().isEmpty() && !use.matchers().isEmpty())
+        .filter(each -> each.matchers().containsAll(use.matchers()))
+        .map(each -> known.sources(each.metric()).toList())
+        .filter(each -> each.size() == 1 && !each.get(0).job().describesOthers())
+        .map(each -> each.get(0))
+        .findFirst();
+  }
+
+  /** Both operands of a join need its labels, and a label of instances must keep them apart. */
+  private void adoptJoined(Source source, Selection use, Set<LabelMatcher> shared) {
+    for (LabelMatcher each : shared) {
+      if (use.matchersOf(each.name()).isEmpty() && !each.matches("")) {
+        adopt(source, use, each.name(), List.of(each));
+      }
+    }
+    for (String label : use.groupings()) {
+      if (LabelKinds.isInstance(label) && !source.job().describesOthers()) {
+        adopt(source, use, label, List.of(LabelMatcher.of(LabelMatcher.Kind.NOT_EQUAL, label, "")));
+      }
+    }
+  }
+
+  private void adopt(Source source, Selection use, String label, List<LabelMatcher> matchers) {
+    List<KnownSeries.Example> examples =
+        known.of(use.metric()).stream().filter(each -> each.source().equals(source)).toList();
+    ScrapedTarget target = examples.get(0).target();
+    WantedValue wanted = new WantedValue(matchers);
+    String own = label.startsWith(EXPORTED) ? label.substring(EXPORTED.length()) : label;
+    boolean isExported =
+        examples.stream()
+            .anyMatch(each -> !each.labels().get(label).equals(each.target().labels().get(label)));
+    if (!isExported && !own.equals(label) && examples.get(0).labels().has(own)) {
+      if (!wanted.accepts("") && !target.labels().has(own) && isTargetLabel(source, use, own)) {
+        add(new Naming.Step(source, true, own, ALL, WantedValue.ANY));
+        rename(source, use, label, wanted, examples);
+      }
+    } else if (isExported) {
+      rename(source, use, label, wanted, examples);
+    } else if (!wanted.accepts(naming.apply(examples.get(0).labels(), target).get(label))
+        && (target.labels().has(label) || isTargetLabel(source, use, label))
+        && !isDeclared(target, label)) {
+      targetStep(source, label, wanted, target)
+          .filter(step -> isValid(Subjects.of(source, use.metric(), label), step))
+          .ifPresent(this::add);
+    }
+  }
+
+  private boolean isTargetLabel(Source source, Selection use, String label) {
+    if (LabelKinds.isInstallation(label)
+        || Subjects.of(source, use.metric(), label).filter(Subjects::isTargetLabel).isPresent()) {
+      return true;
+    }
+    if (source.job().describesOthers()
+        || LabelKinds.isDimension(label)
+        || !Labels.isLegacyName(label)
+        || label.startsWith("__")) {
+      return false;
+    }
+    return LabelKinds.isApplication(label)
+        || LabelKinds.isInstance(label)
+        || evidence.isTargetLabel(label)
+        || source.job().equals(ScrapeJob.BLACKBOX);
+  }
+
+  /** What the user's profile says about a label stands, unless it comes from the scenario. */
+  private boolean isDeclared(ScrapedTarget target, String label) {
+    MonitoringProfile profile = known.profile();
+    JobSettings settings = target.discovered().settings(profile);
+    boolean hasOwnServices =
+        !Source.of(target.discovered()).service().isEmpty() && !profile.services().isEmpty();
+    String value = settings.labels().get(label);
+    return hasOwnServices
+        || !settings.relabeling().isEmpty()
+        || (value != null && !value.contains("${"))
+        || (label.equals("job") && !settings.name().equals(target.discovered().job().label()));
+  }
+
+  /** One value for a label of instances fits only the machine that faults hit. */
+  private Optional<Naming.Step> targetStep(
+      Source source, String label, WantedValue wanted, ScrapedTarget target) {
+    Function<Pattern, Function<String, Naming.Step>> step =
+        from -> to -> new Naming.Step(source, true, label, from, to);
+    if (!LabelKinds.isInstance(label) || source.job().equals(ScrapeJob.BLACKBOX)) {
+      return wanted.constant().map(step.apply(ALL));
+    }
+    boolean hitsFirst = source.job().equals(ScrapeJob.NODE) || !source.service().isEmpty();
+    return wanted
+        .withHost(target.discovered().host())
+        .map(step.apply(HOST))
+        .or(() -> wanted.withNumber().map(step.apply(NUMBER)))
+        .or(() -> wanted.constant().filter(value -> hitsFirst).map(step.apply(FIRST)));
+  }
+
+  /** Changes a label of the exporter, if its values are names. */
+  private void rename(
+      Source source,
+      Selection use,
+      String label,
+      WantedValue wanted,
+      List<KnownSeries.Example> examples) {
+    String own = label.startsWith(EXPORTED) ? label.substring(EXPORTED.length()) : label;
+    List<String> values =
+        examples.stream()
+            .map(each -> each.labels().get(each.labels().has(label) ? label : own))
+            .filter(each -> !each.isEmpty())
+            .distinct()
+            .toList();
+    Optional<Subjects> listed =
+        Subjects.of(source, use.metric(), own).filter(each -> !each.isTargetLabel());
+    if (listed.isEmpty() && !isNamed(use.metric(), own)) {
+      return;
+    }
+    Pattern subject =
+        Pattern.compile(
+            listed
+                .map(Subjects::subject)
+                .orElseGet(
+                    () -> values.stream().map(Pattern::quote).collect(Collectors.joining("|"))));
+    List<Matcher> subjects =
+        values.stream().map(subject::matcher).filter(Matcher::matches).toList();
+    if (subjects.stream().allMatch(each -> wanted.accepts(each.group()))
+        || (listed.isEmpty() && values.stream().anyMatch(wanted::accepts))) {
+      return;
+    }
+    Optional<String> name =
+        subject.groupCount() == 0
+            ? wanted.constant()
+            : wanted.withSuffix(subjects.stream().map(each -> each.group(1)).toList());
+    if (name.filter(each -> isQueue(use) && BACKLOG_QUEUE_EXCLUDED.matches(each)).isPresent()) {
+      refusals.add(name.get() + " seems to hold dead letters, whose number is not simulated");
+      return;
+    }
+    List<Source> sources =
+        listed
+            .filter(each -> each.jobs().size() > 1)
+            .map(
+                each ->
+                    each.jobs().stream().map(job -> new Source(ScrapeJob.named(job), "")).toList())
+            .orElse(List.of(source));
+    for (Source each : sources) {
+      name.map(to -> new Naming.Step(each, false, label, subject, to))
+          .filter(step -> isValid(listed, step))
+          .ifPresent(this::add);
+    }
+  }
+
+  private boolean isQueue(Selection use) {
+    return known
+        .binding(use.metric())
+        .filter(each -> each.signal().attributes().contains("queue"))
+        .isPresent();
+  }
+
+  private boolean isNamed(String metric, String label) {
+    return known
+        .binding(metric)
+        .map(each -> each.labels().get(label))
+        .filter(rule -> !rule.variables().isEmpty() && NAMED.containsAll(rule.variables()))
+        .isPresent();
+  }
+
+  private boolean isValid(Optional<Subjects> listed, Naming.Step step) {
+    boolean isValid =
+        listed
+            .map(each -> each.valid().matcher(step.to().replace(WantedValue.PART, "-0")).matches())
+            .orElse(true);
+    if (!isValid) {
+      refusals.add(
+          LabelMatcher.equal(step.label(), step.value())
+              + " is not a value that this exporter has");
+    }
+    return isValid;
+  }
+
+  private void add(Naming.Step step) {
+    evidence
+        .correctionOf(file, step.label(), step.to())
+        .ifPresentOrElse(
+            other ->
+                refusals.add(
+                    "%s may be a misspelling of \"%s\""
+                        .formatted(LabelMatcher.equal(step.label(), step.to()), other)),
+            () -> naming = naming.with(List.of(step)));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A monitoring profile under which more alerts can be exercised.
+ *
+ * @param builtIn the name of a built-in profile; empty for a generated one
+ * @param yaml the text of a profile file
+ * @param testable the number of alerts that it can exercise
+ */
+public record ProfileProposal(
+    Optional<String> builtIn, String yaml, MonitoringProfile profile, int testable) {
+
+  /** The best profile found, if it beats the current one. A built-in profile wins a tie. */
+  public static Optional<ProfileProposal> find(List<RuleGroup> groups, MonitoringProfile current) {
+    int now = testable(groups, current);
+    if (now == AlertingConfig.of(groups).alerts().size()) {
+      return Optional.empty();
+    }
+    List<ProfileProposal> candidates = new ArrayList<>();
+    for (String name : MonitoringProfile.BUILT_IN) {
+      MonitoringProfile profile = MonitoringProfile.builtIn(name).orElseThrow();
+      candidates.add(
+          new ProfileProposal(
+              Optional.of(name), "extends: " + name + "\n", profile, testable(groups, profile)));
+    }
+    Adoption.of(groups, MonitoringProfile.DEFAULT).groups().stream()
+        .findFirst()
+        .flatMap(group -> generated(groups, group.profileText()))
+        .ifPresent(candidates::add);
+    return candidates.stream()
+        .reduce((best, next) -> next.testable() > best.testable() ? next : best)
+        .filter(best -> best.testable() > now);
+  }
+
+  private static Optional<ProfileProposal> generated(List<RuleGroup> groups, String yaml) {
+    try {
+      MonitoringProfile profile = MonitoringProfile.read("profile.yml", yaml);
+      return Optional.of(
+          new ProfileProposal(Optional.empty(), yaml, profile, testable(groups, profile)));
+    } catch (BadFileException e) {
+      return Optional.empty(); // there is nothing to adopt, or more than a profile can hold
+    }
+  }
+
+  private static int testable(List<RuleGroup> groups, MonitoringProfile profile) {
+    return (int)
+        Adoption.asWritten(groups, profile).alerts().stream()
+            .filter(each -> each.coverage().isTestable())
+            .count();
+  }
+}

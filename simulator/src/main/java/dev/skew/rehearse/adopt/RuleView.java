@@ -1,0 +1,89 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
+import dev.skew.observe.telemetry.Series;
+import dev.skew.observe.telemetry.SeriesSource;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Alerts that are evaluated together, because they see a run's series under the same names. */
+public final class RuleView {
+  private final Naming naming;
+  private final List<Rule.Alerting> alerts;
+  private final List<RuleGroup> groups;
+  private final Predicate<String> isRead;
+
+  RuleView(Naming naming, List<Rule.Alerting> alerts, List<RuleGroup> groups) {
+    this.naming = naming;
+    this.alerts = List.copyOf(alerts);
+    this.groups = groups;
+    this.isRead = SelectorCoverage.metricsReadBy(groups);
+  }
+
+  /** All alerts of these groups, as they are written. */
+  public static RuleView of(List<RuleGroup> groups) {
+    return new RuleView(Naming.NONE, AlertingConfig.of(groups).alerts(), groups);
+  }
+
+  public List<Rule.Alerting> alerts() {
+    return alerts;
+  }
+
+  /** The alerts, with the rules that can affect them. */
+  public List<RuleGroup> groups() {
+    return groups;
+  }
+
+  /** Of the series of a run, those that its rules may read, under its names. */
+  public List<Labels> labels(List<Labels> series, Monitoring run) {
+    return naming.steps().isEmpty()
+        ? series
+        : series.stream()
+            .filter(each -> isRead.test(each.metric()))
+            .map(each -> named(each, run))
+            .toList();
+  }
+
+  /** The scraped series of a run under its names. Not thread-safe. */
+  public SeriesSource source(SeriesSource scraped, Monitoring run) {
+    if (naming.steps().isEmpty()) {
+      return scraped;
+    }
+    Map<Labels, Labels> names = new HashMap<>(); // never iterated
+    return (matchers, fromMillis, toMillis) -> {
+      List<LabelMatcher> unchanged =
+          matchers.stream().filter(each -> !naming.changes(each.name())).toList();
+      List<Series> selected = new ArrayList<>();
+      for (Series each : scraped.select(unchanged, fromMillis, toMillis)) {
+        Labels named = names.computeIfAbsent(each.labels(), labels -> named(labels, run));
+        if (matchers.stream().allMatch(matcher -> matcher.matches(named))) {
+          selected.add(new Renamed(named, each));
+        }
+      }
+      selected.sort(Comparator.comparing(Series::labels));
+      return selected;
+    };
+  }
+
+  private Labels named(Labels series, Monitoring run) {
+    return run.targetOf(series).map(target -> naming.apply(series, target)).orElse(series);
+  }
+
+  private record Renamed(Labels labels, Series series) implements Series {
+    @Override
+    public void read(long fromMillis, long toMillis, Samples into) {
+      series.read(fromMillis, toMillis, into);
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.kernel.text.BundledText;
+import dev.skew.world.plugin.Plugin;
+import dev.skew.world.plugin.Plugins;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A label of a known exporter whose values are names that a team chooses. Each system lists its own
+ * in {@code names.txt}, with the columns below.
+ *
+ * @param jobs the default names of the jobs that have it
+ * @param subject matches the value that planned faults hit, with a group for any suffix that tells
+ *     its instances apart; {@code -} for a target label
+ * @param valid matches the values that the real exporter can have
+ */
+record Subjects(List<String> jobs, Pattern metric, Pattern label, String subject, Pattern valid) {
+  private static final String RESOURCE = "names.txt";
+
+  private static final List<Subjects> ALL =
+      Plugins.of(Plugin.class).stream()
+          .map(Plugin::getClass)
+          .filter(system -> system.getResource(RESOURCE) != null)
+          .flatMap(system -> BundledText.lines(system, RESOURCE).stream())
+          .map(line -> line.split(" +", -1))
+          .map(
+              words ->
+                  new Subjects(
+                      List.of(words[0].split(",", -1)),
+                      Pattern.compile(words[1]),
+                      Pattern.compile(words[2]),
+                      words[3],
+                      Pattern.compile(words[4])))
+          .toList();
+
+  static Optional<Subjects> of(Source source, String metric, String label) {
+    return ALL.stream()
+        .filter(each -> each.jobs.contains(source.job().label()))
+        .filter(
+            each -> each.label.matcher(label).matches() && each.metric.matcher(metric).matches())
+        .findFirst();
+  }
+
+  boolean isTargetLabel() {
+    return subject.equals("-");
+  }
+}

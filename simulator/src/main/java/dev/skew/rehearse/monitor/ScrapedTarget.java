@@ -1,0 +1,19 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import java.util.List;
+
+/**
+ * A target with the labels that a profile gives it.
+ *
+ * @param labels the target labels
+ */
+public record ScrapedTarget(DiscoveredTarget discovered, Labels labels) {
+  private static final List<String> IDENTIFYING = List.of("job", "instance", "metrics_path");
+
+  /** The labels that a series shares with its target, and that tell targets apart. */
+  static Labels keyOf(Labels series) {
+    return series.keeping(IDENTIFYING);
+  }
+}

@@ -1,0 +1,21 @@
+package dev.skew.serve.cli.input;
+
+import picocli.CommandLine.Option;
+
+/** The {@code --no-adopt} option. */
+public final class AdoptOption {
+  @Option(
+      names = "--no-adopt",
+      description =
+          "Match the rules against the profile as it is, without adopting the names that they select.")
+  private boolean isOff;
+
+  public boolean adopts() {
+    return !isOff;
+  }
+
+  /** The option with a leading space, for printed commands; empty if it was not given. */
+  public String argument() {
+    return isOff ? " --no-adopt" : "";
+  }
+}
