@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -131,6 +132,32 @@ public record Binding(
         : this;
   }
 
+  /** The labels that some attributes determine; empty if the filter excludes those values. */
+  public Optional<Map<String, String>> labelsFor(Map<String, String> attributes) {
+    Map<String, String> variables = new HashMap<>(attributes); // never iterated
+    if (attributes.containsKey(STATUS)) {
+      variables.put(STATUS_CLASS, statusClass(attributes));
+    }
+    Map<String, String> values = new TreeMap<>();
+    labels.forEach(
+        (label, rule) -> {
+          if (variables.keySet().containsAll(rule.variables())) {
+            values.put(label, rule.valueOf(variables));
+          }
+        });
+    boolean isExcluded =
+        where.entrySet().stream()
+            .anyMatch(
+                each ->
+                    variables.containsKey(each.getKey())
+                        && !each.getValue().matches(variables.get(each.getKey())));
+    return isExcluded ? Optional.empty() : Optional.of(values);
+  }
+
+  private static String statusClass(Map<String, String> variables) {
+    return variables.getOrDefault(STATUS, "").replaceFirst("..$", "xx");
+  }
+
   /**
    * The labels of one series of the signal, followed by those of the series that exist with it.
    *
@@ -142,7 +169,7 @@ public record Binding(
     for (int i = 0; i < attributes.size(); i++) {
       variables.put(signal.attributes().get(i), attributes.get(i));
     }
-    variables.put(STATUS_CLASS, variables.getOrDefault(STATUS, "").replaceFirst("..$", "xx"));
+    variables.put(STATUS_CLASS, statusClass(variables));
     if (!where.entrySet().stream()
         .allMatch(each -> each.getValue().matches(variables.getOrDefault(each.getKey(), "")))) {
       return List.of();

@@ -83,6 +83,13 @@ public record MetricSettings(List<Entry> entries) {
     return all;
   }
 
+  /** The bindings that any service has. */
+  public List<Binding> allBindings(Model model) {
+    return Stream.concat(bindingsOf("", model).stream(), bindings(entries, entry -> true).stream())
+        .distinct()
+        .toList();
+  }
+
   /** The entry that has series of this name; an own binding comes before a preset. */
   public Optional<Entry> entryOf(String sample) {
     return entries.stream()

@@ -9,13 +9,14 @@
   command: chaos node crash --nodes api-gw-0 --duration 45s
   every: 2m
   aims: [{ metric: up|node_boot_time_seconds|process_start_time_seconds }]
-- family: host-discovery
-  description: service discovery loses ${what}
-  command: chaos scrape drop ${which}
+- name: host-vanished
+  description: service discovery loses the targets of one host
+  command: chaos scrape drop --node api-gw-0
   blindSpotOf: host-down
-  sizes:
-    - { name: host-vanished, what: the targets of one host, which: --node api-gw-0 }
-    - { name: hosts-vanished, what: all targets, which: "" }
+  aims: [{ when: absent }]
+- name: hosts-vanished
+  description: service discovery loses all targets
+  command: chaos scrape drop
   aims: [{ when: absent }]
 
 - family: host-cpu

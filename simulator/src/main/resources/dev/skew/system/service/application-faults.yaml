@@ -37,7 +37,14 @@
     - { name: app-stalled, time: 35s, factor: 1750 }
   aims:
     - { signal: request_duration|ingress_duration, part: duration, selects: { status: 200 } }
-    - { signal: probe_duration|ingress_in_flight|request_in_flight }
+    - { signal: ingress_in_flight|request_in_flight }
+- family: app-path
+  description: the path to the site adds ${time} to each probe
+  command: chaos network delay --latency ${latency} --nodes prober-0
+  sizes:
+    - { name: app-path-slow, time: 1.5s, latency: 750ms }
+    - { name: app-path-very-slow, time: 4s, latency: 2s }
+  aims: [{ signal: probe_duration }]
 - name: app-workers-exhausted
   description: a release takes 200s, and requests wait for a worker
   command: chaos service release --service web --version v2.2.0 --slow 10000

@@ -1,170 +1,97 @@
 package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.binding.Binding;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
-import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
-import dev.skew.rehearse.adopt.Reading;
-import dev.skew.rehearse.monitor.ReferenceSeries;
-import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
-import dev.skew.rehearse.tune.PlannedSystem.Subject;
 import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.advice.UntestedRule.Cause;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
-/** Selects the systems whose metrics a set of rules reads, and sizes their runs. */
+/** Aims faults at rules, and builds the scenarios that inject them. */
 final class Planner {
 
-  /** A selector that matches this many jobs, such as {@code up}, is about no particular system. */
-  private static final int GENERIC_JOBS = 4;
-
-  private static final PlannedSystem APPLICATION = Plans.about(Subject.APPLICATION);
-  private static final PlannedSystem CLIENTS = Plans.about(Subject.CLIENTS);
-  private static final PlannedSystem CLOCKS = Plans.about(Subject.CLOCKS);
-  private static final PlannedSystem HOSTS = Plans.about(Subject.HOSTS);
-
   private final Adoption adoption;
-  private final Set<PlannedSystem> selected = new TreeSet<>();
-  private final Map<PlannedSystem, List<RuleInputs>> evaluated = new TreeMap<>();
+  private final Model model;
+  private final List<Binding> bindings;
+  private final List<Placement> placements = new ArrayList<>();
+  private final Map<PlannedSystem, FaultSelection> selections = new TreeMap<>();
   private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
   private final IdentityHashMap<Rule.Alerting, Placement> placed = new IdentityHashMap<>();
+  private final IdentityHashMap<Rule.Alerting, List<PlannedFault>> aimed = new IdentityHashMap<>();
 
-  /** The scenarios that have the series of a rule. */
-  private record Placement(String rule, List<String> scenarios) {}
+  /**
+   * A rule that can be tested.
+   *
+   * @param possible the systems that have its series
+   * @param monitored those of them that it is about
+   */
+  private record Placement(
+      String name,
+      AdoptedAlert alert,
+      RuleInputs inputs,
+      Aiming aiming,
+      List<PlannedSystem> possible,
+      List<PlannedSystem> monitored) {}
 
-  Planner(Adoption adoption) {
+  Planner(Adoption adoption, Model model, List<RuleSet> ruleSets) {
     this.adoption = adoption;
-  }
-
-  /** Whether the scenario of a system has a target. */
-  private static boolean has(PlannedSystem system, DiscoveredTarget target) {
-    String job = target.job().label();
-    if (job.equals("node") || job.equals("client")) {
-      return true;
-    }
-    if (ReferenceSeries.isOfApplication(target)) {
-      return system.equals(APPLICATION);
-    }
-    return system.subject() == Subject.SERVERS
-        ? system.jobs().contains(job)
-        : job.equals("service");
-  }
-
-  void add(RuleSet ruleSet) {
-    List<String> names = ruleSet.names();
-    for (int i = 0; i < names.size(); i++) {
-      Rule.Alerting rule = ruleSet.alerts().get(i);
-      if (ExpressionTraits.isHeartbeat(rule)) {
-        continue;
-      }
-      AdoptedAlert alert = adoption.of(rule);
-      RuleCoverage coverage = alert.coverage();
-      RuleInputs inputs = new RuleInputs.Resolver(alert.groups()).of(rule);
-      List<PlannedSystem> possible =
-          Plans.ALL.stream()
-              .filter(
-                  each ->
-                      coverage.isTestable()
-                          && alert.coverage(target -> has(each, target)).isTestable())
-              .toList();
-      if (!coverage.isTestable()) {
-        untested.put(
-            rule,
-            new UntestedRule(
-                names.get(i), Cause.NO_SERIES, alert.reason(List.of()), unknownMetric(coverage)));
-      } else if (inputs.excess().isPresent()) {
-        untested.put(rule, new UntestedRule(names.get(i), Cause.TOO_LONG, inputs.excess().get()));
-      } else if (possible.isEmpty()
-          && !alert
-              .coverage(target -> Plans.ALL.stream().anyMatch(each -> has(each, target)))
-              .isTestable()) {
-        String reason = "its system has no automatic plan; use a scenario that has it";
-        untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
-      } else if (possible.isEmpty()) {
-        String reason =
-            "it combines the metrics of several systems; use a scenario that has all of them";
-        untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, reason));
-      } else {
-        select(alert, inputs, possible);
-        placed.put(
-            rule,
-            new Placement(names.get(i), possible.stream().map(PlannedSystem::label).toList()));
+    this.model = model;
+    this.bindings = adoption.profile().metrics().allBindings(model);
+    for (RuleSet rules : ruleSets) {
+      List<String> names = rules.names();
+      for (int i = 0; i < names.size(); i++) {
+        if (!ExpressionTraits.isHeartbeat(rules.alerts().get(i))) {
+          place(names.get(i), adoption.of(rules.alerts().get(i)));
+        }
       }
     }
+    int rate = requestRate();
+    Plans.ALL.forEach(system -> selections.put(system, new FaultSelection(system, rate)));
+    placements.forEach(this::aim);
   }
 
-  private void select(AdoptedAlert alert, RuleInputs inputs, List<PlannedSystem> possible) {
-    Set<PlannedSystem> read = new TreeSet<>();
-    alert.readings().stream()
-        .collect(Collectors.groupingBy(Reading::selector, LinkedHashMap::new, Collectors.toList()))
-        .forEach((selector, readings) -> read.addAll(systemsOf(selector, readings)));
-    boolean isAboutClocks = read.equals(Set.of(CLOCKS));
-    for (PlannedSystem system : possible) {
-      if (read.contains(system)) {
-        selected.add(system);
-      }
-      if (!isAboutClocks || read.contains(system)) {
-        evaluated.computeIfAbsent(system, key -> new ArrayList<>()).add(inputs);
-      }
+  private void place(String name, AdoptedAlert alert) {
+    Rule.Alerting rule = alert.rule();
+    RuleCoverage coverage = alert.coverage();
+    if (!coverage.isTestable()) {
+      untested.put(
+          rule,
+          new UntestedRule(
+              name, Cause.NO_SERIES, alert.reason(List.of()), unknownMetric(coverage)));
+      return;
     }
-  }
-
-  private static Set<PlannedSystem> systemsOf(VectorSelector selector, List<Reading> readings) {
-    Set<PlannedSystem> systems = new TreeSet<>();
-    for (PlannedSystem system : Plans.ALL) {
-      if (readings.stream()
-          .anyMatch(each -> !each.isOfApplication() && system.jobs().contains(each.job()))) {
-        systems.add(system);
-      }
+    RuleInputs inputs = new RuleInputs.Resolver(alert.groups()).of(rule);
+    List<PlannedSystem> possible = SystemChoice.possible(alert);
+    if (inputs.excess().isPresent()) {
+      untested.put(rule, new UntestedRule(name, Cause.TOO_LONG, inputs.excess().get()));
+    } else if (possible.isEmpty()) {
+      String reason =
+          SystemChoice.isPlanned(alert)
+              ? "it combines the metrics of several systems; use a scenario that has all of them"
+              : "its system has no automatic plan; use a scenario that has it";
+      untested.put(rule, new UntestedRule(name, Cause.NO_SERIES, reason));
+    } else {
+      List<PlannedSystem> monitored =
+          SystemChoice.monitored(alert).stream().filter(possible::contains).toList();
+      placements.add(
+          new Placement(name, alert, inputs, new Aiming(alert, bindings), possible, monitored));
     }
-    // The smaller plans are preferred, so an application runs only for series that they lack.
-    if (systems.isEmpty() && readings.stream().anyMatch(Reading::isOfApplication)) {
-      return Set.of(APPLICATION);
-    }
-    // A client metric can single out backends, as with server_address="etcd".
-    List<PlannedSystem> backends =
-        readings.stream()
-            .filter(each -> each.job().equals("client"))
-            .flatMap(each -> each.series().stream())
-            .map(Planner::backend)
-            .toList();
-    if (!backends.contains(CLIENTS)) {
-      systems.remove(CLIENTS);
-      systems.addAll(backends);
-    }
-    boolean isAboutHosts =
-        selector.metric().matches("up|scrape_.*|process_.*|node_boot_time_seconds");
-    systems.remove(isAboutHosts ? CLOCKS : HOSTS);
-    return isAboutHosts && systems.size() >= GENERIC_JOBS ? Set.of(HOSTS) : systems;
-  }
-
-  private static PlannedSystem backend(Labels client) {
-    String destination = client.get(client.has("destination") ? "destination" : "server_address");
-    return Plans.ALL.stream()
-        .filter(system -> system.subject() == Subject.SERVERS && system.job().equals(destination))
-        .findFirst()
-        .orElse(CLIENTS);
   }
 
   private static Optional<String> unknownMetric(RuleCoverage coverage) {
@@ -174,30 +101,73 @@ final class Planner {
         .findFirst();
   }
 
+  private int requestRate() {
+    RequestRate rate = new RequestRate();
+    placements.stream()
+        .filter(each -> each.monitored.contains(SystemChoice.APPLICATION))
+        .forEach(each -> rate.add(each.aiming, SystemChoice.APPLICATION));
+    return rate.value();
+  }
+
+  private void aim(Placement rule) {
+    List<PlannedFault> faults = new ArrayList<>();
+    List<String> excesses = new ArrayList<>();
+    for (PlannedSystem system : rule.monitored) {
+      FaultSelection selection = selection(system);
+      List<Aiming.Hit> hits = rule.aiming.hits(system);
+      faults.addAll(selection.aim(rule.inputs, hits));
+      hits.forEach(each -> selection.excess(rule.inputs, each).ifPresent(excesses::add));
+    }
+    if (faults.isEmpty() && !excesses.isEmpty()) {
+      untested.put(rule.alert.rule(), new UntestedRule(rule.name, Cause.TOO_LONG, excesses.get(0)));
+      return;
+    }
+    placed.put(rule.alert.rule(), rule);
+    aimed.put(rule.alert.rule(), faults);
+    (SystemChoice.isAboutMachines(rule.alert) ? rule.monitored : rule.possible)
+        .forEach(system -> selection(system).evaluate(rule.inputs));
+  }
+
+  private FaultSelection selection(PlannedSystem system) {
+    return Objects.requireNonNull(selections.get(system));
+  }
+
   Optional<UntestedRule> untested(Rule.Alerting rule, List<PlannedScenario> scenarios) {
     Placement placement = placed.get(rule);
+    List<String> running = scenarios.stream().map(PlannedScenario::name).toList();
     if (placement != null
-        && scenarios.stream().noneMatch(each -> placement.scenarios.contains(each.name()))) {
+        && placement.possible.stream().noneMatch(each -> running.contains(each.label()))) {
       String reason = "no selected fault belongs to a system that it monitors";
-      return Optional.of(new UntestedRule(placement.rule, Cause.NO_SERIES, reason));
+      return Optional.of(new UntestedRule(placement.name, Cause.NO_SERIES, reason));
     }
     return Optional.ofNullable(untested.get(rule));
   }
 
-  List<PlannedScenario> scenarios(Model model) {
-    return selected.stream().map(system -> scenario(system, model)).toList();
+  /** The names of the faults that are aimed at a rule, whether they run or not. */
+  List<String> aimedAt(Rule.Alerting rule) {
+    return aimed.getOrDefault(rule, List.of()).stream().map(PlannedFault::name).toList();
   }
 
-  private PlannedScenario scenario(PlannedSystem system, Model model) {
-    PlanTiming timing = PlanTiming.of(evaluated.getOrDefault(system, List.of()));
-    Map<PlannedFault, Long> faults = new HashMap<>();
-    system.faults().stream()
-        .filter(
-            each -> each.use().map(use -> use.choice().isEmpty() || use.isAlways()).orElse(true))
-        .filter(each -> !each.command().contains("scrape drop"))
-        .forEach(each -> faults.put(each, timing.faultMillis()));
-    PlannedScenario planned =
-        PlannedScenario.of(system, model, PlannedScenario.BASE_RATE, timing, faults);
-    return system.equals(APPLICATION) ? ServiceNames.adapt(planned, adoption.profile()) : planned;
+  /**
+   * The scenarios with the named faults or, without names, with those that the rules need. Rules on
+   * requests would notice an outage of any system, so the application then stands for all of them.
+   */
+  List<PlannedScenario> scenarios(List<String> names) {
+    boolean hasApplication = !selection(SystemChoice.APPLICATION).defaults(true).isEmpty();
+    List<PlannedScenario> scenarios = new ArrayList<>();
+    selections.forEach(
+        (system, selection) -> {
+          boolean isApplication = system.equals(SystemChoice.APPLICATION);
+          List<PlannedFault> faults =
+              names.isEmpty()
+                  ? selection.defaults(isApplication || !hasApplication)
+                  : system.faults().stream().filter(each -> names.contains(each.name())).toList();
+          if (!faults.isEmpty()) {
+            PlannedScenario planned = selection.scenario(model, faults);
+            scenarios.add(
+                isApplication ? ServiceNames.adapt(planned, adoption.profile()) : planned);
+          }
+        });
+    return List.copyOf(scenarios);
   }
 }

@@ -6,10 +6,12 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The scenarios that exercise a set of rules, chosen from the metrics that the rules read. */
 public final class TuningPlan {
@@ -51,10 +53,9 @@ public final class TuningPlan {
     Adoption adoption =
         new Adoption(
             ruleSet.groups(), against.map(RuleSet::groups).orElse(List.of()), profile, adopts);
-    Planner planner = new Planner(adoption);
-    against.ifPresent(planner::add);
-    planner.add(ruleSet);
-    return new TuningPlan(planner, adoption, planner.scenarios(model));
+    Planner planner =
+        new Planner(adoption, model, Stream.concat(against.stream(), Stream.of(ruleSet)).toList());
+    return new TuningPlan(planner, adoption, planner.scenarios(List.of()));
   }
 
   /** The names under which the rules are tested. */
@@ -67,31 +68,32 @@ public final class TuningPlan {
   }
 
   /**
-   * Keeps only the named faults; an empty list keeps all.
+   * Runs exactly the named faults, aimed or not; an empty list changes nothing.
    *
-   * @throws IllegalArgumentException if a name is not in the plan
+   * @throws IllegalArgumentException if no system has a fault of that name
    */
   public TuningPlan only(List<String> faults) {
     List<String> known =
-        scenarios.stream().flatMap(each -> each.faults().stream()).map(PlannedFault::name).toList();
+        Plans.ALL.stream().flatMap(each -> each.faults().stream()).map(PlannedFault::name).toList();
+    List<String> planned = faults().map(PlannedFault::name).toList();
     for (String fault : faults) {
       if (!known.contains(fault)) {
         throw new IllegalArgumentException(
-            "unknown fault '%s'; the plan for these rules has %s"
-                .formatted(fault, known.isEmpty() ? "none" : String.join(", ", known)));
+            "unknown fault '%s'; the plan for these rules has %s; docs/tuning.md lists all faults"
+                .formatted(fault, planned.isEmpty() ? "none" : String.join(", ", planned)));
       }
     }
-    List<PlannedScenario> kept =
-        scenarios.stream()
-            .map(each -> each.only(faults))
-            .filter(each -> !each.faults().isEmpty())
-            .toList();
-    return faults.isEmpty() ? this : new TuningPlan(planner, adoption, kept);
+    return faults.isEmpty() ? this : new TuningPlan(planner, adoption, planner.scenarios(faults));
   }
 
   /** The planned faults that move what an alert reads, in the order of the plan. */
   public List<PlannedFault> aimedAt(Rule.Alerting alert) {
-    return scenarios.stream().flatMap(each -> each.faults().stream()).toList();
+    List<String> names = planner.aimedAt(alert);
+    return faults().filter(each -> names.contains(each.name())).toList();
+  }
+
+  private Stream<PlannedFault> faults() {
+    return scenarios.stream().flatMap(each -> each.faults().stream());
   }
 
   public List<Experiment> experiments() {

@@ -26,13 +26,12 @@ public record RuleInputs(
     List<VectorSelector> selectors, long windowMillis, long forMillis, long intervalMillis) {
 
   static final long MAX_WINDOW_MILLIS = Scenario.MAX_HISTORY.toMillis();
-  static final long MAX_FOR_MILLIS = 3_600_000L;
+  static final long MAX_DELAY_MILLIS = 3_600_000L;
 
-  /** Why a planned run is too short for the rule; empty if it fits. */
+  /** Why no planned run can fill its lookback or wait for its evaluations; empty if one can. */
   public Optional<String> excess() {
     return excess("its lookback of", windowMillis, MAX_WINDOW_MILLIS)
-        .or(() -> excess("for:", forMillis, MAX_FOR_MILLIS))
-        .or(() -> excess("its evaluation delay of", intervalMillis, MAX_FOR_MILLIS));
+        .or(() -> excess("its evaluation delay of", intervalMillis, MAX_DELAY_MILLIS));
   }
 
   private static Optional<String> excess(String what, long millis, long limit) {

@@ -82,7 +82,7 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
         : value;
   }
 
-  private static Optional<Double> calculate(BinaryOperator operator, double left, double right) {
+  static Optional<Double> calculate(BinaryOperator operator, double left, double right) {
     return switch (operator) {
       case ADD -> Optional.of(left + right);
       case SUBTRACT -> Optional.of(left - right);
@@ -93,7 +93,7 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
     };
   }
 
-  private static Optional<Double> number(Expr expression) {
+  static Optional<Double> number(Expr expression) {
     if (expression instanceof Parens parens) {
       return number(parens.inner());
     }

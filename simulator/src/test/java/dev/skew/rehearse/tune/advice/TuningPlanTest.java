@@ -73,7 +73,9 @@ class TuningPlanTest {
   @ParameterizedTest
   @CsvSource({
     "max_over_time(errors:rate5m[30d]) > 0, 0s, lookback of 30d5m",
-    "up == 0, 61m, for: 1h1m",
+    "mysql_up == 0, 61m, for: 1h1m exceeds the plan's limit of 1h",
+    "up == 0, 5h, for: 5h exceeds the plan's limit of 4h",
+    "time() - job_last_success_timestamp_seconds > 86400, 1h, the 1d1h that it needs",
     "sum(mysql_up) < sum(etcd_server_has_leader), 0s, several systems"
   })
   void aRuleThatNoPlanFitsIsNotTested(String expression, String forDuration, String reason)
