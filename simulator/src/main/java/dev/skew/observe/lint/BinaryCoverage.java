@@ -1,5 +1,8 @@
 package dev.skew.observe.lint;
 
+import dev.skew.observe.promql.AggregateOperator;
+import java.util.List;
+
 import dev.skew.observe.lint.PossibleSeries.State;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -20,6 +23,9 @@ final class BinaryCoverage {
   /** The kube-state-metrics series that exist only during a failure. */
   private static final Pattern FAILURE_ONLY =
       Pattern.compile("kube_node_spec_taint|kube_pod_container_status_\\w+_reason");
+
+  private static final Set<AggregateOperator> KEEPING_ZERO =
+      Set.of(AggregateOperator.SUM, AggregateOperator.AVG, AggregateOperator.MIN, AggregateOperator.MAX);
 
   private BinaryCoverage() {}
 
@@ -69,6 +75,12 @@ final class BinaryCoverage {
     Expr bare = ExprTrees.stripParens(expression);
     if (bare instanceof Binary product && product.operator() == BinaryOperator.MULTIPLY) {
       return isZero(product.left()) || isZero(product.right());
+    }
+    if (bare instanceof Expr.Aggregate aggregate) {
+      return KEEPING_ZERO.contains(aggregate.operator()) && isZero(aggregate.operand());
+    }
+    if (ExprTrees.isCall(bare, List.of("label_replace", "label_join"))) {
+      return isZero(bare.children().get(0));
     }
     return bare instanceof NumberLiteral number && number.value() == 0;
   }

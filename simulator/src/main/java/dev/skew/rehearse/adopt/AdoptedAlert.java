@@ -1,5 +1,7 @@
 package dev.skew.rehearse.adopt;
 
+import dev.skew.rehearse.scenario.ScrapeJob;
+
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
@@ -23,6 +25,7 @@ public final class AdoptedAlert {
   private final NamedExamples examples;
   private final Naming own;
   private final List<String> refusals;
+  private boolean isOneOfMany;
 
   /**
    * @param own the part of the naming of the examples that the alert itself needs
@@ -116,20 +119,24 @@ public final class AdoptedAlert {
    * applies to all.
    */
   public String group() {
-    List<Predicate<Naming.Step>> kinds =
-        List.of(
-            each -> LabelKinds.isNamespace(each.label()),
-            each -> each.label().equals("job") && !each.source().service().isEmpty(),
-            each ->
-                each.isTarget()
-                    && !each.source().service().isEmpty()
-                    && !LabelKinds.isInstallation(each.label()),
-            each -> each.label().equals("cluster"));
-    return kinds.stream()
-        .flatMap(kind -> chosen().filter(kind))
-        .map(Naming.Step::value)
-        .findFirst()
-        .orElse("");
+    String namespace = valuesOf(each -> LabelKinds.isNamespace(each.label()));
+    String application =
+        valuesOf(each -> each.isTarget() && !each.source().service().isEmpty() && !LabelKinds.isInstallation(each.label()));
+    String others = valuesOf(each -> each.label().equals("cluster") || (isOneOfMany && !isJobOfExporter(each)));
+    return !namespace.isEmpty() ? namespace : !application.isEmpty() ? application : others;
+  }
+
+  /** Among the alerts of several groups, one that selects any name belongs to none of the others. */
+  void markAsOneOfMany() {
+    isOneOfMany = true;
+  }
+
+  private static boolean isJobOfExporter(Naming.Step step) {
+    return step.isTarget() && !step.source().job().equals(ScrapeJob.BLACKBOX) && List.of("job", "metrics_path").contains(step.label());
+  }
+
+  private String valuesOf(Predicate<Naming.Step> filter) {
+    return chosen().filter(filter).map(Naming.Step::value).distinct().collect(Collectors.joining(" "));
   }
 
   /** Leaves out the labels that only have to exist. */

@@ -124,10 +124,13 @@ final class KnownSeries {
                 .filter(
                     each ->
                         profile.job(each.job()).name().equals(value)
-                            || Pattern.compile(each.job().pattern(), Pattern.CASE_INSENSITIVE)
-                                .matcher(value)
-                                .find())
+                            || resembles(value, each.job()))
                 .findFirst());
+  }
+
+  /** The targets of probes are up as long as their prober is, which is a service like any other. */
+  private static boolean resembles(String name, ScrapeJob job) {
+    return !job.equals(ScrapeJob.BLACKBOX) && Pattern.compile(job.pattern(), Pattern.CASE_INSENSITIVE).matcher(name).find();
   }
 
   Stream<Source> sources(String metric) {

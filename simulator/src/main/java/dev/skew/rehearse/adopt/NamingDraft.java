@@ -120,8 +120,10 @@ final class NamingDraft {
   }
 
   private void adopt(Source source, Selection use, String label, List<LabelMatcher> matchers) {
-    List<KnownSeries.Example> examples =
-        known.of(use.metric()).stream().filter(each -> each.source().equals(source)).toList();
+    matchers.stream()
+        .filter(each -> each.kind() == LabelMatcher.Kind.EQUAL && WantedValue.isPlaceholder(each.value()))
+        .forEach(each -> refusals.add(each + " seems to be a variable; render the template first"));
+    List<KnownSeries.Example> examples = known.of(use.metric()).stream().filter(each -> each.source().equals(source)).toList();
     ScrapedTarget target = examples.get(0).target();
     WantedValue wanted = new WantedValue(matchers);
     String own = label.startsWith(EXPORTED) ? label.substring(EXPORTED.length()) : label;

@@ -39,8 +39,8 @@ final class RulerLabels {
     Set<String> explained = new TreeSet<>();
     Map<LabelMatcher, Set<String>> selected = new LinkedHashMap<>();
     for (Rule rule : rules) {
-      if (isOfThanos(rule)) {
-        explained.addAll(SelectorCoverage.staticLabels(rule).names());
+      if (rule instanceof Rule.Recording) {
+ explained.addAll(SelectorCoverage.staticLabels(rule).names());
       }
       for (Expr each : parts(rule.expression()).toList()) {
         if (each instanceof Expr.Aggregate aggregate && rule instanceof Rule.Recording) {

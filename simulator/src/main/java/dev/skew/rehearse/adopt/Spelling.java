@@ -13,6 +13,9 @@ final class Spelling {
   /** Shorter words, such as those of zones and shards, often differ in one letter. */
   private static final int MIN_WORD = 4;
 
+  /** A name that more alerts use is no slip. */
+  private static final int MAX_USES = 2;
+
   /** How many alerts use each name, by file and then by the length of the name. */
   private final Map<List<Object>, Map<String, Integer>> uses = new HashMap<>(); // never iterated
 
@@ -32,7 +35,7 @@ final class Spelling {
     return IntStream.rangeClosed(name.length() - 1, name.length() + 1)
         .mapToObj(length -> named(file, label, length))
         .flatMap(each -> each.entrySet().stream())
-        .filter(each -> each.getValue() >= own && isTypo(name, each.getKey()))
+        .filter(each -> own <= MAX_USES && each.getValue() >= own && isTypo(name, each.getKey()))
         .map(Map.Entry::getKey)
         .findFirst();
   }
@@ -43,7 +46,7 @@ final class Spelling {
 
   /** Whether one letter of a word is missing, added, replaced or swapped with the next. */
   static boolean isTypo(String one, String other) {
-    if (Math.abs(one.length() - other.length()) > 1 || one.equals(other)) {
+    if (Math.abs(one.length() - other.length()) > 1 || one.replace("https", "http").equals(other.replace("https", "http"))) {
       return false;
     }
     int start = Arrays.mismatch(one.toCharArray(), other.toCharArray());

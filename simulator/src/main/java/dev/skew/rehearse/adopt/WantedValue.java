@@ -15,8 +15,13 @@ record WantedValue(List<LabelMatcher> matchers) {
   /** Stands for the part that tells several values apart. */
   static final String PART = "${1}";
 
-  /** A value with one of these characters is an unrendered placeholder of a template. */
-  private static final Pattern PLACEHOLDER = Pattern.compile("[${}<>]");
+  
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$|\\{\\{|<.*>");
+
+  /** Whether a value is a variable of a template that was not rendered. */
+  static boolean isPlaceholder(String value) {
+    return PLACEHOLDER.matcher(value).find();
+  }
 
   boolean accepts(String value) {
     return matchers.stream().allMatch(each -> each.matches(value));
@@ -75,11 +80,11 @@ record WantedValue(List<LabelMatcher> matchers) {
                           default -> Stream.empty();
                         }),
             Stream.of(ANY))
-        .filter(each -> !PLACEHOLDER.matcher(each).find());
+        .filter(each -> !isPlaceholder(each));
   }
 
   private static String filled(String example, String atEdges, String inside) {
-    return example.replaceAll("^\0|\0$", atEdges).replace(RegexExamples.WILDCARD, inside);
+    return example.replaceAll("^\0(?![-_./])|(?<![-_./])\0$", atEdges).replace(RegexExamples.WILDCARD, inside);
   }
 
   /** The name, and then ever fewer of its words, each followed by the part. */
