@@ -91,7 +91,7 @@ soakTest("errors in rules are marked in the editor", async ({ open }) => {
   await page.locator(".cm-lintRange-error").waitFor();
 });
 
-soakTest("uploaded files are evaluated under the proposed profile", async ({ open }) => {
+soakTest("uploaded files are evaluated under their own names", async ({ open }) => {
   const page = await open("/rules");
   await page
     .getByLabel("Alert rule files")
@@ -102,7 +102,7 @@ soakTest("uploaded files are evaluated under the proposed profile", async ({ ope
       ),
       upload("alerts.yml", UP_ONLY.replace('up{job="etcd"}', "member:up")),
     ]);
-  await page.getByText("0 of 1 alert can be tested").waitFor();
+  await page.getByText("1 of 1 alert can be tested").waitFor();
   await page
     .getByLabel("Alertmanager configuration")
     .setInputFiles(
@@ -116,7 +116,6 @@ soakTest("uploaded files are evaluated under the proposed profile", async ({ ope
   await routineEvents(page, "off,missed-scrape=3");
 
   await page.getByRole("button", { name: "Evaluate", exact: true }).click();
-  await page.getByRole("button", { name: "Evaluate with this profile" }).click();
 
   const matrix = page.getByRole("region", { name: "Fault-by-alert matrix" });
   await matrix.waitFor();
@@ -125,7 +124,6 @@ soakTest("uploaded files are evaluated under the proposed profile", async ({ ope
   );
   await page.getByRole("heading", { name: "Undelivered alerts" }).waitFor();
   await page.getByRole("row", { name: /missed-scrape.*UsersServedBadly: 3/ }).waitFor();
-  expect(await page.getByLabel("Monitoring profile").inputValue()).toBe("kube-prometheus");
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("hunter2");
   await checkAccessibility(page, open, "matrix");
 

@@ -2217,6 +2217,11 @@ paths:
       summary: Check which rules can be tested
       description: Reports lint findings, coverage, delivery and a better profile, as `skew check` does.
       security: [{ server: [] }]
+      parameters:
+        - name: adopt
+          in: query
+          description: Whether the names that the rules select are adopted, as in a tuning without a scenario.
+          schema: { type: boolean, default: true }
       requestBody:
         required: true
         content:
@@ -3140,6 +3145,20 @@ components:
               severity: { type: string }
               testable: { type: boolean }
               reason: { type: string }
+              basis: { type: string, enum: [known, declared, assumed], description: Of a testable alert. }
+              group: { type: string, description: The namespace or application that it selects; empty for none. }
+              names: { type: array, items: { type: string }, description: The labels that were taken from the rule. }
+              assumed:
+                type: array
+                description: The metrics whose meaning is assumed.
+                items:
+                  type: object
+                  required: [metric, signal, reason, yaml]
+                  properties:
+                    metric: { type: string }
+                    signal: { type: string }
+                    reason: { type: string }
+                    yaml: { type: string, description: The entry of a profile's `metrics` that confirms it. }
               unmatched:
                 type: array
                 description: Raw selectors that match no series.
@@ -3173,7 +3192,7 @@ components:
               reason: { type: string }
         proposedProfile:
           type: object
-          description: A profile under which more alerts can be tested.
+          description: A profile under which more alerts match without adopting their names.
           required: [builtIn, yaml, testable, alerts]
           properties:
             builtIn: { type: [string, "null"] }

@@ -23,10 +23,11 @@ export function Coverage(props: { draft: Draft; change: (change: Partial<Draft>)
     TYPING_PAUSE_MILLIS,
   );
   const body = JSON.parse(request) as MonitoringFields;
+  const adopts = props.draft.scenario === "";
   const { data, error } = useQuery<Check, Problem>({
-    queryKey: ["rule check", body],
+    queryKey: ["rule check", body, adopts],
     queryFn: ({ signal }) =>
-      callApi("/api/rules/check", { body, signal, token: tokenFor("server") }, "post"),
+      callApi("/api/rules/check", { body, query: { adopt: String(adopts) }, signal, token: tokenFor("server") }, "post"),
     enabled: body.rules !== undefined,
     staleTime: Infinity,
     gcTime: 0,
@@ -36,6 +37,7 @@ export function Coverage(props: { draft: Draft; change: (change: Partial<Draft>)
       {data ? (
         <Checked
           check={data}
+          adopts={adopts}
           onProfile={(profile) => {
             props.change({ profile });
           }}
@@ -49,9 +51,11 @@ export function Coverage(props: { draft: Draft; change: (change: Partial<Draft>)
   );
 }
 
-function Checked(props: { check: Check; onProfile: (profile: string) => void }) {
+function Checked(props: { check: Check; adopts: boolean; onProfile: (profile: string) => void }) {
   const { alerts, skipped, findings, undelivered = [], proposedProfile: proposal } = props.check;
   const testable = alerts.filter((each) => each.testable).length;
+  const names = [...new Set(alerts.flatMap((each) => each.names ?? []))];
+  const assumed = new Map(alerts.flatMap((each) => each.assumed ?? []).map((each) => [each.metric, each]));
   const line = (name: string, text: string) => ({ name, texts: [text] });
   const title = ({ alert, severity }: { alert: string; severity: string }) =>
     severity === "" ? alert : `${alert} (${severity})`;
@@ -60,7 +64,7 @@ function Checked(props: { check: Check; onProfile: (profile: string) => void }) 
       <p role="status" className={styles.none}>
         {testable} of {plural(alerts.length, "alert")} can be tested.
       </p>
-      {proposal && (
+      {proposal && !props.adopts && (
         <ProposedProfile
           proposal={{ name: proposal.builtIn, text: proposal.yaml, testable: proposal.testable }}
           action="Use this profile"
@@ -74,6 +78,11 @@ function Checked(props: { check: Check; onProfile: (profile: string) => void }) 
             name: check,
             texts: [problem, `Suggested: ${better}`],
           })),
+          ...[...assumed.values()].map(({ metric, reason, yaml }) => ({
+            name: metric,
+            texts: [`assumed: ${reason}`, ...(yaml === "" ? [] : [`To confirm it, add to the profile's metrics: ${yaml}`])],
+          })),
+          ...(names.length === 0 ? [] : [line("Names from the rules", names.join(", "))]),
           ...skipped.map(({ rule, reason }) => line(rule, `skipped: ${reason}`)),
           ...alerts
             .filter(({ reason }) => reason !== "")

@@ -1,9 +1,7 @@
 package dev.skew.observe.lint;
 
-import dev.skew.observe.promql.AggregateOperator;
-import java.util.List;
-
 import dev.skew.observe.lint.PossibleSeries.State;
+import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
@@ -13,6 +11,7 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.Labels;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,7 +24,11 @@ final class BinaryCoverage {
       Pattern.compile("kube_node_spec_taint|kube_pod_container_status_\\w+_reason");
 
   private static final Set<AggregateOperator> KEEPING_ZERO =
-      Set.of(AggregateOperator.SUM, AggregateOperator.AVG, AggregateOperator.MIN, AggregateOperator.MAX);
+      Set.of(
+          AggregateOperator.SUM,
+          AggregateOperator.AVG,
+          AggregateOperator.MIN,
+          AggregateOperator.MAX);
 
   private BinaryCoverage() {}
 

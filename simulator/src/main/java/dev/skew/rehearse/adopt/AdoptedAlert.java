@@ -1,7 +1,5 @@
 package dev.skew.rehearse.adopt;
 
-import dev.skew.rehearse.scenario.ScrapeJob;
-
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
@@ -10,6 +8,7 @@ import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MetricSettings;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -121,22 +120,35 @@ public final class AdoptedAlert {
   public String group() {
     String namespace = valuesOf(each -> LabelKinds.isNamespace(each.label()));
     String application =
-        valuesOf(each -> each.isTarget() && !each.source().service().isEmpty() && !LabelKinds.isInstallation(each.label()));
-    String others = valuesOf(each -> each.label().equals("cluster") || (isOneOfMany && !isJobOfExporter(each)));
+        valuesOf(
+            each ->
+                each.isTarget()
+                    && !each.source().service().isEmpty()
+                    && !LabelKinds.isInstallation(each.label()));
+    String others =
+        valuesOf(each -> each.label().equals("cluster") || (isOneOfMany && !isJobOfExporter(each)));
     return !namespace.isEmpty() ? namespace : !application.isEmpty() ? application : others;
   }
 
-  /** Among the alerts of several groups, one that selects any name belongs to none of the others. */
+  /**
+   * Among the alerts of several groups, one that selects any name belongs to none of the others.
+   */
   void markAsOneOfMany() {
     isOneOfMany = true;
   }
 
   private static boolean isJobOfExporter(Naming.Step step) {
-    return step.isTarget() && !step.source().job().equals(ScrapeJob.BLACKBOX) && List.of("job", "metrics_path").contains(step.label());
+    return step.isTarget()
+        && !step.source().job().equals(ScrapeJob.BLACKBOX)
+        && List.of("job", "metrics_path").contains(step.label());
   }
 
   private String valuesOf(Predicate<Naming.Step> filter) {
-    return chosen().filter(filter).map(Naming.Step::value).distinct().collect(Collectors.joining(" "));
+    return chosen()
+        .filter(filter)
+        .map(Naming.Step::value)
+        .distinct()
+        .collect(Collectors.joining(" "));
   }
 
   /** Leaves out the labels that only have to exist. */

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** The names under which a set of rules is tested. Only its views are thread-safe. */
 public final class Adoption {
   private final MonitoringProfile declared;
-  private final Map<Rule.Alerting, RuleTracer> tracers = new IdentityHashMap<>();
+  private final IdentityHashMap<Rule.Alerting, RuleTracer> tracers = new IdentityHashMap<>();
   private final Labels rulerLabels;
   private final MetricChoice choice;
   private final NamedExamples.Shared shared;
@@ -98,7 +98,13 @@ public final class Adoption {
     }
     List<Naming.Step> common = commonSteps();
     alerts.replaceAll(each -> sharing(each, common));
-    if (alerts.stream().filter(each -> each.coverage().isTestable()).map(AdoptedAlert::group).filter(name -> !name.isEmpty()).distinct().count() > 1) {
+    if (alerts.stream()
+            .filter(each -> each.coverage().isTestable())
+            .map(AdoptedAlert::group)
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .count()
+        > 1) {
       alerts.forEach(AdoptedAlert::markAsOneOfMany);
     }
     alerts.forEach(each -> byRule.put(each.rule(), each));

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What the rules as a whole say about the names that one of them uses. */
 final class Evidence {
@@ -22,6 +23,7 @@ final class Evidence {
 
   private final Spelling spelling = new Spelling();
   private final Map<String, Set<String>> programsByLabel = new HashMap<>(); // never iterated
+  private final Map<LabelMatcher, Set<String>> metricsByJob = new HashMap<>(); // never iterated
   private final Map<String, Set<String>> filesByMetric = new HashMap<>(); // never iterated
 
   void add(String file, RuleTracer.Trace alert) {
@@ -29,6 +31,9 @@ final class Evidence {
     for (Selection each : alert.selections()) {
       names.add(LabelMatcher.equal(Labels.NAME, each.metric()));
       filesByMetric.computeIfAbsent(each.metric(), key -> new TreeSet<>()).add(file);
+      each.matchersOf("job")
+          .forEach(
+              job -> metricsByJob.computeIfAbsent(job, key -> new TreeSet<>()).add(each.metric()));
       for (LabelMatcher matcher : each.selector().matchers()) {
         programsByLabel
             .computeIfAbsent(matcher.name(), key -> new TreeSet<>())
@@ -39,6 +44,12 @@ final class Evidence {
       }
     }
     names.forEach(each -> spelling.add(file, each.name(), each.value()));
+  }
+
+  /** The metrics that any alert selects from the same job. */
+  Stream<String> metricsBeside(Selection selection) {
+    return selection.matchersOf("job").stream()
+        .flatMap(job -> metricsByJob.getOrDefault(job, Set.of()).stream());
   }
 
   /** {@code up} has no labels of its own. */

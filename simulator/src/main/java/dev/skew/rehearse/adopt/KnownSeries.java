@@ -130,7 +130,8 @@ final class KnownSeries {
 
   /** The targets of probes are up as long as their prober is, which is a service like any other. */
   private static boolean resembles(String name, ScrapeJob job) {
-    return !job.equals(ScrapeJob.BLACKBOX) && Pattern.compile(job.pattern(), Pattern.CASE_INSENSITIVE).matcher(name).find();
+    return !job.equals(ScrapeJob.BLACKBOX)
+        && Pattern.compile(job.pattern(), Pattern.CASE_INSENSITIVE).matcher(name).find();
   }
 
   Stream<Source> sources(String metric) {

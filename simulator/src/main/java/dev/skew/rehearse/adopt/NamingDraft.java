@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Infers the names under which the selectors of one alert match. The first selector that needs a
@@ -26,8 +27,6 @@ final class NamingDraft {
   private static final String EXPORTED = "exported_";
   private static final Pattern ALL = Pattern.compile(".*");
   private static final Pattern HOST = Pattern.compile("([^:]+):.*");
-  private static final Pattern NUMBER = Pattern.compile("[^:]+-(\\d):.*");
-  private static final Pattern FIRST = Pattern.compile("[^:]+-0:.*");
 
   /** The attributes of signals whose values a team chooses. */
   private static final Set<String> NAMED =
@@ -94,12 +93,16 @@ final class NamingDraft {
         .or(() -> all.stream().filter(each -> each.service().isEmpty()).findFirst());
   }
 
-  /** The only source of another metric that the alert selects in the same way. */
+  /** The only source of another metric that is selected in the same way. */
   private Optional<Source> besides(Selection use, RuleTracer.Trace trace) {
-    return trace.selections().stream()
-        .filter(each -> !each.metric().isEmpty() && !use.matchers().isEmpty())
-        .filter(each -> each.matchers().containsAll(use.matchers()))
-        .map(each -> known.sources(each.metric()).toList())
+    Stream<String> inAlert =
+        trace.selections().stream()
+            .filter(
+                each -> !use.matchers().isEmpty() && each.matchers().containsAll(use.matchers()))
+            .map(Selection::metric);
+    return Stream.concat(inAlert, evidence.metricsBeside(use))
+        .filter(metric -> !metric.isEmpty())
+        .map(metric -> known.sources(metric).toList())
         .filter(each -> each.size() == 1 && !each.get(0).job().describesOthers())
         .map(each -> each.get(0))
         .findFirst();
@@ -121,9 +124,12 @@ final class NamingDraft {
 
   private void adopt(Source source, Selection use, String label, List<LabelMatcher> matchers) {
     matchers.stream()
-        .filter(each -> each.kind() == LabelMatcher.Kind.EQUAL && WantedValue.isPlaceholder(each.value()))
+        .filter(
+            each ->
+                each.kind() == LabelMatcher.Kind.EQUAL && WantedValue.isPlaceholder(each.value()))
         .forEach(each -> refusals.add(each + " seems to be a variable; render the template first"));
-    List<KnownSeries.Example> examples = known.of(use.metric()).stream().filter(each -> each.source().equals(source)).toList();
+    List<KnownSeries.Example> examples =
+        known.of(use.metric()).stream().filter(each -> each.source().equals(source)).toList();
     ScrapedTarget target = examples.get(0).target();
     WantedValue wanted = new WantedValue(matchers);
     String own = label.startsWith(EXPORTED) ? label.substring(EXPORTED.length()) : label;
@@ -184,12 +190,20 @@ final class NamingDraft {
     if (!LabelKinds.isInstance(label) || source.job().equals(ScrapeJob.BLACKBOX)) {
       return wanted.constant().map(step.apply(ALL));
     }
-    boolean hitsFirst = source.job().equals(ScrapeJob.NODE) || !source.service().isEmpty();
+    boolean isMachine = source.job().equals(ScrapeJob.NODE);
+    boolean hitsFirst = isMachine || !source.service().isEmpty();
+    // A number tells apart only the machines of one group.
+    String group = isMachine ? ExampleSignals.HOSTS : "[^:]+";
     return wanted
         .withHost(target.discovered().host())
         .map(step.apply(HOST))
-        .or(() -> wanted.withNumber().map(step.apply(NUMBER)))
-        .or(() -> wanted.constant().filter(value -> hitsFirst).map(step.apply(FIRST)));
+        .or(() -> wanted.withNumber().map(step.apply(Pattern.compile(group + "-(\\d):.*"))))
+        .or(
+            () ->
+                wanted
+                    .constant()
+                    .filter(value -> hitsFirst)
+                    .map(step.apply(Pattern.compile(group + "-0:.*"))));
   }
 
   /** Changes a label of the exporter, if its values are names. */

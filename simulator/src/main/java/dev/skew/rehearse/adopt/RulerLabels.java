@@ -40,7 +40,7 @@ final class RulerLabels {
     Map<LabelMatcher, Set<String>> selected = new LinkedHashMap<>();
     for (Rule rule : rules) {
       if (rule instanceof Rule.Recording) {
- explained.addAll(SelectorCoverage.staticLabels(rule).names());
+        explained.addAll(SelectorCoverage.staticLabels(rule).names());
       }
       for (Expr each : parts(rule.expression()).toList()) {
         if (each instanceof Expr.Aggregate aggregate && rule instanceof Rule.Recording) {

@@ -46,7 +46,8 @@ final class Spelling {
 
   /** Whether one letter of a word is missing, added, replaced or swapped with the next. */
   static boolean isTypo(String one, String other) {
-    if (Math.abs(one.length() - other.length()) > 1 || one.replace("https", "http").equals(other.replace("https", "http"))) {
+    if (Math.abs(one.length() - other.length()) > 1
+        || one.replace("https", "http").equals(other.replace("https", "http"))) {
       return false;
     }
     int start = Arrays.mismatch(one.toCharArray(), other.toCharArray());

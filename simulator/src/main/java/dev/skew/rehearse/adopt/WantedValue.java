@@ -15,7 +15,6 @@ record WantedValue(List<LabelMatcher> matchers) {
   /** Stands for the part that tells several values apart. */
   static final String PART = "${1}";
 
-  
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$|\\{\\{|<.*>");
 
   /** Whether a value is a variable of a template that was not rendered. */
@@ -84,7 +83,9 @@ record WantedValue(List<LabelMatcher> matchers) {
   }
 
   private static String filled(String example, String atEdges, String inside) {
-    return example.replaceAll("^\0(?![-_./])|(?<![-_./])\0$", atEdges).replace(RegexExamples.WILDCARD, inside);
+    return example
+        .replaceAll("^\0(?![-_./])|(?<![-_./])\0$", atEdges)
+        .replace(RegexExamples.WILDCARD, inside);
   }
 
   /** The name, and then ever fewer of its words, each followed by the part. */

@@ -15,6 +15,9 @@ public final class ExampleSignals {
   /** The application server that planned faults hit. */
   public static final String SERVER = "web";
 
+  /** The group of machines that planned faults of hosts hit. */
+  public static final String HOSTS = "api-gw";
+
   /** The other components of the planned application, by the first word of their signals. */
   private static final Map<String, String> COMPONENTS =
       Map.of(

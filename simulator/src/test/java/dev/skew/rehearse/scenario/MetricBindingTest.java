@@ -130,9 +130,10 @@ class MetricBindingTest {
   }
 
   @Test
-  void allPresetsCanBeCombined() {
+  void allPresetsOfDifferentProgramsCanBeCombined() {
     List<Binding> all =
         MetricPresets.NAMES.stream()
+            .filter(name -> !name.equals("haproxy-exporter"))
             .flatMap(name -> MetricPresets.bindingsOf(name).stream())
             .toList();
 

@@ -374,12 +374,23 @@ class MonitoringApiTest {
   @Test
   void theCheckNamesTheSelectorBehindARecordingRule() {
     JsonNode check =
-        server.post("/api/rules/check", JsonText.of(Map.of("rules", RULES, "routing", DROPPED)));
+        server.post(
+            "/api/rules/check?adopt=false",
+            JsonText.of(Map.of("rules", RULES, "routing", DROPPED)));
 
     assertThat(check.at("/alerts/0/unmatched/0/selector").asText())
         .isEqualTo("up{job=\"kube-etcd\"}");
     assertThat(check.at("/proposedProfile/builtIn").asText()).isEqualTo("kube-prometheus");
     assertThat(check.at("/undelivered/0/alert").asText()).isEqualTo("MemberDown");
+  }
+
+  @Test
+  void theCheckAdoptsTheNamesOfTheRules() {
+    JsonNode alert =
+        server.post("/api/rules/check", JsonText.of(Map.of("rules", RULES))).at("/alerts/0");
+
+    assertThat(alert.at("/basis").asText()).isEqualTo("known");
+    assertThat(alert.at("/names/0").asText()).isEqualTo("job=\"kube-etcd\"");
   }
 
   @Test

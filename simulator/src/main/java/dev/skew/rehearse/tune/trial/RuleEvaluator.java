@@ -49,7 +49,7 @@ public record RuleEvaluator(
       boolean variesThresholds,
       Function<Rule.Alerting, Optional<String>> untested,
       List<RuleView> views) {
-    Map<Rule, SelectorCoverage> graphs = new IdentityHashMap<>();
+    IdentityHashMap<Rule, SelectorCoverage> graphs = new IdentityHashMap<>();
     for (RuleView view : views) {
       SelectorCoverage graph = new SelectorCoverage(view.groups(), List.of());
       view.alerts().forEach(each -> graphs.put(each, graph));
@@ -103,7 +103,7 @@ public record RuleEvaluator(
         excluded.add(ruleSet.alerts().get(i));
       }
     }
-    Map<Rule, Evaluated> byRule = new IdentityHashMap<>();
+    IdentityHashMap<Rule, Evaluated> byRule = new IdentityHashMap<>();
     views.forEach(view -> evaluate(view, inputs.apply(view), excluded, byRule));
     List<Evaluated> all =
         ruleSet.alerts().stream().map(each -> Objects.requireNonNull(byRule.get(each))).toList();
@@ -136,7 +136,7 @@ public record RuleEvaluator(
   }
 
   private static void evaluate(
-      RuleView view, Input input, Set<Rule> excluded, Map<Rule, Evaluated> results) {
+      RuleView view, Input input, Set<Rule> excluded, IdentityHashMap<Rule, Evaluated> results) {
     SelectorCoverage analysis =
         new SelectorCoverage(view.groups(), input.series, input.scrapeMillisByJob);
     Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -25,9 +25,11 @@ public record RuleFileEndpoints(Executor blocking) {
         Access.SERVER.get("/api/rules", call -> Responses.completed(builtIn())),
         Access.SERVER.post(
             "/api/rules/check",
-            call ->
-                call.json(MonitoringRequest.class)
-                    .thenApplyAsync(RuleFileEndpoints::check, blocking)));
+            call -> {
+              boolean adopts = call.parameter("adopt").isEmpty() || call.flag("adopt");
+              return call.json(MonitoringRequest.class)
+                  .thenApplyAsync(request -> check(request, adopts), blocking);
+            }));
   }
 
   private static HttpResponse builtIn() {
@@ -39,12 +41,12 @@ public record RuleFileEndpoints(Executor blocking) {
         json -> json.put("files", files).put("profiles", MonitoringProfile.BUILT_IN));
   }
 
-  private static HttpResponse check(MonitoringRequest request) {
+  private static HttpResponse check(MonitoringRequest request, boolean adopts) {
     request.requireRules();
     Scenario reference = request.referenceScenario();
     MonitoringSetup setup = request.read(reference);
     MonitoringProfile profile = reference.monitoring();
-    CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile, true);
+    CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile, adopts);
     return Bodies.json(
         json -> {
           CheckedRules.writeFindings(

@@ -56,9 +56,9 @@ class CheckRulesTest {
 
   @Test
   void builtInProfileIsProposed() {
-    assertThat(check(CASES + "other-job.rules.yml").out())
+    assertThat(check(CASES + "other-job.rules.yml", "--no-adopt").out())
         .contains("With --profile kube-prometheus, 1 of 1");
-    assertThat(check(CASES + "other-job.rules.yml", "--format=json").out())
+    assertThat(check(CASES + "other-job.rules.yml", "--no-adopt", "--format=json").out())
         .contains("\"cause\":\"label-mismatch\"", "\"builtIn\":\"kube-prometheus\"");
   }
 
@@ -73,10 +73,18 @@ class CheckRulesTest {
 
     assertThat(check(rules).out())
         .contains(
+            "2 of 2 alerts can be exercised, 1 of them on assumed",
+            "job=\"shop\"",
+            "signal: request_duration");
+    assertThat(check(rules, "--format=json").out())
+        .contains("\"basis\":\"known\"", "\"basis\":\"assumed\"");
+    assertThat(check(rules, "--no-adopt").out())
+        .contains(
             "0 of 2 alerts",
             "With this profile, 2 of 2",
-            "job_name: \"shop\"",
-            "metrics: [micrometer, prometheus]");
+            "job_name: shop",
+            "- micrometer",
+            "assumed: true");
   }
 
   @Test
@@ -106,15 +114,15 @@ class CheckRulesTest {
           { alert: B, expr: 'etcd_server_has_leader{job="kv", env=~"prod|staging"} == 0' },
           { alert: C, expr: 'up{job="kube-scheduler"} == 0' },
           { alert: D, expr: 'http_server_active_requests{method="GET"} > 9' }""");
-    String out = check(rules).out();
+    String out = check(rules, "--no-adopt").out();
     Path profile =
         Files.writeString(directory.resolve("profile.yml"), out.substring(out.indexOf("jobs:")));
 
-    assertThat(out).contains("0 of 4 alerts", "With this profile, 2 of 4");
-    assertThat(check(rules, "--profile", profile.toString()).out())
-        .contains("2 of 4 alerts")
+    assertThat(out).contains("0 of 4 alerts", "With this profile, 3 of 4");
+    assertThat(check(rules, "--profile", profile.toString(), "--no-adopt").out())
+        .contains("3 of 4 alerts")
         .doesNotContain("With ");
-    assertThat(check(directory.toString()).out()).contains("2 of 4 alerts");
+    assertThat(check(directory.toString()).out()).contains("3 of 4 alerts");
   }
 
   @Test
