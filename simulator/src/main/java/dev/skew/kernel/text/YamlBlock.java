@@ -40,6 +40,42 @@ public final class YamlBlock extends YamlEntries<YamlBlock> {
     return append(null, mapping.toString(), null);
   }
 
+  /** An item that is already YAML, on one line. */
+  public YamlBlock item(String source) {
+    return append(null, source, null);
+  }
+
+  /** A value of another document, with its aliases resolved and without its comments. */
+  public YamlBlock copy(String key, YamlValue value) {
+    YamlBlock nested = new YamlBlock();
+    if (value.isMap()) {
+      value.entries().forEach(nested::copy);
+    } else if (value.isList()) {
+      value.items().forEach(each -> nested.item(flow(each)));
+    }
+    return nested.isEmpty() ? add(key, flow(value)) : put(key, nested);
+  }
+
+  private static String flow(YamlValue value) {
+    if (value.isMap()) {
+      YamlFlow mapping = new YamlFlow();
+      value.entries().forEach((key, each) -> mapping.add(key, flow(each)));
+      return mapping.toString();
+    }
+    if (value.isList()) {
+      return value.items().stream().map(YamlBlock::flow).toList().toString();
+    }
+    return value.isPlain() && value.text().matches("[\\w.]+") ? value.text() : YamlText.json(value.text());
+  }
+
+  /** The block as a document. */
+  @Override
+  public String toString() {
+    YamlWriter yaml = new YamlWriter();
+    writeTo(yaml);
+    return yaml.toString();
+  }
+
   /** A comment on the line above the next entry or item. */
   public YamlBlock comment(String text) {
     nextComment = text;

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.adopt;
 
+import java.util.Optional;
+
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
@@ -229,6 +231,20 @@ public final class Adoption {
         Comparator.comparing((AlertGroup each) -> each.name().isEmpty())
             .thenComparing(each -> -each.alerts().size()));
     return groups;
+  }
+
+  /**
+   * The user's profile with the names of an alert, and those of its group that agree with them, to
+   * reproduce a run without adoption. Empty if the user's profile is enough.
+   */
+  public Optional<String> profileText(Optional<Rule.Alerting> rule) {
+    Optional<AdoptedAlert> alert = rule.map(this::of);
+    String group = alert.map(AdoptedAlert::group).filter(name -> !name.isEmpty())
+        .or(() -> groups().stream().findFirst().map(AlertGroup::name)).orElse("");
+    List<AdoptedAlert> others =
+        alerts.stream().filter(each -> each.coverage().isTestable() && (each.group().isEmpty() || each.group().equals(group))).toList();
+    return Optional.of(profileText(alert.stream().toList(), others))
+        .filter(text -> !text.equals(ProfileText.of(declared, declared.mode(), Naming.NONE, List.of())));
   }
 
   private String profileText(List<AdoptedAlert> own, List<AdoptedAlert> general) {

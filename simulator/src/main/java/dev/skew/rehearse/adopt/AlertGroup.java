@@ -6,8 +6,7 @@ import java.util.List;
  * The alerts of one namespace, application or installation, which are independent of the others.
  *
  * @param name empty for the alerts that select none, and so belong to every group
- * @param profileText a profile with the names of the group and of those alerts. If the user's own
- *     profile is a file, it has only the additions.
+ * @param profileText the user's profile with the names of the group and of those alerts
  */
 public record AlertGroup(String name, List<AdoptedAlert> alerts, String profileText) {
   private static final int MAX_SHOWN = 6;

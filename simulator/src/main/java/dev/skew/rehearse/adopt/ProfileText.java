@@ -1,5 +1,10 @@
 package dev.skew.rehearse.adopt;
 
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlBlock;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlValue;
+
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.promql.Mode;
@@ -12,85 +17,93 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Writes adopted names as a monitoring profile. */
+/** Writes the user's profile with adopted names. */
 final class ProfileText {
+  private static final String JOBS = "jobs";
+  private static final String SERVICES = "services";
+  private static final String JOB_NAME = "job_name";
+
   private ProfileText() {}
 
   /**
    * @param metrics entries in YAML
    */
   static String of(MonitoringProfile declared, Mode mode, Naming naming, List<String> metrics) {
-    YamlWriter yaml = new YamlWriter();
-    declared
-        .source()
-        .map(SourceText::name)
-        .filter(MonitoringProfile.BUILT_IN::contains)
-        .ifPresent(name -> yaml.put("extends", name));
+    YamlBlock added = new YamlBlock();
     if (mode != declared.mode()) {
-      yaml.put("promql_mode", mode == Mode.V2 ? 2 : 3);
+      added.put("promql_mode", mode == Mode.V2 ? 2 : 3);
     }
-    Map<String, List<Naming.Step>> jobs = new TreeMap<>();
-    Map<String, List<Naming.Step>> services = new TreeMap<>();
-    for (Naming.Step step : naming.steps()) {
-      String service = step.source().service();
-      (service.isEmpty() ? jobs : services)
-          .computeIfAbsent(
-              service.isEmpty() ? step.source().job().label() : service, key -> new ArrayList<>())
-          .add(step);
-    }
-    write(yaml, "jobs", jobs);
+    added.put(JOBS, sources(naming, false));
+    YamlBlock services = sources(naming, true);
     if (!services.isEmpty()) {
-      yaml.comment(
-          "These are services of the automatic plan. With your own scenario, use its names.");
+      added.comment("The services of the automatic plan. With your own scenario, use its names.").put(SERVICES, services);
     }
-    write(yaml, "services", services);
-    if (!metrics.isEmpty()) {
-      yaml.begin("metrics");
-      metrics.forEach(each -> yaml.source("- " + each));
-      yaml.end();
-    }
-    return yaml.toString();
+    YamlBlock entries = new YamlBlock();
+    metrics.forEach(entries::item);
+    added.put("metrics", entries);
+    return added.merged(declared.source().map(ProfileText::read).orElseGet(YamlBlock::new), "", path -> {}).toString();
   }
 
-  private static void write(YamlWriter yaml, String key, Map<String, List<Naming.Step>> sources) {
-    if (!sources.isEmpty()) {
-      yaml.begin(key);
-      sources.forEach((name, steps) -> write(yaml.begin(name), steps).end());
-      yaml.end();
+  /** A job that has only a name becomes a map, so that it can be merged. */
+  private static YamlBlock read(SourceText file) {
+    YamlValue root = YamlValue.read(file.text(), new YamlTree.Kind("a profile", JOBS), new Problems(file.name()));
+    if (MonitoringProfile.BUILT_IN.contains(file.name()) || root == null || !root.isMap()) {
+      return new YamlBlock().put("extends", root == null || root.isMap() ? file.name() : root.text());
     }
+    YamlBlock profile = new YamlBlock();
+    root.entries()
+        .forEach(
+            (key, value) -> {
+              if (key.equals(JOBS) || key.equals(SERVICES)) {
+                YamlBlock jobs = new YamlBlock();
+                value.entries().forEach((name, job) -> {
+                  if (job.isScalar()) {
+                    jobs.put(name, new YamlBlock().copy(JOB_NAME, job));
+                  } else {
+                    jobs.copy(name, job);
+                  }
+                });
+                profile.put(key, jobs);
+              } else {
+                profile.copy(key, value);
+              }
+            });
+    return profile;
   }
 
-  private static YamlWriter write(YamlWriter yaml, List<Naming.Step> steps) {
-    Map<String, String> labels = new TreeMap<>();
-    Map<String, List<YamlFlow>> relabeling = new LinkedHashMap<>();
+  private static YamlBlock sources(Naming naming, boolean areServices) {
+    Map<String, List<Naming.Step>> byName = new TreeMap<>();
+    for (Naming.Step step : naming.steps()) {
+      Source source = step.source();
+      if (source.service().isEmpty() != areServices) {
+        byName.computeIfAbsent(areServices ? source.service() : source.job().label(), key -> new ArrayList<>()).add(step);
+      }
+    }
+    YamlBlock sources = new YamlBlock();
+    byName.forEach((name, steps) -> sources.put(name, settings(steps)));
+    return sources;
+  }
+
+  private static YamlBlock settings(List<Naming.Step> steps) {
+    YamlBlock settings = new YamlBlock();
+    YamlBlock labels = new YamlBlock();
+    YamlBlock targets = new YamlBlock();
+    YamlBlock series = new YamlBlock();
     for (Naming.Step step : steps) {
-      if (step.isTarget() && step.from().pattern().equals(".*")) {
-        labels.put(step.label(), step.to());
-      } else {
-        relabeling
-            .computeIfAbsent(
-                step.isTarget() ? "relabel_configs" : "metric_relabel_configs",
-                key -> new ArrayList<>())
-            .add(
+      if (!step.isTarget() || !step.from().pattern().equals(".*")) {
+        (step.isTarget() ? targets : series)
+            .item(
                 new YamlFlow()
                     .list("source_labels", List.of(step.isTarget() ? "__address__" : step.label()))
                     .put("regex", step.from().pattern())
                     .put("target_label", step.label())
                     .put("replacement", step.to()));
+      } else if (step.label().equals("job")) {
+        settings.put(JOB_NAME, step.to());
+      } else {
+        labels.put(step.label(), step.to());
       }
     }
-    Optional.ofNullable(labels.remove("job")).ifPresent(name -> yaml.put("job_name", name));
-    if (!labels.isEmpty()) {
-      yaml.begin("labels");
-      labels.forEach(yaml::put);
-      yaml.end();
-    }
-    relabeling.forEach(
-        (key, items) -> {
-          yaml.begin(key);
-          items.forEach(yaml::item);
-          yaml.end();
-        });
-    return yaml;
+    return settings.put("labels", labels).put("relabel_configs", targets).put("metric_relabel_configs", series);
   }
 }
