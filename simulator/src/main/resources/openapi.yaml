@@ -2674,6 +2674,7 @@ components:
                     mistakes: { type: array, description: Indexes into `result.mistakes`., items: { type: integer } }
                     scenario: { type: string, description: Contents of a scenario file. }
                     missedScrape: { $ref: "#/components/schemas/MissedScrape" }
+                    profile: { type: string, description: "The profile with the adopted names, which replaces that of the request." }
     Debt:
       description: |
         Job status, with the ledger in the format of `skew debt --format json`. The estimate is updated as

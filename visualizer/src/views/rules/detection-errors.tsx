@@ -39,12 +39,13 @@ export function DetectionErrors(props: {
     if (!run) {
       return;
     }
+    const { profile, ...request } = { profile: order.profile, ...run };
     setChosen(mistake);
     start.mutate({
-      ...run,
+      ...request,
       seed,
       model,
-      monitoring: monitoringOf(order),
+      monitoring: monitoringOf({ ...order, profile }),
       until: Math.min(fromSeconds + SETTLE_SECONDS, untilSeconds),
       view: "alerts",
     });

@@ -65,7 +65,9 @@ public final class YamlBlock extends YamlEntries<YamlBlock> {
     if (value.isList()) {
       return value.items().stream().map(YamlBlock::flow).toList().toString();
     }
-    return value.isPlain() && value.text().matches("[\\w.]+") ? value.text() : YamlText.json(value.text());
+    return value.isPlain() && value.text().matches("[\\w.]+")
+        ? value.text()
+        : YamlText.json(value.text());
   }
 
   /** The block as a document. */

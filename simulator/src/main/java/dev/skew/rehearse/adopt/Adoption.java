@@ -1,7 +1,5 @@
 package dev.skew.rehearse.adopt;
 
-import java.util.Optional;
-
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
@@ -20,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -239,12 +238,23 @@ public final class Adoption {
    */
   public Optional<String> profileText(Optional<Rule.Alerting> rule) {
     Optional<AdoptedAlert> alert = rule.map(this::of);
-    String group = alert.map(AdoptedAlert::group).filter(name -> !name.isEmpty())
-        .or(() -> groups().stream().findFirst().map(AlertGroup::name)).orElse("");
+    String group =
+        alert
+            .map(AdoptedAlert::group)
+            .filter(name -> !name.isEmpty())
+            .or(() -> groups().stream().findFirst().map(AlertGroup::name))
+            .orElse("");
     List<AdoptedAlert> others =
-        alerts.stream().filter(each -> each.coverage().isTestable() && (each.group().isEmpty() || each.group().equals(group))).toList();
+        alerts.stream()
+            .filter(
+                each ->
+                    each.coverage().isTestable()
+                        && (each.group().isEmpty() || each.group().equals(group)))
+            .toList();
     return Optional.of(profileText(alert.stream().toList(), others))
-        .filter(text -> !text.equals(ProfileText.of(declared, declared.mode(), Naming.NONE, List.of())));
+        .filter(
+            text ->
+                !text.equals(ProfileText.of(declared, declared.mode(), Naming.NONE, List.of())));
   }
 
   private String profileText(List<AdoptedAlert> own, List<AdoptedAlert> general) {

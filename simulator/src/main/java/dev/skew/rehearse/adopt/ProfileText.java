@@ -2,19 +2,15 @@ package dev.skew.rehearse.adopt;
 
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlBlock;
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
-
-import dev.skew.kernel.text.YamlFlow;
-import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.promql.Mode;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.SourceText;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Writes the user's profile with adopted names. */
@@ -36,19 +32,26 @@ final class ProfileText {
     added.put(JOBS, sources(naming, false));
     YamlBlock services = sources(naming, true);
     if (!services.isEmpty()) {
-      added.comment("The services of the automatic plan. With your own scenario, use its names.").put(SERVICES, services);
+      added
+          .comment("The services of the automatic plan. With your own scenario, use its names.")
+          .put(SERVICES, services);
     }
     YamlBlock entries = new YamlBlock();
     metrics.forEach(entries::item);
     added.put("metrics", entries);
-    return added.merged(declared.source().map(ProfileText::read).orElseGet(YamlBlock::new), "", path -> {}).toString();
+    return added
+        .merged(declared.source().map(ProfileText::read).orElseGet(YamlBlock::new), "", path -> {})
+        .toString();
   }
 
   /** A job that has only a name becomes a map, so that it can be merged. */
   private static YamlBlock read(SourceText file) {
-    YamlValue root = YamlValue.read(file.text(), new YamlTree.Kind("a profile", JOBS), new Problems(file.name()));
+    YamlValue root =
+        YamlValue.read(
+            file.text(), new YamlTree.Kind("a profile", JOBS), new Problems(file.name()));
     if (MonitoringProfile.BUILT_IN.contains(file.name()) || root == null || !root.isMap()) {
-      return new YamlBlock().put("extends", root == null || root.isMap() ? file.name() : root.text());
+      return new YamlBlock()
+          .put("extends", root == null || root.isMap() ? file.name() : root.text());
     }
     YamlBlock profile = new YamlBlock();
     root.entries()
@@ -56,13 +59,16 @@ final class ProfileText {
             (key, value) -> {
               if (key.equals(JOBS) || key.equals(SERVICES)) {
                 YamlBlock jobs = new YamlBlock();
-                value.entries().forEach((name, job) -> {
-                  if (job.isScalar()) {
-                    jobs.put(name, new YamlBlock().copy(JOB_NAME, job));
-                  } else {
-                    jobs.copy(name, job);
-                  }
-                });
+                value
+                    .entries()
+                    .forEach(
+                        (name, job) -> {
+                          if (job.isScalar()) {
+                            jobs.put(name, new YamlBlock().copy(JOB_NAME, job));
+                          } else {
+                            jobs.copy(name, job);
+                          }
+                        });
                 profile.put(key, jobs);
               } else {
                 profile.copy(key, value);
@@ -76,7 +82,10 @@ final class ProfileText {
     for (Naming.Step step : naming.steps()) {
       Source source = step.source();
       if (source.service().isEmpty() != areServices) {
-        byName.computeIfAbsent(areServices ? source.service() : source.job().label(), key -> new ArrayList<>()).add(step);
+        byName
+            .computeIfAbsent(
+                areServices ? source.service() : source.job().label(), key -> new ArrayList<>())
+            .add(step);
       }
     }
     YamlBlock sources = new YamlBlock();
@@ -104,6 +113,9 @@ final class ProfileText {
         labels.put(step.label(), step.to());
       }
     }
-    return settings.put("labels", labels).put("relabel_configs", targets).put("metric_relabel_configs", series);
+    return settings
+        .put("labels", labels)
+        .put("relabel_configs", targets)
+        .put("metric_relabel_configs", series);
   }
 }

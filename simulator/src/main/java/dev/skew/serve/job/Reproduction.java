@@ -18,23 +18,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mistakes indexes into the report's false positives and missed faults, which give the seeds
  * @param scenario the text of a scenario file
+ * @param profile replaces that of the request, if names were adopted
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record Reproduction(List<Integer> mistakes, String scenario, @Nullable MissedScrape missedScrape) {
+record Reproduction(
+    List<Integer> mistakes,
+    String scenario,
+    @Nullable MissedScrape missedScrape,
+    @Nullable String profile) {
 
-  private record Key(Scenario scenario, Optional<MissedScrape> missedScrape) {}
+  private record Key(
+      Scenario scenario, Optional<MissedScrape> missedScrape, Optional<String> profile) {}
 
   /** One for each distinct run that a scenario file can express. */
   static List<Reproduction> of(TuningOrder spec, Tuning tuning) {
     Map<Key, List<Integer>> mistakes = new LinkedHashMap<>();
     for (int i = 0; i < tuning.detectionErrors().size(); i++) {
-      TuningTrial trial = tuning.detectionErrors().get(i).trial();
+      Tuning.DetectionError error = tuning.detectionErrors().get(i);
+      TuningTrial trial = error.trial();
+      Optional<String> profile = spec.plan().flatMap(plan -> plan.profileFor(error, tuning));
       Optional<MissedScrape> missed =
           trial
               .event()
               .filter(event -> !event.missedScrapes().isEmpty())
               .map(event -> new MissedScrape(event.fromMillis() / 1000.0, event.missedScrapes()));
-      mistakes.computeIfAbsent(new Key(trial.scenario(), missed), key -> new ArrayList<>()).add(i);
+      mistakes
+          .computeIfAbsent(new Key(trial.scenario(), missed, profile), key -> new ArrayList<>())
+          .add(i);
     }
     List<Reproduction> all = new ArrayList<>();
     mistakes.forEach(
@@ -43,7 +53,12 @@ record Reproduction(List<Integer> mistakes, String scenario, @Nullable MissedScr
           TrialScenario.text(base, key.scenario())
               .ifPresent(
                   text ->
-                      all.add(new Reproduction(indexes, text, key.missedScrape().orElse(null))));
+                      all.add(
+                          new Reproduction(
+                              indexes,
+                              text,
+                              key.missedScrape().orElse(null),
+                              key.profile().orElse(null))));
         });
     return all;
   }

@@ -1,8 +1,5 @@
 package dev.skew.rehearse.adopt;
 
-import java.util.Optional;
-import dev.skew.rehearse.scenario.ScrapeJob;
-
 import static dev.skew.rehearse.adopt.Adoptions.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +7,9 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,21 +105,29 @@ class AdoptionTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"kube-prometheus", """
+  @ValueSource(
+      strings = {
+        "kube-prometheus",
+        """
       scrape_interval: 20s
       jobs: { node: hosts }
       metrics:
         - { name: a_total, signal: request_duration, labels: { ok: { from: "${status}", map: { 5..: no, .*: yes } } } }
-      """})
+      """
+      })
   void theWrittenProfileKeepsTheDeclaredOne(String declared) throws BadFileException {
-    String[] rules = {"node_load1{cluster=\"eu\"} > 4", "rate(shop_requests_total{app=\"shop\"}[5m]) == 0"};
+    String[] rules = {
+      "node_load1{cluster=\"eu\"} > 4", "rate(shop_requests_total{app=\"shop\"}[5m]) == 0"
+    };
     Adoption adoption = Adoptions.under(declared, rules);
 
-    MonitoringProfile written = MonitoringProfile.read("written", adoption.profileText(Optional.empty()).orElseThrow());
+    MonitoringProfile written =
+        MonitoringProfile.read("written", adoption.profileText(Optional.empty()).orElseThrow());
 
     assertThat(written.metrics()).isEqualTo(adoption.profile().metrics());
     assertThat(written.global()).isEqualTo(adoption.profile().global());
-    assertThat(written.job(ScrapeJob.NODE).name()).isEqualTo(adoption.profile().job(ScrapeJob.NODE).name());
+    assertThat(written.job(ScrapeJob.NODE).name())
+        .isEqualTo(adoption.profile().job(ScrapeJob.NODE).name());
     assertThat(Adoptions.under(declared, "up == 0").profileText(Optional.empty())).isEmpty();
   }
 

@@ -92,6 +92,23 @@ public final class TuningPlan {
     return faults().filter(each -> names.contains(each.name())).toList();
   }
 
+  /**
+   * The profile under which a run shows an error to the rules as they are written, if it needs one.
+   */
+  public Optional<String> profileFor(Tuning.DetectionError error, Tuning tuning) {
+    return adoption.profileText(
+        tuning.rules().stream()
+            .filter(
+                each ->
+                    error.alarms().contains(each.name())
+                        || error
+                            .fault()
+                            .filter(fault -> planner.aimedAt(each.rule()).contains(fault.label()))
+                            .isPresent())
+            .map(Tuning.RuleTuning::rule)
+            .findFirst());
+  }
+
   private Stream<PlannedFault> faults() {
     return scenarios.stream().flatMap(each -> each.faults().stream());
   }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.trial;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.time.Duration;
@@ -61,6 +62,10 @@ public record TuningTrial(
 
   boolean isIdle() {
     return fault.isEmpty() && event.isEmpty();
+  }
+
+  public TuningTrial withProfile(MonitoringProfile profile) {
+    return new TuningTrial(scenario.withMonitoring(profile), seed, isHeldOut, fault, event);
   }
 
   public TuningTrial withDuration(Duration duration) {

@@ -198,7 +198,7 @@ public final class TuneCommand extends CliCommand {
       printValidationHint(output.write(tuning), tuning);
     }
     if (target != null) {
-      target.write(tuning, services.runner(), files, console);
+      target.write(tuning, plan, services.runner(), files, console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
   }

@@ -1,6 +1,8 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
@@ -38,13 +40,18 @@ record TuneExport(Path directory) {
   /** Each scenario of a plan, and under {@code faults} one for each fault on its own. */
   void write(TuningPlan plan, Console console) {
     Path single = into(directory.resolve("faults")).directory();
+    Path profile = directory.resolve("profile.yml");
+    Optional<String> names = plan.adoption().profileText(Optional.empty());
+    names.ifPresent(text -> write(profile, text));
     for (PlannedScenario each : plan.scenarios()) {
       Path file = directory.resolve(each.name() + ".yaml");
       write(file, each.text());
       for (PlannedFault fault : each.faults()) {
         write(single.resolve(fault.name() + ".yaml"), each.only(List.of(fault.name())).text());
       }
-      String argument = DisplayText.quoted(file.toString());
+      String argument =
+          DisplayText.quoted(file.toString())
+              + (names.isEmpty() ? "" : " --profile " + DisplayText.quoted(profile.toString()));
       console.err().println("plan written; use it with --per-entry --scenario " + argument);
     }
   }
@@ -58,7 +65,13 @@ record TuneExport(Path directory) {
   }
 
   /** Writes a promtool test and the telemetry for each kind of detection error. */
-  void write(Tuning tuning, SimulationRunner runner, RuleFiles rules, Console console) {
+  void write(
+      Tuning tuning,
+      Optional<TuningPlan> plan,
+      SimulationRunner runner,
+      RuleFiles rules,
+      Console console)
+      throws BadFileException {
     if (tuning.detectionErrors().isEmpty()) {
       console.err().println("no missed faults or false positives to export to " + directory);
     }
@@ -68,6 +81,10 @@ record TuneExport(Path directory) {
       TuningTrial trial = each.trial();
       if (!written.add(List.of(trial.scenario().name(), trial.label()))) {
         continue; // the first of each kind is enough
+      }
+      Optional<String> profile = plan.flatMap(planned -> planned.profileFor(each, tuning));
+      if (profile.isPresent()) {
+        trial = trial.withProfile(MonitoringProfile.read("profile.yml", profile.get()));
       }
       Monitoring monitoring = trial.monitoring();
       runner.run(trial.request(), monitoring);
