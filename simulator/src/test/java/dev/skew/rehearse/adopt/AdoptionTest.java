@@ -117,7 +117,7 @@ class AdoptionTest {
       })
   void theWrittenProfileKeepsTheDeclaredOne(String declared) throws BadFileException {
     String[] rules = {
-      "node_load1{cluster=\"eu\"} > 4", "rate(shop_requests_total{app=\"shop\"}[5m]) == 0"
+      "node_load1{env=\"prod\"} > 4", "rate(shop_requests_total{app=\"shop\"}[5m]) == 0"
     };
     Adoption adoption = Adoptions.under(declared, rules);
 
