@@ -39,8 +39,11 @@ final class ProfileText {
     YamlBlock entries = new YamlBlock();
     metrics.forEach(entries::item);
     added.put("metrics", entries);
-    return added
-        .merged(declared.source().map(ProfileText::read).orElseGet(YamlBlock::new), "", path -> {})
+    return declared
+        .source()
+        .map(ProfileText::read)
+        .orElseGet(YamlBlock::new)
+        .merged(added, "", path -> {})
         .toString();
   }
 
