@@ -3070,14 +3070,15 @@ components:
           reason: { type: string }
     LintFindings:
       type: array
-      description: Findings of static analysis.
+      description: Findings of static analysis. Guesses and remarks are in `lintNotes`, which is omitted if empty.
       items:
         type: object
         required: [check, problem, better]
         properties:
           check: { type: string }
           problem: { type: string }
-          better: { type: string }
+          better: { type: string, description: The whole corrected expression or advice in words. }
+          effect: { enum: [cannot-fire, misses, always-fires, noisy, none], description: Omitted for notes. }
     Bounds:
       type: array
       description: The routine events that limit how far a rule can be tightened.
@@ -3134,6 +3135,7 @@ components:
       required: [findings, notes, alerts, skipped]
       properties:
         findings: { $ref: "#/components/schemas/LintFindings" }
+        lintNotes: { $ref: "#/components/schemas/LintFindings" }
         notes: { $ref: "#/components/schemas/Notes" }
         alerts:
           type: array
@@ -3360,6 +3362,7 @@ components:
       properties:
         file: { type: string }
         findings: { $ref: "#/components/schemas/LintFindings" }
+        lintNotes: { $ref: "#/components/schemas/LintFindings" }
         scenario: { type: string }
         seeds:
           type: object

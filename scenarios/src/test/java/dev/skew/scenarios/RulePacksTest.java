@@ -46,8 +46,7 @@ class RulePacksTest {
             "always-fires",
             "own-partner",
             "own-partner",
-            "always-fires",
-            "blind-start");
+            "always-fires");
   }
 
   static List<String> builtInFiles() {

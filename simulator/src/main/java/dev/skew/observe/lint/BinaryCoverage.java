@@ -116,7 +116,7 @@ final class BinaryCoverage {
         default -> false;
       };
     }
-    return ConditionCheck.filtersSeries(expression, metric -> false);
+    return ConditionCheck.hasCondition(expression, new LintContext(0, List.of(), List.of()));
   }
 
   private static PossibleSeries join(Binary binary, PossibleSeries left, PossibleSeries right) {

@@ -2,6 +2,7 @@ package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
@@ -16,10 +17,7 @@ import java.util.function.Predicate;
  */
 final class ConditionCheck implements RuleLint.Check {
 
-  private static final List<String> ABSENCE = List.of("absent", "absent_over_time");
-
-  /** Series that exist only while there is a problem. */
-  private static final List<String> PROBLEM_METRICS = List.of("ALERTS", "ALERTS_FOR_STATE");
+  static final List<String> ABSENCE = List.of("absent", "absent_over_time");
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
@@ -28,64 +26,132 @@ final class ConditionCheck implements RuleLint.Check {
     if (type == ValueType.MATRIX || type == ValueType.STRING) {
       findings.add(
           "no-result",
+          Effect.CANNOT_FIRE,
           expression,
           "returns a " + type.words() + "; a rule must return an instant vector or a scalar",
-          "last_over_time(...), or another range function");
+          type == ValueType.MATRIX
+              ? findings.replacing(expression, ExprEdits.call("last_over_time", expression))
+              : "select a metric");
     } else if (rule instanceof Rule.Alerting
         && expression.readsSeries() // a heartbeat such as Watchdog is meant to fire all the time
-        && !filtersSeries(expression, findings.context()::isFiltered)) {
-      String text = PromqlEngine.format(expression);
-      findings.add(
-          "always-fires",
-          expression,
-          "has no condition, so the alert fires for every series regardless of its"
-              + " value, including NaN",
-          (ExprTrees.stripParens(expression) instanceof Binary ? "(" + text + ")" : text)
-              + " > THRESHOLD");
-    } else {
-      checkNan(expression, findings);
+        && !findings.cannotFire()) {
+      if (hasCondition(expression, findings.context())) {
+        checkNan(expression, findings);
+      } else {
+        reportNoCondition(expression, findings);
+      }
     }
   }
 
-  /** Whether an expression can filter out some of the series that it selects. */
-  static boolean filtersSeries(Expr expression, Predicate<String> isFiltered) {
+  private static void reportNoCondition(Expr expression, FindingCollector findings) {
+    String reason = "has no condition, so the alert fires for every series regardless of its value";
+    if (mayTestPresence(expression, findings.context())) {
+      findings.note(
+          "always-fires",
+          expression,
+          reason,
+          "add a comparison, unless these series exist only during a problem");
+      return;
+    }
+    String suggestion = "add a comparison with a threshold";
+    if (ExprTrees.stripParens(expression) instanceof Binary binary
+        && binary.isBool()
+        && ExprTrees.isVector(binary)) {
+      suggestion =
+          findings.replacing(
+              binary,
+              new Binary(
+                  binary.operator(),
+                  binary.left(),
+                  binary.right(),
+                  false,
+                  binary.matching(),
+                  binary.span()));
+    }
+    findings.add(
+        "always-fires", Effect.ALWAYS_FIRES, expression, reason + ", including NaN", suggestion);
+  }
+
+  /**
+   * Whether the matchers on an unknown metric, or the rules of another set, may be the condition.
+   */
+  private static boolean mayTestPresence(Expr expression, LintContext context) {
+    return ExprTrees.walk(expression, Binary.class).noneMatch(Binary::isBool)
+        && ExprTrees.walk(expression).noneMatch(each -> ExprTrees.isCall(each, CounterCheck.RATES))
+        && ExprTrees.walk(expression, VectorSelector.class)
+            .filter(each -> context.known(each.metric()).type() == KnownMetric.Type.UNKNOWN)
+            .filter(each -> context.recordingRules().count(each.metric()) == 0)
+            .anyMatch(
+                each ->
+                    !each.matchers().isEmpty()
+                        || each.metric().contains(":")
+                        || ExprTrees.walk(expression).anyMatch(ExprTrees::ignoresValues));
+  }
+
+  /** Whether an expression is written to filter out some of the series that it selects. */
+  static boolean hasCondition(Expr expression, LintContext context) {
+    return filters(expression, context, comparison -> true);
+  }
+
+  /** The same, without the comparisons that are always true. */
+  static boolean hasEffectiveCondition(Expr expression, LintContext context) {
+    return filters(expression, context, each -> !each.isAlwaysTrue(context.ranges()));
+  }
+
+  private static boolean filters(
+      Expr expression, LintContext context, Predicate<Comparison> counts) {
     if (expression instanceof VectorSelector selector) {
-      return PROBLEM_METRICS.contains(selector.metric())
+      return context.known(selector.metric()).has("sparse")
           || MetricFacts.lists(MetricFacts::problemMetrics, selector.metric())
-          || isFiltered.test(selector.metric());
+          || context.isFiltered(selector);
     }
     if (ExprTrees.isCall(expression, ABSENCE)) {
       return true;
     }
     if (expression instanceof Binary binary) {
-      BinaryOperator operator = binary.operator();
-      if (operator == BinaryOperator.OR) {
-        return filtersSeries(binary.left(), isFiltered)
-            && filtersSeries(binary.right(), isFiltered);
+      if (binary.operator() == BinaryOperator.OR) {
+        return filters(binary.left(), context, counts) && filters(binary.right(), context, counts);
       }
-      if (operator.isSet() || (operator.isComparison() && !binary.isBool())) {
+      if (binary.operator().isSet() || Comparison.filtering(binary).filter(counts).isPresent()) {
         return true;
       }
     }
-    return expression.children().stream().anyMatch(each -> filtersSeries(each, isFiltered));
+    return expression.children().stream().anyMatch(each -> filters(each, context, counts));
   }
 
   /** NaN is unequal to everything, so only {@code !=} keeps it. */
   private static void checkNan(Expr expression, FindingCollector findings) {
     if (ExprTrees.stripParens(expression) instanceof Binary binary
-        && binary.operator() == BinaryOperator.NOT_EQUAL
-        && !binary.isBool()
-        && ExprTrees.walk(binary.left()).anyMatch(ConditionCheck::isRatio)) {
-      String left = PromqlEngine.format(binary.left());
-      findings.add(
-          "nan-fires",
-          binary,
-          "also matches NaN, which the ratio returns when there is no traffic (0/0)",
-          PromqlEngine.format(binary) + " and " + left + " == " + left);
+        && binary.operator() == BinaryOperator.NOT_EQUAL) {
+      ExprTrees.walk(binary.left(), Binary.class)
+          .filter(
+              each ->
+                  ExprTrees.isDivision(each)
+                      && isRateOfZero(each.left())
+                      && isRateOfZero(each.right()))
+          .findFirst()
+          .map(Binary::right)
+          .ifPresent(
+              divisor ->
+                  findings.add(
+                      "nan-fires",
+                      Effect.NOISY,
+                      binary,
+                      "also matches NaN, which the ratio returns when there is no traffic (0/0)",
+                      findings.replacing(
+                          divisor,
+                          ExprEdits.binary(
+                              divisor,
+                              BinaryOperator.GREATER,
+                              new Expr.NumberLiteral(0, divisor.span())))));
     }
   }
 
-  private static boolean isRatio(Expr expression) {
-    return expression instanceof Binary binary && binary.operator() == BinaryOperator.DIVIDE;
+  /** Whether an expression is a rate that can be 0. */
+  private static boolean isRateOfZero(Expr expression) {
+    return ExprTrees.walk(expression).anyMatch(each -> ExprTrees.isCall(each, CounterCheck.RATES))
+        && ExprTrees.walk(expression)
+            .noneMatch(
+                each -> each instanceof Binary || ExprTrees.isCall(each, List.of("clamp_min")));
   }
 }

@@ -2,7 +2,9 @@ package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.AggregateOperator;
+import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
@@ -10,131 +12,172 @@ import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Finds counters used without a rate, and rates of gauges. Types are inferred from names and use.
- */
+/** Finds counters used without a rate, and rates of gauges or of sums. */
 final class CounterCheck implements RuleLint.Check {
 
-  static final List<String> RATES = List.of("rate", "irate", "increase", "resets");
+  static final List<String> RATES = List.of("rate", "irate", "increase");
 
-  private static final Pattern COUNTER = Pattern.compile(".*_(total|bucket)");
-  private static final Pattern GAUGE =
-      Pattern.compile(".*_(seconds|bytes|ratio|percent|celsius|volts|info|pending|active|size)");
-
-  /** Gauges that are named like counters. */
-  private static final Pattern MISNAMED =
-      Pattern.compile(".*_(membership|members|nodes|replicas|shards|capacity|memory|mem)_total");
-
-  private static final Pattern EVENTS =
-      Pattern.compile(".*_((errors?|failures?|failed|requests|timeouts|seconds)_total|bucket)");
-
-  /** Functions that test for presence and ignore values. */
-  private static final List<String> PRESENCE = List.of("absent", "timestamp", "present_over_time");
+  private static final long SUGGESTED_WINDOW_MILLIS = 5 * 60_000;
+  private static final Pattern GAUGE_NAME =
+      Pattern.compile(".*_(ratio|percent|celsius|volts|info|pending|active|in_flight)");
+  private static final Pattern EVENT_NAME =
+      Pattern.compile(".*_(errors?|failures?|failed|requests|timeouts)_total");
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    checkRates(rule.expression(), findings);
+    ExprTrees.walk(rule.expression(), Call.class)
+        .filter(each -> ExprTrees.isCall(each, RATES))
+        .forEach(each -> checkRate(each, findings));
     if (rule instanceof Rule.Alerting) {
-      checkCounters(rule.expression(), false, findings);
+      checkCondition(rule.expression(), true, findings);
     }
   }
 
-  private static void checkRates(Expr expression, FindingCollector findings) {
-    if (ExprTrees.isCall(expression, RATES)) {
-      Call call = (Call) expression;
-      Expr range = call.arguments().get(0);
-      if (range instanceof MatrixSelector matrix
-          && GAUGE.matcher(matrix.vector().metric()).matches()) {
+  private static void checkRate(Call call, FindingCollector findings) {
+    String function = call.function().name();
+    Expr range = call.arguments().get(0);
+    if (range instanceof MatrixSelector matrix) {
+      String metric = matrix.vector().metric();
+      KnownMetric.Type type = findings.context().known(metric).type();
+      String reason = " a gauge; every decrease is treated as a counter reset";
+      Expr fixed = ExprEdits.call(function.equals("increase") ? "delta" : "deriv", range);
+      if (type == KnownMetric.Type.GAUGE) {
         findings.add(
             "rate-of-gauge",
+            Effect.NONE,
             call,
-            "%s looks like a gauge; every decrease is treated as a counter reset"
-                .formatted(matrix.vector().metric()),
-            "deriv(" + PromqlEngine.format(range) + ")");
-      } else if (range instanceof Subquery subquery
-          && ExprTrees.stripParens(subquery.inner()) instanceof Aggregate sum
-          && sum.operator() == AggregateOperator.SUM) {
-        findings.add(
-            "rate-of-sum",
+            metric + " is" + reason,
+            findings.replacing(call, fixed));
+      } else if (type == KnownMetric.Type.UNKNOWN && GAUGE_NAME.matcher(metric).matches()) {
+        findings.note(
+            "rate-of-gauge",
             call,
-            "sums counters before taking the rate, so a counter reset appears as a spike",
-            "sum(%s(%s[...]))"
-                .formatted(call.function().name(), PromqlEngine.format(sum.operand())));
+            metric + " is named like" + reason,
+            findings.replacing(call, fixed));
       }
+    } else if (range instanceof Subquery subquery
+        && ExprTrees.stripParens(subquery.inner()) instanceof Aggregate sum
+        && sum.operator() == AggregateOperator.SUM
+        && ExprTrees.stripParens(sum.operand()) instanceof VectorSelector counter) {
+      Expr rate =
+          ExprEdits.call(
+              function, new MatrixSelector(counter, subquery.rangeMillis(), call.span()));
+      findings.add(
+          "rate-of-sum",
+          Effect.NONE,
+          call,
+          "sums counters before taking the rate, so a counter reset appears as a spike",
+          subquery.shift().equals(new Expr.Shift(0, null))
+              ? findings.replacing(
+                  call, new Aggregate(sum.operator(), rate, null, sum.grouping(), sum.span()))
+              : "take the rate before the sum");
     }
-    expression.children().forEach(each -> checkRates(each, findings));
   }
 
   /**
-   * Finds raw counters in comparisons, which stay above a threshold once they exceed it.
+   * Checks the comparisons of an alert.
    *
-   * @param hasUpperLimit whether the expression must exceed a constant
+   * @param isSole whether no other condition can raise the alert
    */
-  private static void checkCounters(
-      Expr expression, boolean hasUpperLimit, FindingCollector findings) {
-    boolean testsPresence =
-        ExprTrees.isCall(expression, PRESENCE)
-            || (expression instanceof Aggregate aggregate
-                && (aggregate.operator() == AggregateOperator.COUNT
-                    || aggregate.operator() == AggregateOperator.GROUP));
-    if (testsPresence
-        || expression instanceof MatrixSelector
-        || expression instanceof Subquery
-        || isDifference(expression)) {
+  private static void checkCondition(Expr condition, boolean isSole, FindingCollector findings) {
+    if (ExprTrees.stripParens(condition) instanceof Binary set && set.operator().isSet()) {
+      if (set.operator() == BinaryOperator.OR) {
+        set.children().forEach(each -> checkCondition(each, false, findings));
+      } else if (ExprTrees.walk(set.left()).anyMatch(ExprTrees::isDivision)) {
+        // Other operands of "and", such as "requests_total > 100", are guards that may stay true.
+        checkCondition(set.left(), isSole, findings);
+      }
       return;
     }
-    if (expression instanceof VectorSelector selector
-        && isCounter(selector.metric(), hasUpperLimit, findings.context())) {
-      findings.add(
-          "counter-without-rate",
-          selector,
-          selector.metric()
-              + " is a counter; once it exceeds a threshold, it stays above it until it resets",
-          "rate(" + PromqlEngine.format(selector) + "[5m])");
+    Comparison.filtering(condition)
+        .filter(each -> !ExprTrees.isVector(each.threshold()))
+        .ifPresent(each -> checkComparison(each, isSole, findings));
+  }
+
+  private static void checkComparison(
+      Comparison comparison, boolean isSole, FindingCollector findings) {
+    Expr operand = comparison.operand();
+    List<VectorSelector> selectors = ExprTrees.walk(operand, VectorSelector.class).toList();
+    boolean isRatio =
+        ExprTrees.walk(operand, Binary.class)
+            .anyMatch(each -> ExprTrees.isDivision(each) && ExprTrees.isVector(each.right()));
+    if (selectors.isEmpty()
+        || !(isRatio || comparison.isAbove())
+        || !isCumulative(operand, isRatio)) {
+      return;
     }
-    if (expression instanceof Binary binary) {
-      checkOperands(binary, findings);
+    // What holds for some series of a metric holds for all of them.
+    List<String> counters =
+        selectors.stream()
+            .filter(findings.context()::isCounter)
+            .map(VectorSelector::metric)
+            .toList();
+    boolean isProved = selectors.stream().allMatch(each -> counters.contains(each.metric()));
+    if (!isProved
+        && !selectors.stream().allMatch(each -> isNamedLikeCounter(each, findings.context()))) {
+      return;
+    }
+    String reason =
+        selectors.get(0).metric()
+            + (isProved ? " is a counter; " : " is named like a counter; ")
+            + (isRatio
+                ? "the ratio covers the whole life of the process, so it hardly moves in a failure"
+                : "once it exceeds a threshold, it stays above it until it resets");
+    String suggestion =
+        findings.replacing(
+            operand,
+            ExprEdits.transform(
+                operand,
+                each ->
+                    each instanceof VectorSelector counter
+                        ? ExprEdits.call(
+                            isRatio ? "rate" : "increase",
+                            new MatrixSelector(
+                                counter, window(counter, findings.context()), each.span()))
+                        : null));
+    // An alert on the first event may be meant to fire until someone restarts the process.
+    if (isProved && (isRatio || findings.context().ranges().of(comparison.threshold()).max() > 1)) {
+      Effect effect = !isRatio ? Effect.NOISY : isSole ? Effect.MISSES : Effect.NONE;
+      findings.add("counter-without-rate", effect, selectors.get(0), reason, suggestion);
     } else {
-      expression.children().forEach(each -> checkCounters(each, hasUpperLimit, findings));
+      findings.note("counter-without-rate", selectors.get(0), reason, suggestion);
     }
   }
 
-  private static void checkOperands(Binary binary, FindingCollector findings) {
-    String symbol = binary.operator().symbol();
-    checkCounters(
-        binary.left(), symbol.startsWith(">") && !ExprTrees.isVector(binary.right()), findings);
-    // A guard such as "and requests_total > 100" is meant to stay true.
-    if (!symbol.equals("and") && !symbol.equals("unless")) {
-      checkCounters(
-          binary.right(), symbol.startsWith("<") && !ExprTrees.isVector(binary.left()), findings);
-    }
+  /** Restarts that back off are too far apart for the usual window. */
+  private static long window(VectorSelector counter, LintContext context) {
+    return context.known(counter.metric()).has("backoff")
+        ? 12 * SUGGESTED_WINDOW_MILLIS
+        : Math.max(SUGGESTED_WINDOW_MILLIS, 4 * context.scrapeMillis());
   }
 
-  /** Many gauges end in _total too, so the suffix needs a second indication. */
-  private static boolean isCounter(String metric, boolean hasUpperLimit, LintContext context) {
-    if (!COUNTER.matcher(metric).matches()
-        || MISNAMED.matcher(metric).matches()
-        || MetricFacts.lists(MetricFacts::misnamedGauges, metric)) {
-      return false;
-    }
-    return context.isUsedAsCounter(metric)
-        || (!context.isRecorded(metric) && (hasUpperLimit || EVENTS.matcher(metric).matches()));
+  private static boolean isNamedLikeCounter(VectorSelector selector, LintContext context) {
+    return context.isCounter(selector)
+        || (context.known(selector.metric()).type() == KnownMetric.Type.UNKNOWN
+            && (EVENT_NAME.matcher(selector.metric()).matches()
+                || selector.metric().endsWith("_success_total")));
   }
 
-  /** A counter minus its own earlier value is a manual rate. */
-  private static boolean isDifference(Expr expression) {
-    if (!(expression instanceof Binary binary)) {
-      return false;
-    }
-    VectorSelector left = ExprTrees.selected(binary.left());
-    VectorSelector right = ExprTrees.selected(binary.right());
-    return left != null
-        && right != null
-        && left.metric().equals(right.metric())
-        && !left.shift().equals(right.shift());
+  /** Whether an expression only adds up and scales current values, and so grows with them. */
+  private static boolean isCumulative(Expr expression, boolean isRatio) {
+    return ExprTrees.walk(expression)
+        .noneMatch(
+            each ->
+                each instanceof Call
+                    || ExprTrees.ignoresValues(each)
+                    || (each instanceof VectorSelector selector
+                        && selector.shift().offsetMillis() != 0)
+                    || (each instanceof Binary binary && !isScaling(binary, isRatio)));
+  }
+
+  private static boolean isScaling(Binary binary, boolean isRatio) {
+    return switch (binary.operator()) {
+      case ADD, MULTIPLY, DIVIDE -> true;
+      case SUBTRACT -> isRatio && !ExprTrees.isVector(binary.left());
+      default -> false;
+    };
   }
 }

@@ -1,6 +1,9 @@
 package dev.skew.observe.lint;
 
+import dev.skew.observe.promql.AggregateOperator;
+import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.Matching;
@@ -10,6 +13,7 @@ import dev.skew.observe.promql.Expr.Unary;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.ValueType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +25,14 @@ final class ExprTrees {
 
   /** Returns an expression and all its subexpressions. */
   static Stream<Expr> walk(Expr expression) {
-    return Stream.concat(
-        Stream.of(expression), expression.children().stream().flatMap(ExprTrees::walk));
+    List<Expr> all = new ArrayList<>();
+    collect(expression, all);
+    return all.stream();
+  }
+
+  private static void collect(Expr expression, List<Expr> into) {
+    into.add(expression);
+    expression.children().forEach(each -> collect(each, into));
   }
 
   /** Returns those of one type. */
@@ -50,6 +60,54 @@ final class ExprTrees {
         && !matching.isOn()
         && matching.labels().isEmpty()
         && matching.many() == Matching.Many.NONE;
+  }
+
+  static boolean matchesOn(Binary binary, String label) {
+    return binary.matching().labels().contains(label) == binary.matching().isOn();
+  }
+
+  /** Whether each series is paired with itself because the operands are written alike. */
+  static boolean hasEqualOperands(Binary binary) {
+    return matchesAllLabels(binary)
+        && stripParens(binary.left()).equals(stripParens(binary.right()));
+  }
+
+  /** Whether the result of an aggregation keeps a label of its operand. */
+  static boolean keeps(Aggregate aggregate, String label) {
+    return aggregate.operator() == AggregateOperator.TOPK
+        || aggregate.operator() == AggregateOperator.BOTTOMK
+        || aggregate.grouping().labels().contains(label) != aggregate.grouping().isWithout();
+  }
+
+  static boolean isDivision(Expr expression) {
+    return expression instanceof Binary binary && binary.operator() == BinaryOperator.DIVIDE;
+  }
+
+  static boolean isMean(Expr expression) {
+    return isCall(expression, List.of("avg_over_time", "rate", "irate"))
+        || (expression instanceof Aggregate aggregate
+            && aggregate.operator() == AggregateOperator.AVG);
+  }
+
+  /** Whether a function or aggregation looks only at which series exist. */
+  static boolean ignoresValues(Expr expression) {
+    return isCall(
+            expression,
+            List.of("absent", "absent_over_time", "count_over_time", "present_over_time"))
+        || (expression instanceof Aggregate aggregate
+            && (aggregate.operator() == AggregateOperator.COUNT
+                || aggregate.operator() == AggregateOperator.COUNT_VALUES
+                || aggregate.operator() == AggregateOperator.GROUP));
+  }
+
+  /** An expression without its multiplications by scalars. */
+  static Expr withoutFactor(Expr expression) {
+    Expr bare = stripParens(expression);
+    return bare instanceof Binary product
+            && product.operator() == BinaryOperator.MULTIPLY
+            && isVector(product.left()) != isVector(product.right())
+        ? withoutFactor(isVector(product.left()) ? product.left() : product.right())
+        : bare;
   }
 
   /** Returns the selector whose series map one-to-one to the expression's, or null. */

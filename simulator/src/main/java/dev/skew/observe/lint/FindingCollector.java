@@ -1,56 +1,86 @@
 package dev.skew.observe.lint;
 
 import dev.skew.kernel.text.Problem;
-import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlEngine;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Collects the findings of one rule or query, with their source positions. */
 final class FindingCollector {
 
+  private final Expr expression;
+  private final Expr reader;
   private final ProblemLocator locator;
   private final LintContext context;
-  private final List<Finding> findings;
+  private final List<Finding> findings = new ArrayList<>();
 
-  FindingCollector(ProblemLocator locator, LintContext context, List<Finding> findings) {
+  /**
+   * Creates a collector for the findings in an expression.
+   *
+   * @param reader that expression, or that of an alert that reads it; effects refer to it
+   */
+  FindingCollector(Expr expression, Expr reader, ProblemLocator locator, LintContext context) {
+    this.expression = expression;
+    this.reader = reader;
     this.locator = locator;
     this.context = context;
-    this.findings = findings;
   }
 
-  long scrapeMillis() {
-    return context.scrapeMillis();
+  List<Finding> all() {
+    return findings;
   }
 
   LintContext context() {
     return context;
   }
 
-  /** Adds a finding in the rule's expression. */
-  void add(String check, Expr where, String reason, String suggestion) {
-    add(check, "expr", where.span().start(), reason, suggestion);
+  /** Whether the reader never returns a series. */
+  boolean cannotFire() {
+    return context.ranges().of(reader).isEmpty();
   }
 
-  /** Adds a finding in another field of the rule. */
-  void add(String check, String field, int offset, String reason, String suggestion) {
-    Problem problem = locator.problem(field, offset, reason);
+  /** The text of the whole expression after a change to one part of it. */
+  String replacing(Expr part, Expr replacement) {
+    return PromqlEngine.format(ExprEdits.replace(expression, part, replacement));
+  }
+
+  /** Adds a finding about a part that returns no series. */
+  void add(Expr where, Flaw flaw) {
+    Expr bare = Comparison.unfiltered(reader);
+    boolean isAlwaysAbsent =
+        ExprTrees.isCall(bare, ConditionCheck.ABSENCE)
+            && context.ranges().of(bare.children().get(0)).isEmpty();
+    add(
+        flaw.check(),
+        cannotFire() ? Effect.CANNOT_FIRE : isAlwaysAbsent ? Effect.ALWAYS_FIRES : Effect.NONE,
+        where,
+        flaw.reason(),
+        flaw.replacement() == null ? flaw.suggestion() : replacing(where, flaw.replacement()));
+  }
+
+  /** Adds a finding in the rule's expression. */
+  void add(String check, Effect effect, Expr where, String reason, String suggestion) {
+    Problem problem = locator.problem("expr", where.span().start(), reason);
     if (problem != null) {
-      findings.add(finding(check, problem, suggestion));
+      add(check, effect, problem, suggestion);
     }
   }
 
-  void add(String check, YamlValue where, int offset, String reason, String suggestion) {
-    findings.add(finding(check, where.problem(offset, reason), suggestion));
+  void add(String check, Effect effect, Problem problem, String suggestion) {
+    findings.add(new Finding(check, problem, suggestion, false, effect));
   }
 
-  private static Finding finding(String check, Problem problem, String suggestion) {
-    Finding.Effect effect =
-        switch (check) {
-          case "always-fires" -> Finding.Effect.ALWAYS_FIRES;
-          case "no-buckets" -> Finding.Effect.CANNOT_FIRE;
-          case "own-partner" -> Finding.Effect.NOISY;
-          default -> Finding.Effect.NONE;
-        };
-    return new Finding(check, problem, suggestion, check.equals("rate-of-gauge"), effect);
+  /** Adds a guess or a remark about the rule's expression. */
+  void note(String check, Expr where, String reason, String suggestion) {
+    note(check, "expr", where.span().start(), reason, suggestion);
+  }
+
+  void note(String check, String field, int offset, String reason, String suggestion) {
+    Problem problem = locator.problem(field, offset, reason);
+    if (problem != null) {
+      findings.add(new Finding(check, problem, suggestion, true, Effect.NONE));
+    }
   }
 }

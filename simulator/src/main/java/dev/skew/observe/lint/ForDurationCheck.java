@@ -5,7 +5,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Durations;
 
 /**
- * Finds a {@code for} that is rounded up to the evaluation interval, or shorter than a scrape
+ * Notes a {@code for} that is rounded up to the evaluation interval, or shorter than a scrape
  * interval.
  */
 final class ForDurationCheck implements RuleLint.Check {
@@ -19,7 +19,7 @@ final class ForDurationCheck implements RuleLint.Check {
     long interval = group.intervalMillis();
     long effective = (forMillis + interval - 1) / interval * interval;
     if (effective != forMillis) {
-      findings.add(
+      findings.note(
           "rounded-for",
           "for",
           0,
@@ -27,14 +27,14 @@ final class ForDurationCheck implements RuleLint.Check {
               .formatted(Durations.format(effective), Durations.format(interval)),
           "for: " + Durations.format(effective));
     }
-    if (forMillis < findings.scrapeMillis()) {
-      findings.add(
+    if (effective < findings.context().scrapeMillis()) {
+      findings.note(
           "one-sample-for",
           "for",
           0,
           "can elapse on a single sample; the scrape interval is "
-              + Durations.format(findings.scrapeMillis()),
-          "for: " + Durations.format(2 * findings.scrapeMillis()));
+              + Durations.format(findings.context().scrapeMillis()),
+          "for: " + Durations.format(2 * findings.context().scrapeMillis()));
     }
   }
 }

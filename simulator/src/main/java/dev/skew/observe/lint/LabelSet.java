@@ -28,6 +28,11 @@ record LabelSet(boolean isOpen, Set<String> names) {
     return names.contains(name) != isOpen;
   }
 
+  /** Whether the series have no labels, so that there is at most one. */
+  boolean isEmpty() {
+    return !isOpen && names.isEmpty();
+  }
+
   private LabelSet with(Collection<String> added) {
     return listing(added, !isOpen);
   }

@@ -2,87 +2,238 @@ package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.binding.Binding;
 import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Information about the whole rule set and its targets, for checks of a single rule. */
+/**
+ * What the rule set, the profile and the exporters say, for checks of one rule. Not thread-safe.
+ */
 public final class LintContext {
 
+  /** The length of a chain of recording rules beyond which nothing is concluded. */
+  private static final int MAX_RULES_DEEP = 8;
+
+  /** Cloud exporters give their gauges the suffixes _count and _sum. */
+  private static final Pattern COUNTER_NAME =
+      Pattern.compile(".*_(total|seconds_(count|sum)|bucket)");
+
   private final long scrapeMillis;
-  private final List<Labels> targets;
-  private final SelectorCoverage coverage;
-  private final Map<String, List<Expr>> recorded = new LinkedHashMap<>();
-  private final Map<Rule, RuleGroup> groupOf = new HashMap<>(); // never iterated
-  private final Set<String> filtered = new HashSet<>(); // never iterated
-  private final Set<String> counters = new HashSet<>(); // never iterated
+  private final List<RuleGroup> groups;
+  private final List<Labels> series;
+  private final KnownMetrics knownMetrics;
+  private final RecordingRules recordingRules = new RecordingRules();
+  private final DuplicateAlerts duplicates = new DuplicateAlerts();
+  private final Map<Ratios.Health, RangeAnalysis> ranges = new EnumMap<>(Ratios.Health.class);
+
+  // None of the hashed collections is iterated.
+  private final Map<String, List<Labels>> seriesByMetric = new HashMap<>();
+  private final Set<String> targetLabels = new HashSet<>();
+  private final Set<String> labelsInUse = new HashSet<>();
+  private final Set<String> rated = new HashSet<>();
+  private final Map<String, Double> largestBound = new HashMap<>();
+  private final IdentityHashMap<Rule, RuleGroup> groupOf = new IdentityHashMap<>();
+  private final IdentityHashMap<Rule, Boolean> hasFindings = new IdentityHashMap<>();
+  private final IdentityHashMap<List<Rule>, Boolean> filtered = new IdentityHashMap<>();
+  private final IdentityHashMap<List<Rule>, Double> topBuckets = new IdentityHashMap<>();
+  private @Nullable SelectorCoverage coverage;
+  private int rulesDeep;
+
+  /** Creates the context of a rule set whose profile declares no metrics. */
+  public LintContext(long scrapeMillis, List<RuleGroup> groups, List<Labels> series) {
+    this(scrapeMillis, groups, series, List.of());
+  }
 
   /**
    * Creates the context of a rule set.
    *
    * @param series the series under the user's scrape configuration; empty if that is unknown
+   * @param declared the bindings whose types and buckets are facts and not assumptions
    */
-  public LintContext(long scrapeMillis, List<RuleGroup> groups, List<Labels> series) {
+  public LintContext(
+      long scrapeMillis, List<RuleGroup> groups, List<Labels> series, List<Binding> declared) {
     this.scrapeMillis = scrapeMillis;
-    this.targets = series.stream().filter(each -> each.metric().equals("up")).toList();
-    this.coverage = new SelectorCoverage(groups, series);
-    groups.forEach(group -> group.rules().forEach(rule -> groupOf.put(rule, group)));
-    groups.forEach(group -> group.rules().forEach(this::add));
-    int before;
-    do {
-      before = filtered.size();
-      recorded.forEach(
-          (metric, expressions) -> {
-            if (expressions.stream()
-                .allMatch(each -> ConditionCheck.filtersSeries(each, filtered::contains))) {
-              filtered.add(metric);
-            }
-          });
-    } while (filtered.size() > before);
+    this.groups = groups;
+    this.series = series;
+    this.knownMetrics = new KnownMetrics(declared);
+    series.forEach(
+        each -> seriesByMetric.computeIfAbsent(each.metric(), name -> new ArrayList<>()).add(each));
+    seriesOf("up").forEach(each -> targetLabels.addAll(each.names()));
+    groups.forEach(group -> group.rules().forEach(rule -> add(rule, group)));
   }
 
-  private void add(Rule rule) {
-    if (rule instanceof Rule.Recording) {
-      recorded.computeIfAbsent(rule.name(), name -> new ArrayList<>()).add(rule.expression());
+  private void add(Rule rule, RuleGroup group) {
+    groupOf.put(rule, group);
+    if (rule instanceof Rule.Recording recording) {
+      recordingRules.add(recording);
+    } else {
+      duplicates.add((Rule.Alerting) rule, group);
     }
-    ExprTrees.walk(rule.expression())
-        .filter(each -> ExprTrees.isCall(each, CounterCheck.RATES))
-        .flatMap(each -> Stream.ofNullable(ExprTrees.selected(each)))
-        .forEach(selector -> counters.add(selector.metric()));
+    ExprTrees.walk(rule.expression()).forEach(this::add);
   }
 
-  /** The group of a rule, or one that is evaluated at every scrape if it is not in the set. */
-  RuleGroup groupOf(Rule rule) {
-    return groupOf.getOrDefault(rule, new RuleGroup("", "", scrapeMillis, 0, 0, List.of(rule)));
-  }
-
-  /** The recording rules that an expression reads, directly or indirectly. */
-  List<Rule> recordingRules(Expr expression) {
-    return coverage.dependencies(expression).stream()
-        .filter(Rule.Recording.class::isInstance)
-        .toList();
+  private void add(Expr expression) {
+    if (expression instanceof VectorSelector selector) {
+      for (LabelMatcher each : selector.matchers()) {
+        labelsInUse.add(each.name());
+        if (selector.metric().equals("up")) {
+          targetLabels.add(each.name());
+        } else if (each.name().equals("le") && each.value().matches("\\d+(\\.\\d+)?")) {
+          largestBound.merge(selector.metric(), Double.parseDouble(each.value()), Math::max);
+        }
+      }
+    } else if (expression instanceof Expr.Aggregate aggregate) {
+      VectorSelector selector = ExprTrees.selected(aggregate.operand());
+      if (selector != null && !TargetLabelCheck.SCRAPE_METRICS.contains(selector.metric())) {
+        labelsInUse.addAll(aggregate.grouping().labels());
+      }
+    } else if (ExprTrees.isCall(expression, CounterCheck.RATES)
+        && expression.children().get(0) instanceof Expr.MatrixSelector matrix) {
+      rated.add(matrix.vector().metric());
+    }
   }
 
   long scrapeMillis() {
     return scrapeMillis;
   }
 
+  RecordingRules recordingRules() {
+    return recordingRules;
+  }
+
+  DuplicateAlerts duplicates() {
+    return duplicates;
+  }
+
+  RangeAnalysis ranges() {
+    return ranges(Ratios.Health.UNKNOWN);
+  }
+
+  RangeAnalysis ranges(Ratios.Health health) {
+    return ranges.computeIfAbsent(health, key -> new RangeAnalysis(this, key));
+  }
+
+  /** The group of a rule, or one that is evaluated at every scrape if it is not in the set. */
+  RuleGroup groupOf(Rule rule) {
+    RuleGroup group = groupOf.get(rule);
+    return group != null ? group : new RuleGroup("", "", scrapeMillis, 0, 0, List.of(rule));
+  }
+
+  /** Tests a rule once, however many alerts read it. */
+  boolean hasFindings(Rule rule, Predicate<Rule> test) {
+    return hasFindings.computeIfAbsent(rule, test::test);
+  }
+
+  /** The facts about a metric; none if rules also write it. */
+  KnownMetric known(String metric) {
+    return recordingRules.count(metric) > 0 ? KnownMetric.UNKNOWN : knownMetrics.of(metric);
+  }
+
+  /** The series of a metric under the user's profile. */
+  List<Labels> seriesOf(String metric) {
+    return seriesByMetric.getOrDefault(metric, List.of());
+  }
+
+  /** Whether the profile gives targets a label, or a rule selects {@code up} by it. */
   boolean isTargetLabel(String name) {
-    return targets.stream().anyMatch(each -> each.has(name));
+    return targetLabels.contains(name);
+  }
+
+  /** Whether a rule selects by a label, or groups an exporter's metric by it. */
+  boolean isInUse(String label) {
+    return labelsInUse.contains(label);
+  }
+
+  /**
+   * Whether a selector reads a counter. Many gauges are named like counters, so the name needs a
+   * second indication: a rule takes the rate, or the selector picks failed requests.
+   */
+  boolean isCounter(VectorSelector selector) {
+    String metric = selector.metric();
+    KnownMetric.Type type = known(metric).type();
+    return type == KnownMetric.Type.COUNTER
+        || (type == KnownMetric.Type.UNKNOWN
+            && COUNTER_NAME.matcher(metric).matches()
+            && (rated.contains(metric)
+                || (metric.endsWith("_total")
+                    && recordingRules.count(metric) == 0
+                    && Selectors.selectsFailures(selector.matchers()))));
+  }
+
+  /** The largest finite bucket bound of the histograms in an expression; infinite if unknown. */
+  double topBucket(Expr buckets) {
+    if (ExprTrees.walk(buckets, Expr.StringLiteral.class)
+        .anyMatch(each -> each.value().equals("le"))) {
+      return Range.INFINITY;
+    }
+    return ExprTrees.walk(buckets, VectorSelector.class)
+        .mapToDouble(this::topBucketOf)
+        .max()
+        .orElse(Range.INFINITY);
+  }
+
+  private double topBucketOf(VectorSelector selector) {
+    List<Rule> writers = recordingRules.writersOf(selector);
+    if (!writers.isEmpty()) {
+      return once(
+          topBuckets,
+          writers,
+          Range.INFINITY,
+          () ->
+              writers.stream()
+                  .mapToDouble(each -> topBucket(each.expression()))
+                  .max()
+                  .orElseThrow());
+    }
+    double top = known(selector.metric()).number("top", Range.INFINITY);
+    // A rule that selects a larger bucket shows that the team has configured its own.
+    return largestBound.getOrDefault(selector.metric(), 0.0) > top ? Range.INFINITY : top;
+  }
+
+  /** Whether the selected series are recorded only while a condition holds. */
+  boolean isFiltered(VectorSelector selector) {
+    List<Rule> writers = recordingRules.writersOf(selector);
+    return !writers.isEmpty()
+        && once(
+            filtered,
+            writers,
+            true,
+            () ->
+                writers.stream()
+                    .allMatch(each -> ConditionCheck.hasCondition(each.expression(), this)));
+  }
+
+  /** Computes a property of recording rules, with a safe value for cycles and long chains. */
+  private <T> T once(
+      IdentityHashMap<List<Rule>, T> results, List<Rule> writers, T safe, Supplier<T> property) {
+    if (rulesDeep < MAX_RULES_DEEP && results.putIfAbsent(writers, safe) == null) {
+      rulesDeep++;
+      results.put(writers, property.get());
+      rulesDeep--;
+    }
+    return results.getOrDefault(writers, safe);
   }
 
   /**
    * The labels other than {@code instance} and {@code region} that differ for all targets of a job.
    */
   List<String> identifyingLabels(String job) {
-    List<Labels> ofJob = targets.stream().filter(each -> each.get("job").equals(job)).toList();
+    List<Labels> ofJob =
+        seriesOf("up").stream().filter(each -> each.get("job").equals(job)).toList();
     if (ofJob.size() < 2) {
       return List.of();
     }
@@ -95,20 +246,12 @@ public final class LintContext {
 
   /** The label sets that an expression can return; empty if they are unknown. */
   Set<Labels> possibleLabels(Expr expression) {
+    if (series.isEmpty()) {
+      return Set.of();
+    }
+    if (coverage == null) {
+      coverage = new SelectorCoverage(groups, series);
+    }
     return coverage.labels(expression).orElse(Set.of());
-  }
-
-  boolean isRecorded(String metric) {
-    return recorded.containsKey(metric);
-  }
-
-  /** Whether a metric is recorded only while a condition holds. */
-  boolean isFiltered(String metric) {
-    return filtered.contains(metric);
-  }
-
-  /** Whether some rule takes the rate of a metric. */
-  boolean isUsedAsCounter(String metric) {
-    return counters.contains(metric);
   }
 }

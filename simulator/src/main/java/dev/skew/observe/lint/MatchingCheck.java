@@ -2,68 +2,202 @@ package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
+import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.Matching;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.ValueType;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds operands that vector matching cannot pair because they are aggregated differently. */
+/** Finds operands that vector matching cannot pair. */
 final class MatchingCheck implements RuleLint.Check {
 
   private static final List<String> ALWAYS_PRESENT = List.of("instance", "job");
+  private static final Pattern SCRAPED_NAME = Pattern.compile("[a-z]\\w*");
+  private static final String REGROUP =
+      "aggregate both operands by the same labels, or match on the labels that they share";
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    ExprTrees.walk(rule.expression(), Binary.class)
-        .filter(each -> !each.operator().isSet() || each.operator() == BinaryOperator.AND)
-        .filter(each -> ExprTrees.isVector(each.left()) && ExprTrees.isVector(each.right()))
-        .forEach(each -> inspect(each, findings));
-  }
-
-  private static void inspect(Binary binary, FindingCollector findings) {
-    List<String> left = oneSided(binary.left(), binary.right(), binary.matching(), findings);
-    List<String> right = oneSided(binary.right(), binary.left(), binary.matching(), findings);
-    List<String> names = Stream.concat(left.stream(), right.stream()).toList();
-    // Rules often group by an optional label, such as cluster, so one extra label is inconclusive.
-    if (!Collections.disjoint(names, ALWAYS_PRESENT) || (!left.isEmpty() && !right.isEmpty())) {
-      findings.add(
-          "no-partner",
-          binary,
-          "never returns a result: vector matching fails on labels that only one operand has: "
-              + String.join(", ", names),
-          "aggregate both operands by the same labels, or match with on (...)");
+    for (Binary binary : ExprTrees.walk(rule.expression(), Binary.class).toList()) {
+      flaw(binary, findings.context())
+          .ifPresentOrElse(
+              flaw -> findings.add(binary, flaw), () -> checkGrouping(binary, findings));
     }
   }
 
-  private static List<String> oneSided(
-      Expr one, Expr other, Matching matching, FindingCollector findings) {
-    LabelSet possible = LabelSet.of(other);
-    return expected(one, findings.context()).stream()
-        .filter(
-            name -> matching.labels().contains(name) == matching.isOn() && !possible.mayHave(name))
+  /** Rules often group by an optional label, such as cluster, so one extra label is no proof. */
+  private static void checkGrouping(Binary binary, FindingCollector findings) {
+    List<String> names =
+        pairsSeries(binary)
+            ? oneSided(binary, MatchingCheck::groupedBy).stream()
+                .filter(name -> !TargetLabelCheck.COMMON_TARGET_LABELS.contains(name))
+                .toList()
+            : List.of();
+    if (!names.isEmpty()) {
+      findings.note(
+          "no-partner",
+          binary,
+          "returns no result for series that have %s, which only one operand keeps"
+              .formatted(String.join(", ", names)),
+          REGROUP);
+    }
+  }
+
+  /** Why an operation pairs no series, if that can be proved. */
+  static Optional<Flaw> flaw(Binary binary, LintContext context) {
+    if (!pairsSeries(binary)) {
+      return Optional.empty();
+    }
+    List<String> names =
+        oneSided(
+            binary,
+            operand ->
+                matchers(operand, context).stream()
+                    .filter(each -> !each.matches(""))
+                    .map(LabelMatcher::name)
+                    .toList());
+    if (names.isEmpty()
+        && !unmatched(binary, groupedBy(binary.left()), binary.right()).isEmpty()
+        && !unmatched(binary, groupedBy(binary.right()), binary.left()).isEmpty()) {
+      names = oneSided(binary, MatchingCheck::groupedBy);
+    }
+    return names.isEmpty()
+        ? conflict(binary, context)
+        : Optional.of(
+            new Flaw(
+                "no-partner",
+                "never returns a result: vector matching fails on labels that only one operand has: "
+                    + String.join(", ", names),
+                REGROUP));
+  }
+
+  private static Optional<Flaw> conflict(Binary binary, LintContext context) {
+    List<LabelMatcher> right = matchers(binary.right(), context);
+    List<String> names =
+        matchers(binary.left(), context).stream()
+            .filter(one -> ExprTrees.matchesOn(binary, one.name()))
+            .filter(one -> right.stream().anyMatch(other -> Selectors.contradict(one, other)))
+            .map(LabelMatcher::name)
+            .distinct()
+            .toList();
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    String reason =
+        "never returns a result: vector matching fails because the operands differ in "
+            + String.join(", ", names);
+    Matching ignoring = new Matching(false, names, Matching.Many.NONE, List.of());
+    return Optional.of(
+        ExprTrees.matchesAllLabels(binary) && Collections.disjoint(names, ALWAYS_PRESENT)
+            ? new Flaw(
+                "no-partner",
+                reason,
+                new Binary(
+                    binary.operator(),
+                    binary.left(),
+                    binary.right(),
+                    binary.isBool(),
+                    ignoring,
+                    binary.span()))
+            : new Flaw("no-partner", reason, "select the same values, or match on other labels"));
+  }
+
+  private static boolean pairsSeries(Binary binary) {
+    return (!binary.operator().isSet() || binary.operator() == BinaryOperator.AND)
+        && ExprTrees.isVector(binary.left())
+        && ExprTrees.isVector(binary.right());
+  }
+
+  /** The labels of either operand that take part in matching, and that the other cannot have. */
+  private static List<String> oneSided(Binary binary, Function<Expr, List<String>> labels) {
+    return Stream.concat(
+            unmatched(binary, labels.apply(binary.left()), binary.right()).stream(),
+            unmatched(binary, labels.apply(binary.right()), binary.left()).stream())
+        .distinct()
         .toList();
   }
 
-  /** The labels that an operand is grouped by, or that every scraped series has. */
-  private static List<String> expected(Expr expression, LintContext context) {
-    Expr bare = ExprTrees.stripParens(expression);
-    if (bare instanceof Binary binary && !ExprTrees.isVector(binary.right())) {
-      return expected(binary.left(), context);
+  private static List<String> unmatched(Binary binary, List<String> labels, Expr other) {
+    if (labels.isEmpty()) {
+      return labels;
     }
-    List<String> names = List.of();
-    VectorSelector selector = ExprTrees.selected(bare);
-    if (bare instanceof Aggregate aggregate && !aggregate.grouping().isWithout()) {
-      names = aggregate.grouping().labels();
-    } else if (selector != null
-        && selector.metric().matches("[a-z]\\w*")
-        && !context.isRecorded(selector.metric())) {
-      names = ALWAYS_PRESENT;
+    LabelSet possible = LabelSet.of(other);
+    return labels.stream()
+        .filter(name -> ExprTrees.matchesOn(binary, name) && !possible.mayHave(name))
+        .toList();
+  }
+
+  private static List<String> groupedBy(Expr expression) {
+    return ExprTrees.withoutFactor(Comparison.unfiltered(expression)) instanceof Aggregate aggregate
+            && !aggregate.grouping().isWithout()
+        ? aggregate.grouping().labels().stream().filter(LabelSet.of(aggregate)::mayHave).toList()
+        : List.of();
+  }
+
+  /** Matchers that all series of an expression satisfy. */
+  private static List<LabelMatcher> matchers(Expr expression, LintContext context) {
+    if (expression instanceof VectorSelector selector) {
+      return matchers(selector, context);
     }
-    return names.stream().filter(LabelSet.of(bare)::mayHave).toList();
+    if (expression instanceof Binary binary) {
+      boolean hasLeft = ExprTrees.isVector(binary.left());
+      boolean keepsLabels =
+          binary.operator().isSet()
+              ? binary.operator() != BinaryOperator.OR
+              : !pairsSeries(binary) || ExprTrees.matchesAllLabels(binary);
+      return keepsLabels ? matchers(hasLeft ? binary.left() : binary.right(), context) : List.of();
+    }
+    if (expression instanceof Aggregate aggregate) {
+      return aggregate.operator() == AggregateOperator.COUNT_VALUES
+          ? List.of()
+          : matchers(aggregate.operand(), context).stream()
+              .filter(each -> ExprTrees.keeps(aggregate, each.name()))
+              .toList();
+    }
+    if (expression instanceof Call call) {
+      boolean keepsLabels =
+          !call.function().name().matches("absent.*|label_.*|histogram_.*|scalar|vector|info");
+      return keepsLabels
+          ? call.arguments().stream()
+              .filter(each -> PromqlEngine.typeOf(each) != ValueType.SCALAR)
+              .findFirst()
+              .map(each -> matchers(each, context))
+              .orElse(List.of())
+          : List.of();
+    }
+    return expression.children().isEmpty()
+        ? List.of()
+        : matchers(expression.children().get(0), context);
+  }
+
+  private static List<LabelMatcher> matchers(VectorSelector selector, LintContext context) {
+    List<String> present = new ArrayList<>();
+    if (SCRAPED_NAME.matcher(selector.metric()).matches()
+        && context.recordingRules().count(selector.metric()) == 0) {
+      present.addAll(ALWAYS_PRESENT);
+    }
+    context.known(selector.metric()).labels().entrySet().stream()
+        .filter(each -> !each.getValue().isOptional())
+        .forEach(each -> present.add(each.getKey()));
+    return Stream.concat(
+            present.stream()
+                .filter(LabelSet.of(selector)::mayHave)
+                .map(name -> LabelMatcher.of(LabelMatcher.Kind.NOT_EQUAL, name, "")),
+            selector.matchers().stream().filter(each -> !each.name().equals(Labels.NAME)))
+        .toList();
   }
 }

@@ -15,9 +15,29 @@ public interface MetricFacts extends Plugin {
     return List.of();
   }
 
-  /** The gauges whose names end in {@code _total}. */
-  default List<String> misnamedGauges() {
-    return List.of();
+  /**
+   * What the real exporters guarantee, which is more than what is simulated. Each entry is a line,
+   * continued on indented lines: names with shell braces, a type, labels and traits, and after
+   * {@code --} a remark for users. The type is {@code counter}, {@code gauge}, {@code flag} (0 or
+   * 1), {@code count} (used both as a gauge and as a counter) or {@code unknown}. Only the last has
+   * negative values.
+   *
+   * <ul>
+   *   <li>{@code label}, or {@code label?} if some series lack it
+   *   <li>{@code label=a|b|100..599;c}: all its values; those after the semicolon are unusual
+   *   <li>{@code label!=a|b}: values that it never has
+   *   <li>{@code +open}: it may have other labels
+   *   <li>{@code +min:N +max:N}, {@code +top:N}: its range, or its largest finite bucket
+   *   <li>{@code +within:METRIC}: it never exceeds that metric
+   *   <li>{@code +time}: it grows by at most 1 per second
+   *   <li>{@code +shares:LABEL}: so does its sum over a label
+   *   <li>{@code +past}: it is a time in the past
+   *   <li>{@code +sparse}: its series exist only while something is the case
+   *   <li>{@code +backoff:T +backoff-max:T +per:LABEL}: it counts restarts whose delay doubles
+   * </ul>
+   */
+  default String knownMetrics() {
+    return "";
   }
 
   /** The metrics that have series only while there is a problem. */

@@ -2,94 +2,162 @@ package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.promql.AggregateOperator;
+import dev.skew.observe.lint.Finding.Effect;
+import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Binary;
-import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.NumberLiteral;
-import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.telemetry.FloatText;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
 
-/** Finds thresholds outside the range of a bounded metric. */
+/** Finds conditions that are never true, always true, or true only while all requests succeed. */
 final class RangeCheck implements RuleLint.Check {
 
-  private record Range(double min, double max, String suggestion) {}
-
-  private static final Range FLAG = new Range(0, 1, "compare with 0 or 1, or sum over the targets");
-
-  private static final Map<String, Range> RANGES =
-      Map.of(
-          // Linux clamps the offset to MAXPHASE and the error to NTP_PHASE_LIMIT.
-          "node_timex_offset_seconds",
-          new Range(-0.5, 0.5, "abs(node_time_seconds - timestamp(node_time_seconds)) > THRESHOLD"),
-          "node_timex_maxerror_seconds",
-          new Range(0, 16, "node_timex_maxerror_seconds >= 16"),
-          "node_timex_sync_status",
-          FLAG,
-          "up",
-          FLAG);
-
-  /** Operations whose result stays within each of these ranges. */
-  private static final List<String> FUNCTIONS =
-      List.of("abs", "avg_over_time", "last_over_time", "max_over_time", "min_over_time");
-
-  private static final Set<AggregateOperator> AGGREGATIONS =
-      Set.of(AggregateOperator.AVG, AggregateOperator.MAX, AggregateOperator.MIN);
+  static final String TOP_BUCKET = "the top bucket is ";
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    ExprTrees.walk(rule.expression(), Binary.class)
-        .forEach(
-            binary -> {
-              inspect(binary, binary.left(), binary.right(), 1, findings);
-              inspect(binary, binary.right(), binary.left(), -1, findings);
-            });
+    RangeAnalysis ranges = findings.context().ranges();
+    for (Binary binary : ExprTrees.walk(rule.expression(), Binary.class).toList()) {
+      if (binary.operator().isSet() && ranges.isContradiction(binary)) {
+        findings.add(
+            binary,
+            new Flaw(
+                "contradiction",
+                never(rule, findings)
+                    + (binary.operator() == BinaryOperator.AND
+                        ? "no value satisfies both conditions"
+                        : "unless removes every series"),
+                "correct one of the conditions"));
+      } else if (binary.operator().isComparison()
+          && binary.children().stream().noneMatch(each -> ranges.of(each).isFlawed())) {
+        checkThreshold(rule, binary, findings);
+      }
+    }
+    if (rule instanceof Rule.Alerting) {
+      checkDirection(rule.expression(), findings);
+    }
   }
 
-  /** Checks one operand. A sign of -1 mirrors a comparison that has its threshold on the left. */
-  private static void inspect(
-      Binary binary, Expr operand, Expr threshold, int sign, FindingCollector findings) {
-    String metric = metricOf(operand);
-    boolean isFlag = MetricFacts.lists(MetricFacts::flagMetrics, metric);
-    Range range = isFlag ? FLAG : RANGES.get(metric);
-    if (range == null || !(ExprTrees.stripParens(threshold) instanceof NumberLiteral number)) {
+  private static void checkThreshold(Rule rule, Binary binary, FindingCollector findings) {
+    RangeAnalysis ranges = findings.context().ranges();
+    Comparison comparison = Comparison.of(binary);
+    Range operand = ranges.of(comparison.operand());
+    if (!ranges.of(binary).isFlawed()) {
+      if (rule instanceof Rule.Alerting && comparison.isAlwaysTrue(ranges)) {
+        checkAlwaysTrue(rule, binary, findings);
+      }
+    } else if (ExprTrees.hasEqualOperands(binary)) {
+      String reason = never(rule, findings) + "both operands are the same";
+      findings.add(binary, new Flaw("contradiction", reason, "correct one of the operands"));
+    } else if (MatchingCheck.flaw(binary, findings.context()).isEmpty()
+        // Recording rules compare constants, such as an objective, to switch themselves off.
+        && (rule instanceof Rule.Alerting || !operand.isExact())) {
+      String reason = never(rule, findings) + operand.explanation();
+      if (comparison.threshold().readsSeries()) {
+        reason += "; the threshold is " + ranges.of(comparison.threshold()).limits();
+      }
+      findings.add(binary, new Flaw("unreachable-threshold", reason, suggestion(binary, findings)));
+    }
+  }
+
+  private static String never(Rule rule, FindingCollector findings) {
+    return rule instanceof Rule.Alerting && findings.cannotFire()
+        ? "cannot fire: "
+        : "is never true: ";
+  }
+
+  /** A comparison at the very limit, such as {@code >= 0}, may be there to drop NaN. */
+  private static void checkAlwaysTrue(Rule rule, Binary binary, FindingCollector findings) {
+    LintContext context = findings.context();
+    Comparison comparison = Comparison.of(binary);
+    Range operand = context.ranges().of(comparison.operand());
+    double threshold = context.ranges().of(comparison.threshold()).min();
+    boolean isOnlyCondition =
+        rule.expression().readsSeries()
+            && ConditionCheck.hasCondition(rule.expression(), context)
+            && !ConditionCheck.hasEffectiveCondition(rule.expression(), context);
+    boolean isFarAbove =
+        comparison.isBelow()
+            && Double.isFinite(threshold)
+            && threshold > operand.max()
+            && !operand.isExact();
+    if (!binary.isBool() && (isOnlyCondition || isFarAbove) && !testsPresence(comparison)) {
+      findings.add(
+          "always-true",
+          isOnlyCondition ? Effect.ALWAYS_FIRES : Effect.NONE,
+          binary,
+          "is always true: " + operand.explanation(),
+          suggestion(binary, findings));
+    }
+  }
+
+  private static boolean testsPresence(Comparison comparison) {
+    return ExprTrees.walk(comparison.operand()).anyMatch(ExprTrees::ignoresValues)
+        && ExprTrees.walk(comparison.operand()).noneMatch(ExprTrees::isDivision);
+  }
+
+  private static String suggestion(Binary binary, FindingCollector findings) {
+    Comparison comparison = Comparison.of(binary);
+    Range operand = findings.context().ranges().of(comparison.operand());
+    Expr bare = ExprTrees.stripParens(comparison.operand());
+    if (operand.reason().startsWith(TOP_BUCKET)) {
+      return "use a threshold below the top bucket or add buckets; if yours differ from the"
+          + " default, declare them in the profile";
+    }
+    if (comparison.threshold() instanceof NumberLiteral number
+        && number.value() > 1
+        && number.value() < 100
+        && operand.min() <= 0
+        && operand.max() == 1
+        && (comparison.isAbove() || comparison.isBelow())
+        && (bare instanceof Binary
+            || operand.reason().equals(Ratios.SHARE)
+            || ExprTrees.walk(bare).anyMatch(ExprTrees::isMean))) {
+      return findings.replacing(
+          number, new NumberLiteral(Range.rounded(number.value() / 100), number.span()));
+    }
+    if (ExprTrees.ignoresValues(bare) && !ExprTrees.isCall(bare, ConditionCheck.ABSENCE)) {
+      return "use absent to detect missing series, or sum to count those that are 1";
+    }
+    return operand.reason().startsWith("the mean")
+        ? "take the sum over that label before the mean"
+        : "correct the threshold or the expression";
+  }
+
+  /** The right operand of {@code and} is a guard, which may well ask for a healthy service. */
+  private static void checkDirection(Expr condition, FindingCollector findings) {
+    if (!(ExprTrees.stripParens(condition) instanceof Binary binary)) {
       return;
     }
-    double value = sign * number.value();
-    double min = Math.min(sign * range.min(), sign * range.max());
-    double max = Math.max(sign * range.min(), sign * range.max());
-    boolean isUnreachable =
-        switch (binary.operator()) {
-          case GREATER -> value >= max;
-          case GREATER_OR_EQUAL -> value > max;
-          case LESS -> value <= min;
-          case LESS_OR_EQUAL -> value < min;
-          case EQUAL -> value < min || value > max;
-          default -> false;
-        };
-    if (isUnreachable) {
+    if (binary.operator().isSet()) {
+      checkDirection(binary.left(), findings);
+      if (binary.operator() == BinaryOperator.OR) {
+        checkDirection(binary.right(), findings);
+      }
+      return;
+    }
+    LintContext context = findings.context();
+    Comparison comparison = Comparison.filtering(binary).orElse(null);
+    RangeAnalysis healthy = context.ranges(Ratios.Health.ALL_SUCCEED);
+    if (comparison != null
+        && (comparison.isAbove() || comparison.isBelow())
+        && !context.ranges().of(binary).isFlawed()
+        && !healthy.of(binary).isEmpty()
+        && comparison.isAlwaysTrue(healthy)
+        && context.ranges(Ratios.Health.ALL_FAIL).of(binary).isEmpty()) {
       findings.add(
-          "unreachable-threshold",
+          "wrong-direction",
+          Effect.MISSES,
           binary,
-          "is never true: %s is always between %s and %s"
-              .formatted(metric, FloatText.plain(range.min()), FloatText.plain(range.max())),
-          range.suggestion());
+          "is true while all requests succeed, and false when all of them fail",
+          findings.replacing(
+              binary,
+              new Binary(
+                  Comparison.mirrored(binary.operator()),
+                  binary.left(),
+                  binary.right(),
+                  false,
+                  binary.matching(),
+                  binary.span())));
     }
-  }
-
-  private static String metricOf(Expr expression) {
-    Expr bare = ExprTrees.stripParens(expression);
-    if (bare instanceof VectorSelector selector) {
-      return selector.metric();
-    }
-    boolean keepsRange =
-        bare instanceof MatrixSelector
-            || ExprTrees.isCall(bare, FUNCTIONS)
-            || (bare instanceof Aggregate aggregate && AGGREGATIONS.contains(aggregate.operator()));
-    return keepsRange ? metricOf(bare.children().get(0)) : "";
   }
 }

@@ -18,14 +18,17 @@ public final class RuleLint {
           new ConditionCheck(),
           new OperandCheck(),
           new MatchingCheck(),
+          new SelectorCheck(),
           new RangeCheck(),
+          new BackOffCheck(),
           new CounterCheck(),
           new WindowCheck(),
           new QuantileCheck(),
           new TargetLabelCheck(),
           new SplitAggregationCheck(),
           new TemplateCheck(),
-          new ForDurationCheck());
+          new ForDurationCheck(),
+          DuplicateAlerts::inspect);
 
   /** The checks that also apply to ad hoc queries. */
   private static final List<Check> QUERY_CHECKS =
@@ -56,11 +59,20 @@ public final class RuleLint {
 
   /** The findings and notes of an alert, followed by those of the recording rules that it reads. */
   public static List<Finding> affecting(Rule.Alerting alert, LintContext context) {
-    List<Finding> found =
-        findings(CHECKS, alert, context.groupOf(alert), ProblemLocator.of(alert), context);
-    for (Rule rule : context.recordingRules(alert.expression())) {
-      findings(CHECKS, rule, context.groupOf(rule), ProblemLocator.of(rule), context)
-          .forEach(each -> found.add(each.with(Finding.Effect.NONE)));
+    List<Finding> found = findings(CHECKS, alert, context.groupOf(alert), alert, context);
+    for (Rule rule : context.recordingRules().readBy(alert.expression())) {
+      RuleGroup group = context.groupOf(rule);
+      if (context.hasFindings(
+          rule, each -> !findings(CHECKS, each, group, each, context).isEmpty())) {
+        // Of several rules for one metric, the alert may read only the series of the others.
+        boolean isSole = context.recordingRules().count(rule.name()) == 1;
+        for (Finding each : findings(CHECKS, rule, group, alert, context)) {
+          found.add(
+              isSole || each.effect() == Finding.Effect.CANNOT_FIRE
+                  ? each
+                  : each.with(Finding.Effect.NONE));
+        }
+      }
     }
     return found;
   }
@@ -75,7 +87,7 @@ public final class RuleLint {
     List<Finding> found = new ArrayList<>();
     for (RuleGroup group : groups) {
       for (Rule rule : group.rules()) {
-        found.addAll(findings(checks, rule, group, ProblemLocator.of(rule), context));
+        found.addAll(findings(checks, rule, group, rule, context));
       }
     }
     return found;
@@ -84,11 +96,7 @@ public final class RuleLint {
   /** Returns the findings of one rule. */
   public static List<Finding> findings(Rule rule, RuleGroup group, long scrapeMillis) {
     return findings(
-        CHECKS,
-        rule,
-        group,
-        ProblemLocator.of(rule),
-        new LintContext(scrapeMillis, List.of(group), List.of()));
+        CHECKS, rule, group, rule, new LintContext(scrapeMillis, List.of(group), List.of()));
   }
 
   /**
@@ -99,19 +107,23 @@ public final class RuleLint {
   public static List<Finding> findings(Expr expression, String text, long scrapeMillis) {
     Rule query = new Rule.Recording("", expression, Labels.EMPTY, Map.of());
     RuleGroup group = new RuleGroup("", "", scrapeMillis, 0, 0, List.of(query));
-    return findings(
-        QUERY_CHECKS,
-        query,
-        group,
-        ProblemLocator.of(text),
-        new LintContext(scrapeMillis, List.of(), List.of()));
+    FindingCollector findings =
+        new FindingCollector(
+            expression,
+            expression,
+            ProblemLocator.of(text),
+            new LintContext(scrapeMillis, List.of(group), List.of()));
+    QUERY_CHECKS.forEach(check -> check.inspect(query, group, findings));
+    return findings.all();
   }
 
+  /** The findings of a rule, with their effects on a reader: itself, or an alert that reads it. */
   private static List<Finding> findings(
-      List<Check> checks, Rule rule, RuleGroup group, ProblemLocator locator, LintContext context) {
-    List<Finding> found = new ArrayList<>();
-    FindingCollector findings = new FindingCollector(locator, context, found);
+      List<Check> checks, Rule rule, RuleGroup group, Rule reader, LintContext context) {
+    FindingCollector findings =
+        new FindingCollector(
+            rule.expression(), reader.expression(), ProblemLocator.of(rule), context);
     checks.forEach(check -> check.inspect(rule, group, findings));
-    return found;
+    return findings.all();
   }
 }

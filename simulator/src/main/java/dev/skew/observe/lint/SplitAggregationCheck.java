@@ -26,11 +26,12 @@ final class SplitAggregationCheck implements RuleLint.Check {
         String kept = String.join(", ", names);
         findings.add(
             "split-aggregation",
+            Finding.Effect.NONE,
             aggregate,
             "%s does not aggregate across targets, because the profile gives each target its own %s"
                 .formatted(rule.name(), kept),
-            "without (%s, %s), or remove %s from the profile if your targets lack it"
-                .formatted(String.join(", ", aggregate.grouping().labels()), kept, kept));
+            "also aggregate without %s, or remove it from the profile if your targets lack it"
+                .formatted(kept));
         return;
       }
     }

@@ -4,19 +4,16 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Finds grouping of scrape metrics such as {@code up} by labels that their target does not have.
- */
+/** Notes grouping of scrape metrics such as {@code up} by a label that nothing else mentions. */
 final class TargetLabelCheck implements RuleLint.Check {
 
-  private static final Set<String> SCRAPE_METRICS =
+  static final Set<String> SCRAPE_METRICS =
       Set.of("up", "scrape_duration_seconds", "scrape_samples_scraped");
 
-  private static final Set<String> COMMON_TARGET_LABELS =
+  static final Set<String> COMMON_TARGET_LABELS =
       Set.of(
           "job",
           "instance",
@@ -24,7 +21,9 @@ final class TargetLabelCheck implements RuleLint.Check {
           "region",
           "zone",
           "datacenter",
+          "env",
           "environment",
+          "container",
           "namespace",
           "pod",
           "service",
@@ -46,16 +45,17 @@ final class TargetLabelCheck implements RuleLint.Check {
         aggregate.grouping().labels().stream()
             .filter(
                 name ->
-                    !COMMON_TARGET_LABELS.contains(name) && !findings.context().isTargetLabel(name))
+                    !COMMON_TARGET_LABELS.contains(name)
+                        && !findings.context().isTargetLabel(name)
+                        && !findings.context().isInUse(name))
             .toList();
     if (!unknown.isEmpty()) {
-      findings.add(
+      findings.note(
           "no-such-label",
           aggregate,
           "%s has no label %s unless the scrape config adds it, so all series form one group"
               .formatted(selector.metric(), String.join(", ", unknown)),
-          "%s by (job) (%s), or a metric that the process itself exports"
-              .formatted(aggregate.operator().symbol(), PromqlEngine.format(aggregate.operand())));
+          "group by a target label, or use a metric that the process itself exports");
     }
   }
 }

@@ -2,13 +2,13 @@ package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 
 /** Finds ranges that hold too few samples, and offsets that miss new series. */
@@ -23,57 +23,66 @@ final class WindowCheck implements RuleLint.Check {
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    ExprTrees.walk(rule.expression())
-        .forEach(
-            each -> {
-              if (ExprTrees.isCall(each, TWO_SAMPLE_FUNCTIONS)) {
-                checkWindow((Call) each, findings);
-              } else if (each instanceof Binary binary) {
-                checkOffset(binary, findings);
-              }
-            });
+    for (Expr each : ExprTrees.walk(rule.expression()).toList()) {
+      if (ExprTrees.isCall(each, TWO_SAMPLE_FUNCTIONS)) {
+        checkWindow((Call) each, findings);
+      } else if (each instanceof Binary binary && rule instanceof Rule.Alerting) {
+        checkOffset(binary, findings);
+      }
+    }
   }
 
   /** Since Prometheus 3.0, a range is left-open and holds one sample fewer. */
   private static void checkWindow(Call call, FindingCollector findings) {
-    if (call.arguments().get(0) instanceof MatrixSelector matrix
-        && matrix.rangeMillis() <= 2 * findings.scrapeMillis()) {
-      MatrixSelector wider =
-          new MatrixSelector(
-              matrix.vector(), RECOMMENDED_SCRAPES * findings.scrapeMillis(), matrix.span());
-      findings.add(
-          "short-window",
-          matrix,
-          ("a %s range holds at most two samples at a scrape interval of %s; one late"
-                  + " scrape leaves no result")
-              .formatted(
-                  Durations.format(matrix.rangeMillis()),
-                  Durations.format(findings.scrapeMillis())),
-          "%s(%s)".formatted(call.function().name(), PromqlEngine.format(wider)));
+    long scrapeMillis = findings.context().scrapeMillis();
+    if (!(call.arguments().get(0) instanceof MatrixSelector matrix)
+        || matrix.rangeMillis() > 2 * scrapeMillis) {
+      return;
+    }
+    boolean isEmpty = matrix.rangeMillis() <= scrapeMillis;
+    String reason =
+        (isEmpty
+                ? "a %s range holds one sample at a scrape interval of %s, but %s needs two"
+                : "a %s range holds at most two samples at a scrape interval of %s; after one late"
+                    + " scrape, %s has no result")
+            .formatted(
+                Durations.format(matrix.rangeMillis()),
+                Durations.format(scrapeMillis),
+                call.function().name());
+    String suggestion =
+        findings.replacing(
+            matrix,
+            new MatrixSelector(matrix.vector(), RECOMMENDED_SCRAPES * scrapeMillis, matrix.span()));
+    if (isEmpty) {
+      findings.add("short-window", Finding.Effect.NONE, matrix, reason, suggestion);
+    } else {
+      findings.note("short-window", matrix, reason, suggestion);
     }
   }
 
+  /** Most exporters create the series of a status when it first occurs. */
   private static void checkOffset(Binary binary, FindingCollector findings) {
-    long rightOffset = offset(binary.right());
-    boolean joinsVectors =
-        !binary.operator().isSet()
-            && ExprTrees.isVector(binary.left())
-            && ExprTrees.isVector(binary.right());
-    if (joinsVectors && offset(binary.left()) == 0 && rightOffset > 0) {
-      findings.add(
+    List<VectorSelector> selectors =
+        binary.operator() == BinaryOperator.SUBTRACT
+            ? ExprTrees.walk(binary, VectorSelector.class).toList()
+            : List.of();
+    if (selectors.size() == 2
+        && ExprTrees.matchesAllLabels(binary)
+        && ExprTrees.walk(binary).noneMatch(each -> each instanceof Call)
+        && selectors.get(0).metric().equals(selectors.get(1).metric())
+        && selectors.get(0).shift().offsetMillis() == 0
+        && selectors.get(1).shift().offsetMillis() > 0
+        && Selectors.selectsFailures(selectors.get(0).matchers())) {
+      Expr zero =
+          ExprEdits.binary(
+              binary.left(), BinaryOperator.MULTIPLY, new Expr.NumberLiteral(0, binary.span()));
+      findings.note(
           "blind-start",
           binary,
-          ("returns no result for the first %s of each series, so problems in new"
-                  + " series are missed")
-              .formatted(Durations.format(rightOffset)),
-          "... or %s > THRESHOLD".formatted(PromqlEngine.format(binary.left())));
+          "returns no result for the first %s of a series, so it misses the errors that create one"
+              .formatted(Durations.format(selectors.get(1).shift().offsetMillis())),
+          findings.replacing(
+              binary.right(), ExprEdits.binary(binary.right(), BinaryOperator.OR, zero)));
     }
-  }
-
-  private static long offset(Expr expression) {
-    return ExprTrees.walk(expression, VectorSelector.class)
-        .mapToLong(each -> each.shift().offsetMillis())
-        .max()
-        .orElse(0);
   }
 }

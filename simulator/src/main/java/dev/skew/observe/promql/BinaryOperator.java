@@ -56,7 +56,7 @@ public enum BinaryOperator {
     return symbol;
   }
 
-  int precedence() {
+  public int precedence() {
     return precedence;
   }
 

@@ -13,6 +13,7 @@ import dev.skew.observe.telemetry.SeriesSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /** Parses and evaluates PromQL. */
 public final class PromqlEngine {
@@ -47,6 +48,11 @@ public final class PromqlEngine {
   /** Formats an expression in a canonical form that parses back to an equal expression. */
   public static String format(Expr expression) {
     return Printer.print(expression);
+  }
+
+  /** The signature of a function of Prometheus 3. */
+  public static Signature function(String name) {
+    return Objects.requireNonNull(Signatures.of(name, Mode.V3), name);
   }
 
   public static ValueType typeOf(Expr expression) {

@@ -35,6 +35,12 @@ public final class ScriptStore implements SeriesSource {
     add(labels(labels, mode), ScriptValues.read(values), intervalMillis);
   }
 
+  /** Adds a series, but not its samples after a time. */
+  public void load(String labels, String values, long intervalMillis, Mode mode, long untilMillis) {
+    long needed = untilMillis / Math.max(1, intervalMillis) + 1;
+    add(labels(labels, mode), ScriptValues.read(values, needed), intervalMillis);
+  }
+
   /**
    * Parses the labels of a series that is written as a selector.
    *

@@ -15,12 +15,15 @@ final class ScriptValues {
   private static final Pattern ITEMS = Pattern.compile("\\s+");
   private static final String NUMBER = "(?:[0-9]*\\.?[0-9]+(?:e[+-]?[0-9]+)?|[0-9]+\\.|inf|nan)";
   private static final Pattern ITEM =
-      Pattern.compile("(_|stale|[+-]?" + NUMBER + ")([+-]" + NUMBER + ")?(?:x([0-9]{1,7}))?");
+      Pattern.compile("(_|stale|[+-]?" + NUMBER + ")([+-]" + NUMBER + ")?(?:x([0-9]{1,9}))?");
 
+  private final long needed;
   private double[] values = new double[16];
   private int size;
 
-  private ScriptValues() {}
+  private ScriptValues(long needed) {
+    this.needed = needed;
+  }
 
   /**
    * Returns the values, with {@link Column#ABSENT} for omitted ones.
@@ -28,7 +31,12 @@ final class ScriptValues {
    * @throws IllegalArgumentException for an invalid value
    */
   static double[] read(String text) {
-    ScriptValues values = new ScriptValues();
+    return read(text, Long.MAX_VALUE);
+  }
+
+  /** Returns only the first values, so that {@code 0x10000000} can stand for "always 0". */
+  static double[] read(String text, long needed) {
+    ScriptValues values = new ScriptValues(needed);
     ITEMS
         .splitAsStream(text.strip())
         .filter(item -> !item.isEmpty())
@@ -55,7 +63,7 @@ final class ScriptValues {
 
   private void addSequence(double first, double change, int times) {
     double value = first;
-    for (int i = 0; i <= times; i++) {
+    for (int i = 0; i <= times && size < needed; i++) {
       add(value, 1);
       value += change;
     }
@@ -66,7 +74,8 @@ final class ScriptValues {
     return value.orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a number"));
   }
 
-  private void add(double value, int times) {
+  private void add(double value, int written) {
+    int times = (int) Math.min(written, needed - size);
     if (size + times > MAX_VALUES) {
       throw new IllegalArgumentException("series has more than " + MAX_VALUES + " values");
     }

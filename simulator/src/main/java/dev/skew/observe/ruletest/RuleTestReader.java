@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads rule test files ({@code cmd/promtool/unittest.go}). */
@@ -78,30 +79,37 @@ final class RuleTestReader {
             "external_url");
     ScriptStore input = new ScriptStore();
     long interval = duration(fields, "interval", evaluationMillis);
-    items(fields, "input_series").forEach(each -> series(each, interval, input));
     List<AlertCheck> alerts = new ArrayList<>();
     items(fields, "alert_rule_test").forEach(each -> alerts.add(alert(each)));
     List<ExpressionCheck> expressions = new ArrayList<>();
     items(fields, "promql_expr_test").forEach(each -> expression(each).ifPresent(expressions::add));
+    // As in promtool, no query sees the samples after the last check.
+    long untilMillis =
+        LongStream.concat(
+                    alerts.stream().mapToLong(AlertCheck::atMillis),
+                    expressions.stream().mapToLong(ExpressionCheck::atMillis))
+                .max()
+                .orElse(0)
+            + evaluationMillis;
+    items(fields, "input_series").forEach(each -> series(each, interval, untilMillis, input));
     Server server =
         new Server(Labels.of(map(fields, "external_labels")), text(fields, "external_url"));
     return new RuleTest(test, text(fields, "name"), input, server, alerts, expressions);
   }
 
-  private void series(YamlValue series, long intervalMillis, ScriptStore into) {
+  private void series(YamlValue series, long intervalMillis, long untilMillis, ScriptStore into) {
     Map<String, YamlValue> fields = series.fields("series", "values");
     YamlValue labels = fields.get("series");
-    YamlValue values = fields.get("values");
-    if (labels == null || values == null) {
-      series.reject("series and values are required, such as 'up{job=\"a\"}' and '1x10'");
+    if (labels == null) {
+      series.reject("series is required, such as 'up{job=\"a\"}'");
       return;
     }
     try {
-      into.load(labels.text(), values.text(), intervalMillis, mode);
+      into.load(labels.text(), text(fields, "values"), intervalMillis, mode, untilMillis);
     } catch (PromqlParseException e) {
       labels.reject(Math.max(0, e.column() - 1), "invalid series: " + e.reason());
     } catch (IllegalArgumentException e) {
-      values.reject(String.valueOf(e.getMessage()));
+      fields.getOrDefault("values", series).reject(String.valueOf(e.getMessage()));
     }
   }
 

@@ -12,6 +12,7 @@ import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -92,12 +93,25 @@ public final class ReferenceSeries {
 
   /**
    * The same with another scrape interval. The default profile implies nothing about a user's
-   * labels.
+   * labels, and an assumed binding nothing about a metric.
    */
   public static LintContext lintContext(
       List<RuleGroup> groups, MonitoringProfile profile, long scrapeMillis) {
+    List<Binding> declared = new ArrayList<>();
+    Set<String> assumed = new TreeSet<>();
+    for (MetricSettings.Entry entry : profile.metrics().entries()) {
+      if (entry.isAssumed()) {
+        entry.bindings().forEach(each -> assumed.addAll(each.sampleNames()));
+      } else {
+        declared.addAll(entry.bindings());
+      }
+    }
+    List<Labels> series = profile.equals(MonitoringProfile.DEFAULT) ? List.of() : of(profile);
     return new LintContext(
-        scrapeMillis, groups, profile.equals(MonitoringProfile.DEFAULT) ? List.of() : of(profile));
+        scrapeMillis,
+        groups,
+        series.stream().filter(each -> !assumed.contains(each.metric())).toList(),
+        declared);
   }
 
   /**

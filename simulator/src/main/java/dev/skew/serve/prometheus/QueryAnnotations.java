@@ -32,13 +32,9 @@ record QueryAnnotations(MissingSeries missing, long scrapeMillis) {
           .or(() -> explainEmpty(expression, evaluator))
           .ifPresent(reason -> infos.add(reason.message() + position(reason.expression(), text)));
     }
-    boolean isExplained = !infos.isEmpty();
     for (Finding each : RuleLint.findings(expression, text, scrapeMillis)) {
-      // The explanation from actual series is more precise than this lint finding.
-      if (!isExplained || !each.check().equals("no-partner")) {
-        infos.add(
-            "%s (%d:%d)".formatted(describe(each), each.problem().line(), each.problem().column()));
-      }
+      infos.add(
+          "%s (%d:%d)".formatted(describe(each), each.problem().line(), each.problem().column()));
     }
     return infos;
   }

@@ -207,18 +207,8 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
   }
 
   @Override
-  public List<String> flagMetrics() {
-    return List.of("etcd_server_has_leader", "etcd_server_is_leader");
-  }
-
-  @Override
-  public List<String> misnamedGauges() {
-    return List.of(
-        "etcd_server_proposals_committed_total",
-        "etcd_server_proposals_applied_total",
-        "etcd_debugging_mvcc_keys_total",
-        "etcd_debugging_mvcc_watcher_total",
-        "etcd_debugging_mvcc_slow_watcher_total");
+  public String knownMetrics() {
+    return BundledText.read(EtcdSystem.class, "known-metrics.txt");
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.skew.system.host;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.lint.MetricFacts;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogSource;
 import dev.skew.observe.table.SiteTables;
@@ -44,6 +46,7 @@ public final class HostSystem
         CatalogSource,
         MachineExporter,
         LogSource,
+        MetricFacts,
         TableSource,
         ToolProvider,
         TuningSupport {
@@ -51,6 +54,11 @@ public final class HostSystem
   @Override
   public String name() {
     return "node";
+  }
+
+  @Override
+  public String knownMetrics() {
+    return BundledText.read(HostSystem.class, "known-metrics.txt");
   }
 
   @Override

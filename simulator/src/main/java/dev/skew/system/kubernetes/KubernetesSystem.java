@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.TargetSource;
@@ -39,6 +40,11 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   @Override
   public String name() {
     return KubernetesSettings.ROLE;
+  }
+
+  @Override
+  public String knownMetrics() {
+    return BundledText.read(KubernetesSystem.class, "known-metrics.txt");
   }
 
   @Override

@@ -218,8 +218,8 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   }
 
   @Override
-  public List<String> flagMetrics() {
-    return List.of("mysql_up");
+  public String knownMetrics() {
+    return BundledText.read(MysqlSystem.class, "known-metrics.txt");
   }
 
   @Override

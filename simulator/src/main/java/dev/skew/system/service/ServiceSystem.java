@@ -50,6 +50,11 @@ public final class ServiceSystem
   }
 
   @Override
+  public String knownMetrics() {
+    return BundledText.read(ServiceSystem.class, "known-metrics.txt");
+  }
+
+  @Override
   public int order() {
     return 40;
   }

@@ -48,6 +48,20 @@ class RuleTestFileTest {
   }
 
   @Test
+  void seriesMayBeEmptyOrMuchLongerThanTheTest() throws BadFileException {
+    RuleTestReport report =
+        run(
+            """
+            tests:
+            - input_series: [{series: a, values: null}, {series: b}, {series: c, values: 0+1x10000000}]
+              promql_expr_test: [{expr: (a or b or c) + 0, eval_time: 9m, exp_samples: [{value: 9}]}]
+            """);
+
+    assertThat(report.failures()).isEmpty();
+    assertThat(report.checks()).isEqualTo(1);
+  }
+
+  @Test
   void reportsUnexpectedResults() throws BadFileException {
     RuleTestReport report =
         run(

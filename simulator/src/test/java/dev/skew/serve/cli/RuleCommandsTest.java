@@ -48,11 +48,11 @@ class RuleCommandsTest {
     assertThat(text.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(text.out())
         .contains("rules.yml:1:45: groups[0].rules[0].expr: has no condition")
-        .contains("suggestion: x > THRESHOLD");
+        .contains("suggestion: add a comparison with a threshold");
     assertThat(json.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(json.out())
         .contains("\"problems\":[],\"findings\":[{\"check\":\"always-fires\",\"line\":1,")
-        .contains("\"better\":\"x > THRESHOLD\",\"effect\":\"always-fires\"}]");
+        .contains("\"better\":\"add a comparison with a threshold\",\"effect\":\"always-fires\"}]");
   }
 
   @Test

@@ -1,7 +1,10 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.kernel.text.YamlTree;
 import dev.skew.serve.cli.console.BadInputException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,18 +13,28 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Lists the files below a directory that may contain rules. */
 public final class RuleDirectory {
+  public static final int MAX_LISTED = 5;
   private static final int MAX_DEPTH = 32;
-  private static final int MAX_FILES = 5_000;
-  private static final int MAX_ENTRIES = 100_000;
+  private static final int MAX_FILES = 100_000;
+  private static final int MAX_ENTRIES = 500_000;
+  private static final int MAX_MEBIBYTES = 1024;
   private static final Pattern CANDIDATE = Pattern.compile("(?i)\\.(ya?ml|json|rules?|alerts?)$");
+
+  private static final Pattern MANIFEST = Pattern.compile("(?m)^apiVersion:");
+
+  /** Every file with rules or a routing configuration has one of these. */
+  private static final List<String> KEYWORDS =
+      List.of("groups", "expr", "Rule", "datasourceUid", "receivers", "Alertmanager", "Secret");
 
   private final Path root;
   private final Set<Path> visited = new HashSet<>();
   private final List<Path> files = new ArrayList<>();
   private int entries;
+  private long bytes;
 
   private RuleDirectory(Path root) {
     this.root = root;
@@ -35,6 +48,31 @@ public final class RuleDirectory {
     RuleDirectory directory = new RuleDirectory(root);
     directory.visit(root, 0);
     return directory.files;
+  }
+
+  /**
+   * Whether a file can be skipped without parsing it: it has no trace of rules, and is a Kubernetes
+   * manifest, too large to be an input, or not UTF-8.
+   */
+  public static boolean isUnrelated(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] head = in.readNBytes(YamlTree.MAX_STREAM_CHARACTERS + 1);
+      // Without its NUL bytes, UTF-16 shows its keywords too.
+      String text = new String(head, StandardCharsets.UTF_8).replace("\0", "");
+      return KEYWORDS.stream().noneMatch(text::contains)
+          && (MANIFEST.matcher(text).find()
+              || head.length > YamlTree.MAX_STREAM_CHARACTERS
+              || (text.contains("\uFFFD") && !text.contains("topology")));
+    } catch (IOException e) {
+      return false; // its reader reports the error
+    }
+  }
+
+  /** The first few paths of a list, such as "a.yml, b.yml and 20 more". */
+  public static String listing(List<?> files) {
+    int listed = Math.min(files.size(), MAX_LISTED);
+    return files.stream().limit(listed).map(Object::toString).collect(Collectors.joining(", "))
+        + (listed < files.size() ? " and " + (files.size() - listed) + " more" : "");
   }
 
   private void visit(Path path, int depth) {
@@ -53,6 +91,8 @@ public final class RuleDirectory {
         if (Files.isRegularFile(path) && visited.add(path.toRealPath())) {
           files.add(path);
           requireAtMost(files.size(), MAX_FILES, "YAML and JSON files");
+          bytes += Math.min(Files.size(path), YamlTree.MAX_STREAM_CHARACTERS);
+          requireAtMost((int) (bytes >> 20), MAX_MEBIBYTES, "MiB of YAML and JSON");
         }
       }
     } catch (IOException e) {

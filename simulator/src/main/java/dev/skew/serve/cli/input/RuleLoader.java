@@ -14,7 +14,6 @@ import java.util.Set;
 
 /** Reads the files, directories and built-in names of a command line, each file once. */
 final class RuleLoader {
-  private static final int MAX_LISTED = 5;
   private static final Set<FileKind> COMPANIONS =
       Set.of(FileKind.RULE_TESTS, FileKind.ROUTING, FileKind.PROFILE);
 
@@ -68,8 +67,8 @@ final class RuleLoader {
     List<Path> files = RuleDirectory.files(directory);
     List<String> others = new ArrayList<>();
     for (Path file : files) {
-      String text = InputFiles.ruleText(file);
-      if (FileKind.of(text) == FileKind.RULES) {
+      String text = RuleDirectory.isUnrelated(file) ? null : InputFiles.ruleText(file);
+      if (text != null && FileKind.of(text) == FileKind.RULES) {
         add(file.toString(), file, text);
       } else {
         others.add(directory.relativize(file).toString());
@@ -80,12 +79,7 @@ final class RuleLoader {
           directory + ": no rule files; expected .yml, .yaml, .json or .rules files with groups");
     }
     if (!others.isEmpty()) {
-      int listed = Math.min(others.size(), MAX_LISTED);
-      notes.add(
-          directory
-              + ": skipped, not rule files: "
-              + String.join(", ", others.subList(0, listed))
-              + (listed < others.size() ? " and " + (others.size() - listed) + " more" : ""));
+      notes.add(directory + ": skipped, not rule files: " + RuleDirectory.listing(others));
     }
   }
 

@@ -97,7 +97,7 @@ public final class CheckCommand extends CliCommand {
             checked.stream().flatMap(each -> each.rules().stream()).toList(),
             profile,
             adoption.adopts());
-    inputs.ignored().forEach(file -> console.note(file + ": ignored; unknown type of file"));
+    inputs.notes().forEach(console::note);
     if (format.isJson()) {
       checked.forEach(each -> console.printJson(json -> write(json, each, set)));
     } else {

@@ -48,18 +48,21 @@ final class CheckInputs {
     return inputs;
   }
 
-  /** Files in directories that are of no known kind. */
-  List<Path> ignored() {
-    return ignored;
+  /** Notes on the files in directories that are of no known kind. */
+  List<String> notes() {
+    return ignored.size() > RuleDirectory.MAX_LISTED
+        ? List.of("ignored files of unknown type: " + RuleDirectory.listing(ignored))
+        : ignored.stream().map(file -> file + ": ignored; unknown type of file").toList();
   }
 
   private void addDirectory(Path directory) {
     boolean hasInput = false;
     for (Path file : RuleDirectory.files(directory)) {
-      Input input = read(file);
-      if (input.problems().isEmpty()
-          && input.kind() == FileKind.SCENARIO
-          && !SCENARIO_KEY.matcher(input.text()).find()) {
+      Input input = RuleDirectory.isUnrelated(file) ? null : read(file);
+      if (input == null
+          || (input.problems().isEmpty()
+              && input.kind() == FileKind.SCENARIO
+              && !SCENARIO_KEY.matcher(input.text()).find())) {
         ignored.add(file);
       } else {
         add(input);

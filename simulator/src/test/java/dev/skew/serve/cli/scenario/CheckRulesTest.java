@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckRulesTest {
 
@@ -32,6 +34,46 @@ class CheckRulesTest {
   void rulesThatCanNeverFireAreFound() {
     assertThat(check(CASES + "never.rules.yml").out())
         .containsSubsequence("(value-in-label)", "(no-partner)", "between -0.5 and 0.5");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lint-noise.rules.yml, 0, lint-noise.rules.yml: ok",
+    "null-values.test.yml, 0, null-values.test.yml: ok",
+    "above-top-bucket.rules.yml, 1, cannot fire: the top bucket is 10",
+    "cpu-mean-of-modes.rules.yml, 1, cannot fire: the mean is over 7 values of mode",
+    "twins.rules.yml, 1, duplicates ReplicaBehind at line 5",
+  })
+  void casesHaveTheirRightResults(String file, int exitCode, String expected) {
+    Answer result = check(CASES + file, "--no-adopt");
+
+    assertThat(result.exitCode()).as(result.toString()).isEqualTo(exitCode);
+    assertThat(result.out()).contains(expected).doesNotContain("note:");
+  }
+
+  @Test
+  void notesDoNotFailTheCheckAndHaveTheirOwnField() throws IOException {
+    String file = rules("a.yml", "{ alert: A, expr: x_errors_total > 5 }");
+
+    Answer result = check(file, "--no-adopt", "--format", "json");
+
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.out())
+        .contains("\"findings\":[],\"lintNotes\":[{\"check\":\"counter-without-rate\"");
+  }
+
+  @Test
+  void unrelatedFilesOfACheckoutShareOneNote() throws IOException {
+    rules("rules.yml", "{ alert: Down, expr: up == 0 }");
+    Files.write(directory.resolve("latin1.json"), new byte[] {'"', (byte) 0xe9, '"'});
+    for (int i = 0; i < 9; i++) {
+      Files.writeString(directory.resolve(i + ".yaml"), "apiVersion: v1\nkind: {{ .Kind }}");
+    }
+
+    Answer result = check(directory.toString(), "--no-adopt");
+
+    assertThat(result.exitCode()).as(result.toString()).isZero();
+    assertThat(result.err().lines()).singleElement().asString().endsWith("4.yaml and 5 more");
   }
 
   @Test

@@ -1,0 +1,128 @@
+package dev.skew.observe.lint;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Finding.Effect;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.Aggregate;
+import dev.skew.observe.promql.Expr.Call;
+import dev.skew.observe.promql.Expr.MatrixSelector;
+import java.util.List;
+
+/** Finds alerts on restarts that a crash loop does not satisfy for long enough. */
+final class BackOffCheck implements RuleLint.Check {
+
+  /** The functions that count the restarts in a window. */
+  static final List<String> COUNTING = List.of("rate", "increase", "changes");
+
+  @Override
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+    if (!(rule instanceof Rule.Alerting alert) || findings.cannotFire()) {
+      return;
+    }
+    for (Call call : ExprTrees.walk(rule.expression(), Call.class).toList()) {
+      if (ExprTrees.isCall(call, COUNTING)
+          && call.arguments().get(0) instanceof MatrixSelector window
+          && window.rangeMillis() > findings.context().scrapeMillis()
+          && findings.context().known(window.vector().metric()).has("backoff")) {
+        inspect(alert, call, window, findings);
+      }
+    }
+  }
+
+  private static void inspect(
+      Rule.Alerting alert, Call call, MatrixSelector window, FindingCollector findings) {
+    KnownMetric known = findings.context().known(window.vector().metric());
+    String owner = known.text("per");
+    List<Aggregate> aggregates =
+        ExprTrees.walk(alert.expression(), Aggregate.class)
+            .filter(each -> ExprEdits.contains(each, call))
+            .toList();
+    // The loops of several replicas, or a longer window around this one, can fill the gaps.
+    if (!aggregates.stream().allMatch(each -> ExprTrees.keeps(each, owner))
+        || ExprTrees.walk(alert.expression(), Expr.Subquery.class)
+            .anyMatch(each -> ExprEdits.contains(each, call))) {
+      return;
+    }
+    Expr counted =
+        aggregates.stream()
+            .filter(each -> ExprTrees.stripParens(each.operand()).equals(call))
+            .filter(each -> !ExprTrees.ignoresValues(each))
+            .<Expr>map(each -> each)
+            .findFirst()
+            .orElse(call);
+    BackOff backOff = BackOff.of(known);
+    long millis = window.rangeMillis();
+    long needed =
+        restartsNeeded(
+            alert.expression(),
+            counted,
+            perRestart(call, millis, findings),
+            backOff.inLoop(millis) + 1,
+            findings);
+    long heldMillis = needed == 0 ? Long.MAX_VALUE : backOff.heldMillis(needed, millis);
+    if (heldMillis > alert.forMillis()) {
+      return;
+    }
+    String reason =
+        heldMillis == 0
+            ? "the default back-off limits a crash loop to %d restarts in %s"
+                .formatted(backOff.inLoop(millis), Durations.format(millis))
+            : "restarts back off to one every %s, so the condition holds for about %s, and for is %s"
+                .formatted(
+                    Durations.format(backOff.maxMillis()),
+                    Durations.format(heldMillis),
+                    Durations.format(alert.forMillis()));
+    findings.add(
+        "back-off",
+        Effect.MISSES,
+        call,
+        "misses a container that crashes at every start: " + reason,
+        needed == 1 && isAnyRestart(alert.expression(), counted, findings)
+            ? findings.replacing(
+                window, new MatrixSelector(window.vector(), 2 * backOff.maxMillis(), window.span()))
+            : "require fewer restarts than one per %s of the window"
+                .formatted(Durations.format(backOff.maxMillis())));
+  }
+
+  /** What one restart adds to the result of the function, with extrapolation. */
+  private static double perRestart(Call call, long windowMillis, FindingCollector findings) {
+    double sampledMillis = windowMillis - findings.context().scrapeMillis();
+    return switch (call.function().name()) {
+      case "rate" -> 1e3 / sampledMillis;
+      case "increase" -> windowMillis / sampledMillis;
+      default -> 1;
+    };
+  }
+
+  /** The fewest restarts in the window, up to a limit, with which the alert can have a result. */
+  private static long restartsNeeded(
+      Expr expression, Expr counted, double perRestart, long limit, FindingCollector findings) {
+    long low = 0;
+    long high = limit;
+    while (low < high) {
+      long middle = (low + high) / 2;
+      if (canFire(expression, counted, middle * perRestart, findings)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+
+  /** Whether the threshold is zero, so that a longer window leaves its meaning unchanged. */
+  private static boolean isAnyRestart(Expr expression, Expr counted, FindingCollector findings) {
+    return canFire(expression, counted, 1e-9, findings);
+  }
+
+  private static boolean canFire(
+      Expr expression, Expr counted, double max, FindingCollector findings) {
+    return !findings
+        .context()
+        .ranges()
+        .assuming(expression, counted, Range.of(0, max, ""))
+        .isEmpty();
+  }
+}

@@ -1,0 +1,114 @@
+package dev.skew.observe.lint;
+
+import dev.skew.observe.promql.AggregateOperator;
+import dev.skew.observe.promql.BinaryOperator;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.Aggregate;
+import dev.skew.observe.promql.Expr.Binary;
+import dev.skew.observe.promql.Expr.Call;
+import dev.skew.observe.promql.Expr.Matching;
+import dev.skew.observe.promql.Expr.MatrixSelector;
+import dev.skew.observe.promql.Expr.Parens;
+import dev.skew.observe.promql.Expr.Subquery;
+import dev.skew.observe.promql.Expr.Unary;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.PromqlEngine;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the syntax trees of suggestions, with the parentheses that their text needs. */
+final class ExprEdits {
+
+  private static final Matching ALL_LABELS =
+      new Matching(false, List.of(), Matching.Many.NONE, List.of());
+
+  private ExprEdits() {}
+
+  static Call call(String function, Expr argument) {
+    return new Call(PromqlEngine.function(function), List.of(argument), argument.span());
+  }
+
+  static Aggregate sum(Expr operand) {
+    return new Aggregate(
+        AggregateOperator.SUM,
+        ExprTrees.stripParens(operand),
+        null,
+        new Expr.Grouping(List.of(), false),
+        operand.span());
+  }
+
+  static Binary binary(Expr left, BinaryOperator operator, Expr right) {
+    return new Binary(
+        operator,
+        operand(left, operator, true),
+        operand(right, operator, false),
+        false,
+        ALL_LABELS,
+        left.span());
+  }
+
+  /** Whether a node is in a tree. Equal nodes at other positions do not count. */
+  @SuppressWarnings("ReferenceEquality")
+  static boolean contains(Expr tree, Expr node) {
+    return ExprTrees.walk(tree).anyMatch(each -> each == node);
+  }
+
+  /** Replaces one node. Equal nodes at other positions remain. */
+  @SuppressWarnings("ReferenceEquality")
+  static Expr replace(Expr tree, Expr node, Expr replacement) {
+    return transform(tree, each -> each == node ? replacement : null);
+  }
+
+  /** Replaces the outermost nodes for which a function does not return null. */
+  static Expr transform(Expr tree, Function<Expr, @Nullable Expr> change) {
+    Expr changed = change.apply(tree);
+    if (changed != null) {
+      return changed;
+    }
+    List<Expr> parts = tree.children().stream().map(each -> transform(each, change)).toList();
+    if (tree instanceof Binary old) {
+      return new Binary(
+          old.operator(),
+          operand(parts.get(0), old.operator(), true),
+          operand(parts.get(1), old.operator(), false),
+          old.isBool(),
+          old.matching(),
+          old.span());
+    }
+    if (tree instanceof Aggregate old) {
+      Expr parameter = old.parameter() == null ? null : parts.get(0);
+      return new Aggregate(
+          old.operator(), parts.get(parts.size() - 1), parameter, old.grouping(), old.span());
+    }
+    if (tree instanceof Call old) {
+      return new Call(old.function(), parts, old.span());
+    }
+    if (tree instanceof Subquery old) {
+      return new Subquery(
+          enclosed(parts.get(0)), old.rangeMillis(), old.stepMillis(), old.shift(), old.span());
+    }
+    if (tree instanceof MatrixSelector old) {
+      return new MatrixSelector((VectorSelector) parts.get(0), old.rangeMillis(), old.span());
+    }
+    if (tree instanceof Unary old) {
+      return new Unary(
+          old.isNegative(), operand(parts.get(0), BinaryOperator.MULTIPLY, false), old.span());
+    }
+    return tree instanceof Parens ? new Parens(parts.get(0), tree.span()) : tree;
+  }
+
+  /** Encloses an operand unless it binds more tightly than the operator next to it. */
+  private static Expr operand(Expr operand, BinaryOperator next, boolean isLeft) {
+    if (!(operand instanceof Binary binary)) {
+      return operand;
+    }
+    int tighter = binary.operator().precedence() - next.precedence();
+    boolean isAssociated = tighter == 0 && isLeft != (next == BinaryOperator.POWER);
+    return tighter > 0 || isAssociated ? operand : enclosed(operand);
+  }
+
+  private static Expr enclosed(Expr operand) {
+    return operand instanceof Binary ? new Parens(operand, operand.span()) : operand;
+  }
+}

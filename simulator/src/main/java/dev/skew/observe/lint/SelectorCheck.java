@@ -1,0 +1,236 @@
+package dev.skew.observe.lint;
+
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Finding.Effect;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.telemetry.LabelMatcher;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds matchers that contradict each other or what an exporter exports. */
+final class SelectorCheck implements RuleLint.Check {
+
+  /** Labels that divide an exporter's metric, and that would make no sense on a target. */
+  private static final Set<String> DIMENSIONS =
+      Set.of(
+          "code",
+          "condition",
+          "fstype",
+          "grpc_code",
+          "http_status",
+          "le",
+          "method",
+          "mount",
+          "mountpoint",
+          "outcome",
+          "phase",
+          "quantile",
+          "reason",
+          "result",
+          "state",
+          "status",
+          "status_code");
+
+  /** Labels whose values can themselves be regular expressions. */
+  private static final Pattern HOLDS_PATTERNS =
+      Pattern.compile(".*(path|route|uri|url|handler|endpoint|pattern|regex|rule|match).*");
+
+  private static final Pattern REGEX = Pattern.compile("\\d\\.\\.(\\|.*)?|.*\\.[*+].*");
+  private static final int MIN_LETTERS_FOR_TYPO = 6;
+
+  @Override
+  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+    Set<VectorSelector> reported = new HashSet<>(); // never iterated
+    for (VectorSelector selector :
+        ExprTrees.walk(rule.expression(), VectorSelector.class).toList()) {
+      if (reported.add(selector)) {
+        flaw(selector, findings.context())
+            .ifPresentOrElse(
+                flaw -> findings.add(selector, flaw),
+                () -> selector.matchers().forEach(each -> inspect(selector, each, findings)));
+      }
+    }
+  }
+
+  /** Checks a matcher that does not keep the selector from matching. */
+  private static void inspect(
+      VectorSelector selector, LabelMatcher matcher, FindingCollector findings) {
+    LabelMatcher equal = LabelMatcher.equal(matcher.name(), matcher.value());
+    if (matcher.kind() == LabelMatcher.Kind.NOT_EQUAL && !matcher.value().isEmpty()) {
+      if (isRegex(matcher)) {
+        findings.add(
+            "literal-regex",
+            Effect.NONE,
+            selector,
+            matcher + " excludes nothing, because != does not take a regular expression",
+            asRegex(selector, matcher)
+                .map(each -> findings.replacing(selector, each))
+                .orElse("use !~"));
+      } else {
+        impossibleValue(selector, equal, findings.context())
+            .ifPresent(
+                flaw ->
+                    findings.add(
+                        flaw.check(),
+                        Effect.NONE,
+                        selector,
+                        matcher
+                            + " excludes nothing"
+                            + flaw.reason().substring(flaw.reason().indexOf(':')),
+                        flaw.suggestion()));
+      }
+    } else if (matcher.equals(equal) && matcher.value().matches("[\\w-]+(\\|[\\w-]+){1,20}")) {
+      asRegex(selector, matcher)
+          .ifPresent(
+              fixed ->
+                  findings.note(
+                      "literal-regex",
+                      selector,
+                      matcher + " looks like a regular expression, but is compared as text",
+                      findings.replacing(selector, fixed)));
+    }
+  }
+
+  /** Why a selector matches no series, if that can be proved. */
+  static Optional<Flaw> flaw(VectorSelector selector, LintContext context) {
+    for (LabelMatcher matcher : selector.matchers()) {
+      Optional<Flaw> flaw =
+          matcher.matches("") && matcher.kind() != LabelMatcher.Kind.EQUAL
+              ? Optional.empty()
+              : contradiction(selector, matcher)
+                  .or(() -> literalRegex(selector, matcher))
+                  .or(() -> impossibleValue(selector, matcher, context))
+                  .or(() -> foreignLabel(selector, matcher, context));
+      if (flaw.isPresent()) {
+        return flaw;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Flaw> contradiction(VectorSelector selector, LabelMatcher matcher) {
+    return selector.matchers().stream()
+        .filter(other -> Selectors.contradict(matcher, other))
+        .findFirst()
+        .map(
+            other ->
+                new Flaw(
+                    "contradiction",
+                    "matches no series: no value satisfies both %s and %s"
+                        .formatted(matcher, other),
+                    "remove one of the matchers, or list the values in one regular expression"));
+  }
+
+  private static Optional<Flaw> literalRegex(VectorSelector selector, LabelMatcher matcher) {
+    return matcher.kind() == LabelMatcher.Kind.EQUAL && isRegex(matcher)
+        ? asRegex(selector, matcher)
+            .map(
+                fixed ->
+                    new Flaw(
+                        "literal-regex",
+                        "matches no series: %s is compared as text, not as a regular expression"
+                            .formatted(matcher),
+                        fixed))
+        : Optional.empty();
+  }
+
+  private static boolean isRegex(LabelMatcher matcher) {
+    return REGEX.matcher(matcher.value()).matches()
+        && !HOLDS_PATTERNS.matcher(matcher.name()).matches();
+  }
+
+  /** The selector with a matcher turned into a regular expression, if that is valid. */
+  private static Optional<Expr> asRegex(VectorSelector selector, LabelMatcher matcher) {
+    try {
+      LabelMatcher regex =
+          LabelMatcher.of(
+              matcher.kind() == LabelMatcher.Kind.EQUAL
+                  ? LabelMatcher.Kind.MATCH
+                  : LabelMatcher.Kind.NO_MATCH,
+              matcher.name(),
+              matcher.value());
+      return Optional.of(
+          new VectorSelector(
+              selector.metric(),
+              selector.matchers().stream()
+                  .map(each -> each.equals(matcher) ? regex : each)
+                  .toList(),
+              selector.shift(),
+              selector.span()));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<Flaw> impossibleValue(
+      VectorSelector selector, LabelMatcher matcher, LintContext context) {
+    KnownMetric known = context.known(selector.metric());
+    KnownMetric.Label label = known.labels().get(matcher.name());
+    if (label == null || matcher.matches("")) {
+      return Optional.empty();
+    }
+    List<String> listed = Selectors.listedValues(matcher);
+    boolean isImpossible =
+        label.possible().isEmpty()
+            ? !listed.isEmpty() && label.impossible().containsAll(listed)
+            : listed.isEmpty()
+                ? label.possible().stream().noneMatch(matcher::matches)
+                : listed.stream().noneMatch(label.possible()::contains);
+    if (!isImpossible || isConfigured(selector, matcher, context)) {
+      return Optional.empty();
+    }
+    String advice =
+        label.possible().isEmpty()
+            ? "select another value or metric"
+            : "use one of " + label.text();
+    return Optional.of(
+        new Flaw(
+            "no-such-value",
+            "matches no series: %s never has %s".formatted(selector.metric(), matcher),
+            advice + (known.remark().isEmpty() ? "" : "; " + known.remark())));
+  }
+
+  private static Optional<Flaw> foreignLabel(
+      VectorSelector selector, LabelMatcher matcher, LintContext context) {
+    KnownMetric known = context.known(selector.metric());
+    String name = matcher.name();
+    if (known.has("open")
+        || matcher.matches("")
+        || known.labels().containsKey(name)
+        || (name.equals("le") && selector.metric().endsWith("_bucket"))
+        || TargetLabelCheck.COMMON_TARGET_LABELS.contains(name)) {
+      return Optional.empty();
+    }
+    boolean isTypo =
+        name.length() >= MIN_LETTERS_FOR_TYPO
+            && Suggestions.closest(name, known.labels().keySet())
+                .filter(
+                    close ->
+                        Math.abs(close.length() - name.length()) <= 1
+                            && close.charAt(0) == name.charAt(0))
+                .isPresent();
+    if (!(isTypo || DIMENSIONS.contains(name)) || isConfigured(selector, matcher, context)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Flaw(
+            "no-such-label",
+            "matches no series: %s has no label %s".formatted(selector.metric(), name),
+            known.labels().isEmpty()
+                ? "remove the matcher"
+                : "select by one of its labels: " + String.join(", ", known.labels().keySet())));
+  }
+
+  /** Whether the team's own configuration may produce the label or its value. */
+  private static boolean isConfigured(
+      VectorSelector selector, LabelMatcher matcher, LintContext context) {
+    return context.isTargetLabel(matcher.name())
+        || context.seriesOf(selector.metric()).stream().anyMatch(matcher::matches);
+  }
+}

@@ -1,0 +1,98 @@
+package dev.skew.observe.lint;
+
+import dev.skew.observe.telemetry.LabelMatcher;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Reasons about label matchers without knowing the series. */
+final class Selectors {
+
+  private static final Pattern ALTERNATIVES = Pattern.compile("[\\w\\-/: |]+");
+  private static final Pattern STATUS_LABEL = Pattern.compile("(?i).*(status|code|outcome).*");
+
+  /** In each notation for the result of a request, the value for success and those for failure. */
+  private static final List<List<String>> STATUSES =
+      List.of(
+          List.of("200", "500", "502", "503", "504"),
+          List.of("2xx", "5xx"),
+          List.of("OK", "Internal", "Unavailable", "Unknown"),
+          List.of("SUCCESS", "SERVER_ERROR"));
+
+  /** The requests that a matcher selects. */
+  enum Outcome {
+    SUCCESS,
+    FAILURE,
+    ANY
+  }
+
+  private Selectors() {}
+
+  /** Whether all matchers of a label accept a value. */
+  static boolean accepts(List<LabelMatcher> matchers, String label, String value) {
+    for (LabelMatcher each : matchers) {
+      if (each.name().equals(label) && !each.matches(value)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  static Optional<String> fixedValue(List<LabelMatcher> matchers, String label) {
+    return matchers.stream()
+        .filter(each -> each.name().equals(label) && each.kind() == LabelMatcher.Kind.EQUAL)
+        .map(LabelMatcher::value)
+        .findFirst();
+  }
+
+  /** All values that a matcher accepts; empty if it does not list them. */
+  static List<String> listedValues(LabelMatcher matcher) {
+    if (matcher.kind() == LabelMatcher.Kind.EQUAL) {
+      return List.of(matcher.value());
+    }
+    return matcher.kind() == LabelMatcher.Kind.MATCH
+            && ALTERNATIVES.matcher(matcher.value()).matches()
+        ? List.of(matcher.value().split("\\|", -1))
+        : List.of();
+  }
+
+  /** Whether every series that passes the matchers also passes another one. */
+  static boolean implies(List<LabelMatcher> matchers, LabelMatcher other) {
+    return (other.kind() == LabelMatcher.Kind.MATCH && other.value().equals(".*"))
+        || matchers.contains(other)
+        || matchers.stream()
+            .filter(each -> each.name().equals(other.name()))
+            .map(Selectors::listedValues)
+            .anyMatch(values -> !values.isEmpty() && values.stream().allMatch(other::matches));
+  }
+
+  /** Whether no series can pass both matchers. */
+  static boolean contradict(LabelMatcher one, LabelMatcher other) {
+    return one.name().equals(other.name()) && (excludes(one, other) || excludes(other, one));
+  }
+
+  private static boolean excludes(LabelMatcher one, LabelMatcher other) {
+    List<String> values = listedValues(one);
+    return values.isEmpty()
+        ? one.kind() == LabelMatcher.Kind.MATCH
+            && other.kind() == LabelMatcher.Kind.NO_MATCH
+            && one.value().equals(other.value())
+        : values.stream().noneMatch(other::matches);
+  }
+
+  static Outcome outcome(LabelMatcher matcher) {
+    if (STATUS_LABEL.matcher(matcher.name()).matches()) {
+      for (List<String> notation : STATUSES) {
+        boolean succeeds = matcher.matches(notation.get(0));
+        if (succeeds != notation.stream().skip(1).anyMatch(matcher::matches)) {
+          return succeeds ? Outcome.SUCCESS : Outcome.FAILURE;
+        }
+      }
+    }
+    return Outcome.ANY;
+  }
+
+  static boolean selectsFailures(List<LabelMatcher> matchers) {
+    return matchers.stream().anyMatch(each -> outcome(each) == Outcome.FAILURE);
+  }
+}
