@@ -8,7 +8,7 @@
   description: one host is down for 45s every 2m
   command: chaos node crash --nodes api-gw-0 --duration 45s
   every: 2m
-  aims: [{ metric: up|node_boot_time_seconds|process_start_time_seconds }]
+  aims: [{ metric: up|node_boot_time_seconds|process_start_time_seconds }, { metric: process_.*, when: changes }]
 - name: host-vanished
   description: service discovery loses the targets of one host
   command: chaos scrape drop --node api-gw-0

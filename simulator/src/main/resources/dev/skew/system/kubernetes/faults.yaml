@@ -46,7 +46,6 @@
   description: the first pod of a release crashes at its start
   command: chaos kube break --object deployment/web --with crashing-image
   aims:
-    - { metric: kube_pod_container_status_restarts_total }
     - { metric: kube_pod_container_status_(last_)?terminated_reason, selects: { reason: Error } }
     - { metric: kube_pod_container_status_waiting_reason, selects: { reason: CrashLoopBackOff } }
 - name: pod-wrong-image
@@ -198,7 +197,7 @@
     - { metric: kubelet_evictions|kube_pod_status_reason }
 - name: node-memory-pressure
   description: a process outside the pods takes the memory of a node
-  command: chaos host memory-leak --rate 100MiB/s --limit 16100MiB --nodes kubernetes-0
+  command: chaos host memory-leak --rate 100MiB/s --limit 15790MiB --nodes kubernetes-0
   buildUp: 3m
   aims: [{ metric: kube_node_status_condition, selects: { condition: MemoryPressure }, rejects: { condition: DiskPressure } }]
 - name: ${job}-vanished

@@ -1,10 +1,13 @@
 topology:
   nodes:
     - { role: kubernetes, count: 3 }
+    - { role: service, service: gateway }
     - { role: service, service: payments }
     - { role: client }
 services:
   graph:
+    # Outside the cluster. It lets rules on requests notice an outage of web.
+    - { name: gateway, work: 1ms, ingress: { host: example.com, routes: [{ path: /, to: web }] } }
     - { name: web, endpoints: [{ name: GET /, calls: [payments] }] }
     - { name: payments, external: { rateLimit: 20/s } }
   edges:
@@ -41,6 +44,8 @@ kubernetes:
       spec:
         schedule: "*/5 * * * *"
         concurrencyPolicy: Forbid
+        # Failed jobs stay, as they do if a cron job runs rarely.
+        failedJobsHistoryLimit: 60
         jobTemplate: { spec: { backoffLimit: 2, template: { spec: { containers: [{ resources: *small }] } } } }
     - { kind: Secret, metadata: { name: web }, stringData: { token: example } }
     # Each limit admits 22 more pods of the size of web.

@@ -4,7 +4,7 @@
   command: chaos service release --service web --version v2.2.0 --fail ${share}
   hurtsUsers: true
   choice: status
-  variants: [{ status: 500 }]
+  variants: [{ status: 500, class: 5 }]
   sizes:
     - { name: app-few-errors, what: 3% of the requests, share: 3% }
     - { name: app-errors, what: 20% of the requests, share: 20% }
@@ -12,6 +12,7 @@
   aims: &errors
     - { signal: &requests request_duration|ingress_duration|ingress_server_responses, part: count, selects: { status: "${status}" }, rejects: { status: 200 } }
     - { signal: *requests, part: count, selects: { status: 200 }, rejects: { status: "${status}" }, when: falls }
+    - { metric: envoy_http_downstream_rq_xx, selects: { envoy_response_code_class: "${class}" }, rejects: { envoy_response_code_class: 2 } }
 - family: app-status-${status}
   description: a release answers ${what} requests with ${status}
   command: chaos service release --service web --version v2.2.0 --fail ${share} --status ${status}
@@ -19,7 +20,7 @@
   choice: status
   variants:
     [
-      { status: 503 }, { status: 502 }, { status: 504 }, { status: 501 }, { status: 404 }, { status: 400 },
+      { status: 503 }, { status: 502 }, { status: 504 }, { status: 501 }, { status: 404, class: 4 }, { status: 400 },
       { status: 401 }, { status: 403 }, { status: 429 }, { status: 405 }, { status: 408 }, { status: 409 },
       { status: 413 }, { status: 422 }, { status: 423 },
     ]
@@ -38,6 +39,7 @@
   aims:
     - { signal: request_duration|ingress_duration, part: duration, selects: { status: 200 } }
     - { signal: ingress_in_flight|request_in_flight }
+    - { metric: envoy_http_downstream_rq_time_(bucket|sum) }
 - family: app-path
   description: the path to the site adds ${time} to each probe
   command: chaos network delay --latency ${latency} --nodes prober-0
@@ -77,6 +79,11 @@
   aims:
     - { signal: ingress_servers?_(up|check_failures|connection_errors)|ingress_retries }
     - { metric: up, job: service }
+- name: app-restart-loop
+  description: one instance is down for 20s every 2m
+  command: chaos node crash --kind kill --nodes web-0 --duration 20s
+  every: 2m
+  aims: [{ metric: up|process_.*, job: service, when: changes }]
 - name: app-site-down
   description: all instances of the ingress are down
   command: chaos node crash --nodes gateway-0,gateway-1
@@ -102,38 +109,49 @@
   command: chaos service fail --service orders --share ${share}
   hurtsUsers: true
   choice: call-status
-  variants: [{ status: 500 }]
+  variants: [{ status: 500, class: 5 }]
   sizes:
     - { name: app-dependency-errors, what: 20% of the, share: 20% }
     - { name: app-dependency-down, what: all, share: 100% }
   aims: &callErrors
     - { signal: call_duration, part: count, selects: { status: "${status}", error: "" }, rejects: &ok { status: 200, error: "" } }
     - { signal: call_duration, part: count, selects: *ok, rejects: { status: "${status}", error: "" }, when: falls }
+    - { metric: envoy_cluster_upstream_rq, selects: { envoy_response_code: "${status}" }, rejects: { envoy_response_code: 200 } }
+    - { metric: envoy_cluster_upstream_rq_xx, selects: { envoy_response_code_class: "${class}" }, rejects: { envoy_response_code_class: 2 } }
 - name: app-dependency-${status}
   description: a service that web calls answers all calls with ${status}
   command: chaos service fail --service orders --status ${status}
   hurtsUsers: true
   choice: call-status
-  variants: [{ status: 503 }, { status: 502 }, { status: 504 }, { status: 404 }, { status: 400 }, { status: 401 }, { status: 403 }, { status: 429 }]
+  variants:
+    [
+      { status: 503 }, { status: 502 }, { status: 504 }, { status: 404, class: 4 },
+      { status: 400 }, { status: 401 }, { status: 403 }, { status: 429 },
+    ]
   aims: *callErrors
 - name: app-dependency-slow
   description: a service that web calls takes 1.5s instead of 20ms
   command: chaos service slow --service orders --factor 75
   hurtsUsers: true
-  aims: [{ signal: call_duration, part: duration, selects: *ok }]
+  aims:
+    - { signal: call_duration, part: duration, selects: *ok }
+    - { metric: envoy_cluster_upstream_rq_time_(bucket|sum) }
 - name: app-dependency-timeouts
   description: the calls of web to a service time out after 15s
   command: chaos service slow --service orders --factor 1500
   hurtsUsers: true
   aims:
     - { signal: call_duration, part: duration }
+    - { metric: envoy_cluster_upstream_rq_(per_try_)?timeout }
     - { signal: call_duration, selects: { status: "", error: timeout }, rejects: *ok }
 - name: app-dependency-unreachable
   description: a service that web calls refuses connections
   command: chaos node crash --kind kill --nodes orders-0
   hurtsUsers: true
   choice: call-status
-  aims: [{ signal: call_duration, selects: { status: "", error: connection }, rejects: *ok }]
+  aims:
+    - { signal: call_duration, selects: { status: "", error: connection }, rejects: *ok }
+    - { metric: envoy_cluster_upstream_cx_(connect_fail|destroy.*) }
 - name: app-rate-limited
   description: an external service rejects half of the calls with 429
   command: chaos service rate-limit --service payments --to ${0.15*rate}/s

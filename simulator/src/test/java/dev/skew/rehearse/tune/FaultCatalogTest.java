@@ -6,13 +6,20 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.rehearse.tune.trial.NamedFault;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class FaultCatalogTest {
 
+  private static final Path PAGE = Path.of("../docs/tuning.md");
+  private static final String BEGIN = "<!-- planned faults -->\n";
+  private static final String END = "<!-- end of planned faults -->";
   private static final List<PlannedFault> ALL =
       Plans.ALL.stream().flatMap(each -> each.faults().stream()).toList();
 
@@ -39,6 +46,35 @@ class FaultCatalogTest {
     assertThat(ALL.stream().flatMap(each -> each.use().stream()).map(FaultUse::blindSpotOf))
         .filteredOn(name -> !name.isEmpty())
         .isSubsetOf(names);
+  }
+
+  @Test
+  void theDocumentationListsEveryFault() throws IOException {
+    String table =
+        ALL.stream()
+            .map(
+                each ->
+                    "| `%s` | %s | %s |\n"
+                        .formatted(each.name(), each.description(), each.hurtsUsers() ? "yes" : ""))
+            .map(
+                row ->
+                    row.matches("(?s)\\| `[a-z-]+-\\d{3}`.*")
+                        ? row.replaceAll("\\b[45]\\d\\d\\b", "NNN")
+                        : row)
+            .distinct()
+            .collect(
+                Collectors.joining(
+                    "", "| Fault | Description | Hurts users |\n| --- | --- | --- |\n", ""));
+    String page = Files.readString(PAGE);
+    String expected =
+        page.substring(0, page.indexOf(BEGIN) + BEGIN.length())
+            + table
+            + page.substring(page.indexOf(END));
+    if (Boolean.getBoolean("update")) {
+      Files.writeString(PAGE, expected);
+    }
+
+    assertThat(Files.readString(PAGE)).isEqualTo(expected);
   }
 
   @Test

@@ -64,7 +64,7 @@ class ApplicationAlertsTest {
   @Tag("soak")
   @ParameterizedTest
   @CsvSource({
-    "app-errors, ErrorBudgetBurn! ServiceErrorBudgetBurn",
+    "app-errors, ErrorBudgetBurn! ScheduledJobFailing ServiceErrorBudgetBurn",
     "app-slow, LatencyBudgetBurn! ServiceLatencyBudgetBurn",
     "app-backends-down, ErrorBudgetBurn ErrorBudgetBurn! NoHealthyBackend! ProbeFailing! ScheduledJobStale",
     "app-certificate-expiring, IngressCertificateExpiring",

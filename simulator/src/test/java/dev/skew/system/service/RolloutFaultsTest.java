@@ -1,8 +1,10 @@
 package dev.skew.system.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.rehearse.simulation.TestScenarios;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +25,36 @@ class RolloutFaultsTest {
       shop.run("kubectl rollout undo deploy/web && sleep 2");
       assertThat(shop.watch("web-0", 5)).doesNotContain("exception");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "release --service web --version v9.0.0 --fail 100% --status 423, 423",
+    "fail --service web --status 503, 503"
+  })
+  void failedRequestsHaveTheStatedStatus(String command, String status) {
+    try (SmallShop shop = new SmallShop(command)) {
+      shop.run("sleep 45");
+      String requests = "sum(rate(nginx_ingress_controller_requests{%s}[30s]))";
+
+      assertThat(
+              shop.value(
+                  requests.formatted("status=\"" + status + "\"")
+                      + " / "
+                      + requests.formatted("status!=\"\"")))
+          .isEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "fail --service web --status 200, from 400 to 599",
+    "fail --service web --status 404 --as invalid, either --as invalid or --status",
+    "release --service web --version v9.0.0 --status 404, --status requires --fail"
+  })
+  void aStatusNeedsAFailure(String command, String message) {
+    assertThatThrownBy(() -> FaultGrammar.parse("chaos service " + command))
+        .hasMessageContaining(message);
   }
 
   @Test

@@ -7,6 +7,8 @@ import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
@@ -106,7 +108,20 @@ final class Planner {
     placements.stream()
         .filter(each -> each.monitored.contains(SystemChoice.APPLICATION))
         .forEach(each -> rate.add(each.aiming, SystemChoice.APPLICATION));
-    return rate.value();
+    return rate.value() > PlannedScenario.BASE_RATE && !monitorsSampledStore(rate.value())
+        ? rate.value()
+        : PlannedScenario.BASE_RATE;
+  }
+
+  /** A sample would leave the rules on the load of the application's database untested. */
+  private boolean monitorsSampledStore(int rate) {
+    PlannedSystem system = SystemChoice.APPLICATION;
+    Scenario sampled =
+        new FaultSelection(system, rate).scenario(model, system.faults().subList(0, 1)).read();
+    return placements.stream()
+        .flatMap(each -> each.monitored.stream())
+        .map(PlannedSystem::job)
+        .anyMatch(StoreUse.sampledStores(sampled)::contains);
   }
 
   private void aim(Placement rule) {
@@ -149,8 +164,8 @@ final class Planner {
   }
 
   /**
-   * The scenarios with the named faults or, without names, with those that the rules need. Rules on
-   * requests would notice an outage of any system, so the application then stands for all of them.
+   * The scenarios with the named faults or, without names, with those that the rules need. One
+   * outage shows a gap, so the other systems add theirs only without the application.
    */
   List<PlannedScenario> scenarios(List<String> names) {
     boolean hasApplication = !selection(SystemChoice.APPLICATION).defaults(true).isEmpty();

@@ -7,12 +7,16 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +36,7 @@ class TuningPlanTest {
         "rate(http_client_request_duration_seconds_count[1m]) < 1; services clients",
         "rate(http_client_request_duration_seconds_count{server_address=\"etcd\"}[1m]) < 1; etcd",
         "node_timex_sync_status == 0; clocks",
+        "node_load5 > 4; hosts",
         "up == 0; hosts",
         "absent(mysql_up); mysql",
         "vector(1); ''",
@@ -48,6 +53,79 @@ class TuningPlanTest {
 
     assertThat(String.join(" ", experiments.stream().map(each -> each.scenario().name()).toList()))
         .isEqualTo(systems);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "rate(node_cpu_seconds_total{mode=\"iowait\"}[5m]) > 0.2; host-disk-saturated; ''",
+        "node_load5 / count without (cpu, mode) (node_cpu_seconds_total) > 2; host-load-high host-load-extreme; ''",
+        "up == 0; host-down host-reboot-loop; host-vanished",
+        "rate(node_network_receive_bytes_total[5m]) > 1e9; ''; host-down",
+        "rate(nginx_ingress_controller_requests{status=~\"4..\"}[5m]) > 0; app-some-404 app-all-404; app-outage",
+        "rate(nginx_ingress_controller_requests{status=~\"[45]..\"}[5m]) > 0 and on () sum(rate(nginx_ingress_controller_requests[5m])) > 1; app-few-errors app-errors app-outage; app-traffic-stopped",
+        "sum(rate(nginx_ingress_controller_requests[5m])) == 0; app-traffic-stopped; app-outage",
+        "kube_job_status_failed > 0; job-failing; deployment-down job-suspended",
+        "kube_node_info unless on () count(up{job=\"kubelet\"} == 1); node-not-ready kubelet-vanished; deployment-down"
+      })
+  void onlyAimedFaultsAndAFewThatShowGapsRun(String expression, String aimed, String others)
+      throws BadFileException {
+    RuleSet rules = ruleSet(expression, "1m");
+    TuningPlan plan = plan(rules);
+    List<PlannedFault> hits = plan.aimedAt(rules.alerts().get(0));
+
+    assertThat(names(hits.stream())).isEqualTo(aimed);
+    assertThat(
+            names(
+                plan.scenarios().stream()
+                    .flatMap(each -> each.faults().stream())
+                    .filter(each -> !hits.contains(each))))
+        .isEqualTo(others);
+  }
+
+  private static String names(Stream<PlannedFault> faults) {
+    return faults.map(PlannedFault::name).collect(Collectors.joining(" "));
+  }
+
+  @Test
+  void anyKnownFaultCanBeNamed() throws BadFileException {
+    RuleSet rules = ruleSet("node_load5 > 4", "1m");
+
+    TuningPlan plan = plan(rules).only(List.of("host-nic-errors", "etcd-partition"));
+
+    assertThat(names(plan.scenarios().stream().flatMap(each -> each.faults().stream())))
+        .isEqualTo("etcd-partition host-nic-errors");
+    assertThat(plan.aimedAt(rules.alerts().get(0))).isEmpty();
+  }
+
+  @Test
+  void eachRunLastsAsLongAsItsFaultAlsoInASavedPlan() throws Exception {
+    RuleSet rules = ruleSet("(time() - job_last_success_timestamp_seconds) / 3600 > 2", "0s");
+    PlannedScenario planned = plan(rules).scenarios().get(0);
+
+    Experiment saved = Experiment.byEntry(ScenarioReader.read("saved.yaml", planned.text()));
+
+    assertThat(saved.trials(1, 1, false))
+        .extracting(each -> each.label() + " " + each.scenario().duration().toMinutes())
+        .containsExactlyInAnyOrder(
+            "app-outage 15", "app-job-failing 133", "app-job-hanging 15", "quiet 133");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "sum(increase(nginx_ingress_controller_requests{status=\"500\"}[5m])) > 20; 4",
+        "sum(rate(nginx_ingress_controller_requests{status=\"500\"}[5m])) > 20; 100",
+        "sum(rate(nginx_ingress_controller_requests[5m])) * 60 < 120; 20",
+        "sum(rate(nginx_ingress_controller_requests[5m])) > 1000; 500",
+        "sum(rate(nginx_ingress_controller_requests[5m])) < 1e6; 4",
+        "queue_messages > 50000; 100"
+      })
+  void theTrafficLetsAbsoluteLimitsBeReached(String expression, int rate) throws BadFileException {
+    assertThat(plan(ruleSet(expression, "1m")).scenarios().get(0).description())
+        .isEqualTo("Users send %d requests per second.", rate);
   }
 
   @Test

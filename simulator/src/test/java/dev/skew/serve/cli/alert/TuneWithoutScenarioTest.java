@@ -86,7 +86,7 @@ class TuneWithoutScenarioTest {
         "expr: job:queue > 5 | queue_length, read through job:queue",
         "expr: up == 0 or queue_length > 5 | in part: queue_length",
         "expr: absent(queue_length) | queue_length matches no series",
-        "expr: up == 0, for: 2h | exceeds the plan's limit of 1h",
+        "expr: up == 0, for: 5h | exceeds the plan's limit of 4h",
         "expr: 'count_over_time({app=\"a\"} != \"ok\" [5m]) > 0' | skipped"
       })
   void anUntestedRuleFailsTheGateUnlessAccepted(String rule, String reason) throws IOException {

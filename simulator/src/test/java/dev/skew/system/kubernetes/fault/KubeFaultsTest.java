@@ -10,6 +10,7 @@ import dev.skew.system.kubernetes.api.ApiObject;
 import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.Node;
+import dev.skew.system.kubernetes.api.Quota;
 import dev.skew.system.kubernetes.api.Templated;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,7 +61,7 @@ class KubeFaultsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Mistake.class)
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STRAY_COPY")
   void aMistakeWithADurationRestoresTheManifests(Mistake mistake) {
     String workload =
         mistake.scope() == Mistake.Scope.CRON_JOBS
@@ -80,6 +81,17 @@ class KubeFaultsTest {
         assertThat(run.kubernetes().api().get(original.key()).manifest()).isEqualTo(original);
       }
     }
+  }
+
+  @Test
+  void aStrayCopyUsesTheQuotaUntilItEnds() {
+    TimedCommand copy =
+        kube(2, "break --object deploy/worker --with stray-copy --amount 5 --duration 30s");
+
+    assertThat(((Quota) WatchedCluster.run(20, copy).object("quota/pods")).used())
+        .containsEntry("pods", 15L);
+    assertThat(((Quota) WatchedCluster.run(60, copy).object("quota/pods")).used())
+        .containsEntry("pods", 9L);
   }
 
   @Test
