@@ -3117,6 +3117,7 @@ components:
       required: [fault, outcome, alerts]
       properties:
         fault: { type: string }
+        group: { type: string, description: The independent group whose alerts respond; empty if there is only one. }
         outcome: { enum: [pages, warns, undelivered, missed, not-tested] }
         alerts:
           type: array
@@ -3221,6 +3222,7 @@ components:
             firing alerts.
         allowUntested: { type: boolean, default: false, description: Untested rules do not fail the requirements. }
         allowUndelivered: { type: boolean, default: false, description: Alerts that reach no receiver do not fail the requirements. }
+        allowAssumed: { type: boolean, default: false, description: Rules with assumed bindings count for the requirements. }
         baseline:
           description: Weekly rates of routine events, as an object or as `rolling-restart=2,pause=0`; `off` disables them.
           type: [string, object]
@@ -3324,6 +3326,23 @@ components:
         name: { type: string }
         expr: { type: string }
         for: { type: string }
+        verdict: { enum: [detects, noisy, always-fires, cannot-fire, missed, not-reached, not-tested] }
+        reason: { type: string, description: The reason for the verdict. }
+        basis: { enum: [known, declared, assumed], description: How the meaning of its metrics is known. }
+        group: { type: string, description: Its independent group; empty if it belongs to every group. }
+        adopted: { type: array, items: { type: string }, description: "The label values that the runs took from it, as matchers." }
+        assumed: { type: array, items: { type: string }, description: The metrics whose bindings are assumed. }
+        aimed: { type: array, items: { type: string }, description: The planned faults that are aimed at it. }
+        detects:
+          type: array
+          description: The aimed faults that it detects.
+          items:
+            type: object
+            required: [fault, seconds]
+            properties:
+              fault: { type: string }
+              seconds: { type: number, description: Median time until the alert fired. }
+        duplicates: { type: array, items: { type: string }, description: Earlier rules whose alerts have the same labels. }
         score: { $ref: "#/components/schemas/AlertScore" }
         heartbeat: { type: boolean, description: Whether the alert is meant to fire at all times. }
         notes: { type: array, items: { type: string }, description: "Caveats, and why the rule was left alone." }
@@ -3355,12 +3374,50 @@ components:
             before: { $ref: "#/components/schemas/AlertScore" }
             after: { $ref: "#/components/schemas/AlertScore" }
             bounds: { $ref: "#/components/schemas/Bounds" }
+            caveats: { type: array, items: { type: string }, description: The assumptions that the setting rests on. }
+    AddedRule:
+      type: object
+      description: A built-in rule, with the selectors and labels of the rules that it is added to.
+      required: [file, name, expr, for, reads, score]
+      properties:
+        file: { type: string, description: The built-in file that it comes from. }
+        target: { type: string, description: The file that it is added to. }
+        name: { type: string }
+        expr: { type: string }
+        for: { type: string }
+        labels: { type: object, additionalProperties: { type: string } }
+        annotations: { type: object, additionalProperties: { type: string } }
+        faults: { type: array, items: { type: string }, description: The faults that it is recommended for. }
+        reads:
+          type: array
+          description: Required recording rules, in dependency order.
+          items:
+            type: object
+            required: [record, expr]
+            properties:
+              record: { type: string }
+              expr: { type: string }
+        score: { $ref: "#/components/schemas/AlertScore" }
     TuningReport:
       type: object
       required:
         [file, findings, scenario, seeds, runs, cutShort, virtualSeconds, all, firstBy, rules, additions, mistakes, told, receivers, required]
       properties:
         file: { type: string }
+        summary: { type: array, items: { type: string }, description: "The result in a few sentences, the verdict first." }
+        changes: { type: string, description: The changes to make as YAML; those to make by hand are comments. }
+        confirmingProfile: { type: string, description: A profile that confirms all assumed bindings; empty if there are none. }
+        assumed:
+          type: array
+          description: The bindings that were assumed from the name and use of a metric.
+          items:
+            type: object
+            required: [metric, signal, reason, yaml]
+            properties:
+              metric: { type: string }
+              signal: { type: string }
+              reason: { type: string }
+              yaml: { type: string, description: "The entry of a profile's `metrics` that confirms it." }
         findings: { $ref: "#/components/schemas/LintFindings" }
         lintNotes: { $ref: "#/components/schemas/LintFindings" }
         scenario: { type: string }
@@ -3385,25 +3442,20 @@ components:
         rules: { type: array, items: { $ref: "#/components/schemas/JudgedRule" } }
         additions:
           type: object
-          description: Built-in rules that detect the missed faults, by fault type.
-          additionalProperties:
+          description: The first added rule for each missed fault; `groups` has all of them.
+          additionalProperties: { $ref: "#/components/schemas/AddedRule" }
+        groups:
+          type: array
+          description: The independent groups of rules, each scored on the faults that are relevant to it.
+          items:
             type: object
-            required: [file, name, expr, for, reads, score]
+            required: [name, rules, additions, all, paged]
             properties:
-              file: { type: string }
               name: { type: string }
-              expr: { type: string }
-              for: { type: string }
-              reads:
-                type: array
-                description: Required recording rules, in dependency order.
-                items:
-                  type: object
-                  required: [record, expr]
-                  properties:
-                    record: { type: string }
-                    expr: { type: string }
-              score: { $ref: "#/components/schemas/AlertScore" }
+              rules: { type: array, items: { type: string } }
+              additions: { type: array, items: { $ref: "#/components/schemas/AddedRule" } }
+              all: { $ref: "#/components/schemas/AlertScore" }
+              paged: { $ref: "#/components/schemas/AlertScore" }
         mistakes:
           type: array
           description: Runs with a missed fault or a false positive.
@@ -3436,7 +3488,7 @@ components:
             required: [rule, cause, reason]
             properties:
               rule: { type: string }
-              cause: { enum: [no-series, partial, too-long, skipped] }
+              cause: { enum: [no-series, partial, too-long, assumed-load, skipped] }
               reason: { type: string }
         plan:
           type: array
@@ -3464,6 +3516,19 @@ components:
           description: Comparison with the baseline rules; omitted if none were given.
           required: [all, unnoticedSeconds]
           properties:
+            differences:
+              type: array
+              description: The rules and faults whose result differs, worse ones first.
+              items:
+                type: object
+                required: [direction, subject, name, group, before, after]
+                properties:
+                  direction: { enum: [worse, better, changed] }
+                  subject: { enum: [rule, fault] }
+                  name: { type: string }
+                  group: { type: string }
+                  before: { type: string }
+                  after: { type: string }
             all: { $ref: "#/components/schemas/AlertScore" }
             unnoticedSeconds:
               type: object

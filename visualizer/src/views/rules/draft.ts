@@ -16,6 +16,7 @@ export interface Draft extends Monitoring {
   readonly require: string;
   readonly allowUntested: boolean;
   readonly allowUndelivered: boolean;
+  readonly allowAssumed: boolean;
   readonly runs: number;
   readonly searchSeed: number;
 }
@@ -34,6 +35,7 @@ const DEFAULTS: Omit<Draft, "rules"> = {
   require: "",
   allowUntested: false,
   allowUndelivered: false,
+  allowAssumed: false,
   firstSeed: 1,
   lastSeed: defaultSeeds(""),
   runs: 200,
@@ -59,6 +61,7 @@ export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">):
     require,
     allowUntested: tuning.allowUntested ?? false,
     allowUndelivered: tuning.allowUndelivered ?? false,
+    allowAssumed: tuning.allowAssumed ?? false,
     baseline:
       typeof baseline === "string"
         ? baseline

@@ -1,3 +1,5 @@
+import { NativeSelect } from "@mantine/core";
+import { useState } from "react";
 import type { Schema } from "../../api/client";
 import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
@@ -18,7 +20,10 @@ const OUTCOMES = {
 
 /** Which alert fires for which fault, and how soon. Older reports have no matrix. */
 export function FaultMatrix(props: { report: Schema<"TuningReport"> }) {
-  const { matrix = [], rules, plan = [] } = props.report;
+  const { matrix: rows = [], rules, plan = [] } = props.report;
+  const groups = [...new Set(rows.map(({ group = "" }) => group))];
+  const [chosen, setChosen] = useState(groups[0]);
+  const matrix = rows.filter(({ group = "" }) => group === chosen);
   const fired = new Set(matrix.flatMap(({ alerts }) => alerts.map(({ rule }) => rule)));
   const columns = rules.map(({ name }) => name).filter((name) => fired.has(name));
   const planned = plan.flatMap(({ faults }) => faults);
@@ -34,6 +39,18 @@ export function FaultMatrix(props: { report: Schema<"TuningReport"> }) {
         </InfoPopover>
       }
     >
+      {groups.length > 1 && (
+        <NativeSelect
+          className={styles.more}
+          size="xs"
+          label="Independent group"
+          data={groups.map((value) => ({ value, label: value || "(no namespace)" }))}
+          value={chosen}
+          onChange={(event) => {
+            setChosen(event.currentTarget.value);
+          }}
+        />
+      )}
       <ScrollRegion label="Fault-by-alert matrix">
         <table className={`${styles.table ?? ""} ${styles.matrix ?? ""}`}>
           <thead>

@@ -9,7 +9,10 @@ import { delay, perWeek, percentage } from "./format";
 
 /** The recall and time to detect of all rules together, by fault. */
 export function FaultTable(props: { report: Schema<"TuningReport"> }) {
-  const { all, against, firstBy, seeds, runs, scenario, matrix } = props.report;
+  const { all, against, firstBy, seeds, runs, scenario, matrix, groups = [] } = props.report;
+  if (groups.length > 1) {
+    return null; // one group's alert does not detect the fault of another
+  }
   return (
     <Panel
       title="Recall and time to detect"

@@ -46,6 +46,7 @@ export function JobForm(props: {
               require: draft.require,
               allowUntested: draft.allowUntested,
               allowUndelivered: draft.allowUndelivered,
+              allowAssumed: draft.allowAssumed,
             }),
             firstSeed,
             lastSeed,

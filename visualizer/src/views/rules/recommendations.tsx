@@ -5,7 +5,7 @@ import { CopyText } from "../../widgets/copy-text";
 import { Panel } from "../../widgets/panel";
 import { Reasons } from "./reasons";
 import styles from "./rules.module.css";
-import { changes, delay, list, perWeek } from "./format";
+import { changes, delay, perWeek } from "./format";
 
 /** The recommended rule changes and their effect. */
 export function Recommendations(props: {
@@ -15,11 +15,10 @@ export function Recommendations(props: {
   onApply: () => void;
 }) {
   const { report, files, onApply } = props;
-  const advice = recommendation(report);
-  const missed = stillMissed(report);
+  const advice = report.changes ?? recommendation(report);
   return (
     <Panel
-      title="Recommended changes"
+      title="Changes to make"
       side={
         advice !== "" && (
           <div className={styles.tools}>
@@ -46,17 +45,11 @@ export function Recommendations(props: {
           <pre className={styles.advice} tabIndex={0} aria-label="Recommended rules">
             {advice}
           </pre>
-          <p className={styles.small}>
+          <p className={styles.small} hidden={files.length === 0}>
             Selected on seeds {report.seeds.first} to {report.seeds.lastOfChoice}; measured on
             held-out seeds {report.seeds.lastOfChoice + 1} to {report.seeds.last}.
           </p>
         </>
-      )}
-      {missed.length > 0 && (
-        <p className={styles.small}>
-          No applicable built-in rule detects {list(missed)} without false positives. Add a custom
-          rule.
-        </p>
       )}
       <Evidence rules={report.rules} />
     </Panel>
@@ -79,7 +72,7 @@ function Evidence(props: { rules: readonly Schema<"JudgedRule">[] }) {
   );
 }
 
-/** The recommendations in rule file syntax, with reasons as comments; empty if there are none. */
+/** The recommendations of an older report, which has no `changes`; empty if there are none. */
 export function recommendation({ rules, additions }: Schema<"TuningReport">): string {
   const changed = rules.flatMap((rule) => {
     const { advice } = rule;
@@ -122,14 +115,4 @@ export function recommendation({ rules, additions }: Schema<"TuningReport">): st
     ];
   });
   return [...changed, ...added].join("\n");
-}
-
-/** Faults that are missed more often than not, and for which nothing is recommended. */
-function stillMissed({ all, additions, rules, matrix }: Schema<"TuningReport">): readonly string[] {
-  return Object.entries(all.faults)
-    .filter(([, { found, of }]) => 2 * found < of)
-    .map(([fault]) => fault)
-    .filter((fault) => !(fault in additions))
-    .filter((fault) => !matrix?.some((row) => row.fault === fault && row.outcome === "not-tested"))
-    .filter((fault) => !rules.some(({ advice }) => (advice?.after.faults[fault]?.found ?? 0) > 0));
 }

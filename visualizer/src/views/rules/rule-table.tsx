@@ -16,7 +16,9 @@ export function RuleTable(props: { report: Schema<"TuningReport"> }) {
   const { rules, untested = [] } = props.report;
   const listed = untested.filter(({ cause }) => cause !== "partial").map(({ rule }) => rule);
   const fired = rules.filter(({ name, silence }) => !silence && !listed.includes(name));
-  const silent = rules.filter(({ name, silence }) => silence && !listed.includes(name));
+  const silent = rules.filter(
+    ({ name, silence, verdict }) => silence && !verdict && !listed.includes(name),
+  );
   const [chosen, setChosen] = useState<string>();
   const sweepable = rules.filter(({ tried }) => tried.length > 1);
   const shown =

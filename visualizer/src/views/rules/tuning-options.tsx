@@ -47,6 +47,15 @@ export function TuningOptions(props: { draft: Draft; change: (change: Partial<Dr
           change({ allowUndelivered: event.currentTarget.checked });
         }}
       />
+      <Checkbox
+        size="xs"
+        mt={6}
+        label="Allow assumed bindings"
+        checked={draft.allowAssumed}
+        onChange={(event) => {
+          change({ allowAssumed: event.currentTarget.checked });
+        }}
+      />
     </details>
   );
 }

@@ -15,6 +15,7 @@ import { Noise } from "./noise";
 import { RuleTable } from "./rule-table";
 import styles from "./rules.module.css";
 import { Untested } from "./untested";
+import { AssumedBindings, Differences, Verdicts } from "./verdicts";
 import { verdict } from "./format";
 
 /** The progress and result of a tuning job. */
@@ -52,8 +53,30 @@ export function TuningResult(props: {
       )}
       {report && (
         <>
-          <p className={styles.verdict}>{verdict(report)}</p>
+          <p className={styles.verdict}>{report.summary?.[0] ?? verdict(report)}</p>
+          {report.summary?.slice(1).map((line) => (
+            <p key={line} className={styles.summary}>
+              {line}
+            </p>
+          ))}
+          <Differences report={report} />
+          <Verdicts report={report} />
           <Requirements report={report} />
+          {(report.runs > 0 || (report.changes ?? "") !== "") && (
+            <Recommendations
+              report={report}
+              files={recommended}
+              onApply={() => {
+                props.change({
+                  rules: recommended,
+                  against: filesOf(data.order.rules),
+                  firstSeed: report.seeds.last + 1,
+                  lastSeed: 2 * report.seeds.last - report.seeds.first + 1,
+                });
+              }}
+            />
+          )}
+          <AssumedBindings report={report} />
           <FaultMatrix report={report} />
           <Delivery report={report} />
           <Noise report={report} />
@@ -63,18 +86,6 @@ export function TuningResult(props: {
       )}
       {report && report.runs > 0 && (
         <>
-          <Recommendations
-            report={report}
-            files={recommended}
-            onApply={() => {
-              props.change({
-                rules: recommended,
-                against: filesOf(data.order.rules),
-                firstSeed: report.seeds.last + 1,
-                lastSeed: 2 * report.seeds.last - report.seeds.first + 1,
-              });
-            }}
-          />
           <FaultTable report={report} />
           <RuleTable report={report} />
           <DetectionErrors report={report} job={data} />

@@ -7,13 +7,13 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { ProposedProfile } from "./proposed-profile";
 import { Reasons } from "./reasons";
 
-/** The rules that a tuning could not exercise, and why. */
+/** The untested rules that the verdicts do not explain, and a profile that would test more. */
 export function Untested(props: {
   report: Schema<"TuningReport">;
   order: Schema<"TuningOrder">;
   onStarted: (id: string) => void;
 }) {
-  const { untested = [], proposedProfile } = props.report;
+  const { untested = [], rules, proposedProfile } = props.report;
   const retry = useMutation<{ id: string }, Problem, string>({
     mutationFn: (profile) =>
       callApi(
@@ -25,11 +25,13 @@ export function Untested(props: {
       props.onStarted(id);
     },
   });
-  const lines = untested.map(({ rule, cause, reason }) => ({
+  const judged = new Set(rules.filter(({ verdict }) => verdict).map(({ name }) => name));
+  const rest = untested.filter(({ rule, cause }) => cause === "partial" || !judged.has(rule));
+  const lines = rest.map(({ rule, cause, reason }) => ({
     name: cause === "partial" ? `${rule} (in part)` : rule,
     texts: [reason],
   }));
-  return lines.length === 0 ? null : (
+  return lines.length === 0 && !proposedProfile ? null : (
     <Panel title="Not tested" flush>
       {proposedProfile && (
         <ProposedProfile

@@ -120,6 +120,7 @@ class ArchitectureTest {
           "rehearse.tune.rule",
           "rehearse.tune",
           "rehearse.tune.trial",
+          "rehearse.tune.verdict",
           "rehearse.tune.advice",
           "rehearse.tune.report",
           "rehearse.search",

@@ -257,7 +257,7 @@ public final class CheckedRules {
     }
   }
 
-  private static void assumption(JsonObject json, AssumedBinding binding) {
+  static void assumption(JsonObject json, AssumedBinding binding) {
     json.put("metric", binding.metric())
         .put("signal", binding.signal().name().toLowerCase(Locale.ROOT))
         .put("reason", binding.reason())

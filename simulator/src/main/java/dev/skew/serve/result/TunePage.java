@@ -1,7 +1,6 @@
 package dev.skew.serve.result;
 
 import dev.skew.rehearse.review.HtmlPage;
-import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.report.FaultResponse;
 import dev.skew.rehearse.tune.report.FrontPlot;
 import dev.skew.rehearse.tune.report.TuningFormat;
@@ -16,28 +15,32 @@ final class TunePage {
   private TunePage() {}
 
   static String of(TuneReport report) {
-    TuneSections content = new TuneSections(report, true);
+    TuneSections content = new TuneSections(report, true, true);
     List<Map<String, Object>> matrices = new ArrayList<>();
-    report
-        .matrixByScenario()
-        .forEach((name, rows) -> matrices.add(matrix(name, rows, report.tuning())));
+    report.matrices(true).forEach((name, rows) -> matrices.add(matrix(name, rows)));
     Map<String, Object> values =
         Map.of(
-            "title", report.title(),
-            "introduction", content.introduction(),
-            "matrices", matrices,
-            "sections", content.sections().stream().map(TunePage::section).toList(),
+            "title",
+            report.title(),
+            "summary",
+            TuneSummary.of(report),
+            "answer",
+            content.answer().stream().map(TunePage::section).toList(),
+            "matrices",
+            matrices,
+            "sections",
+            content.evidence().stream().map(TunePage::section).toList(),
             "plots",
-                report.tuning().rules().stream()
-                    .filter(rule -> rule.sweep().tried().size() > 1)
-                    .filter(rule -> rule.score().detectsAnything() || rule.advice().isPresent())
-                    .map(rule -> Map.of("name", rule.name(), "svg", FrontPlot.of(rule)))
-                    .toList(),
+            report.tuning().rules().stream()
+                .filter(rule -> rule.sweep().tried().size() > 1)
+                .filter(rule -> rule.score().detectsAnything() || rule.advice().isPresent())
+                .map(rule -> Map.of("name", rule.name(), "svg", FrontPlot.of(rule)))
+                .toList(),
             "scenarios",
-                report.plan().stream()
-                    .flatMap(plan -> plan.scenarios().stream())
-                    .map(each -> Map.of("name", each.name(), "text", each.text()))
-                    .toList());
+            report.plan().stream()
+                .flatMap(plan -> plan.scenarios().stream())
+                .map(each -> Map.of("name", each.name(), "text", each.text()))
+                .toList());
     return HtmlPage.report(report.title(), TunePage.class, "tune.mustache", values);
   }
 
@@ -60,8 +63,7 @@ final class TunePage {
   }
 
   /** Alerts are the rows, because fault names wrap and alert names do not. */
-  private static Map<String, Object> matrix(
-      String name, List<FaultResponse> faults, Tuning tuning) {
+  private static Map<String, Object> matrix(String name, List<FaultResponse> faults) {
     List<Map<String, Object>> rows = new ArrayList<>();
     for (String alert : FaultResponse.alertsOf(faults)) {
       rows.add(
@@ -70,12 +72,7 @@ final class TunePage {
               alert,
               "cells",
               faults.stream()
-                  .map(
-                      fault ->
-                          fault
-                              .cell(alert)
-                              .map(each -> cell(each, tuning))
-                              .orElse(cell("none", "")))
+                  .map(fault -> fault.cell(alert).map(TunePage::cell).orElse(cell("none", "")))
                   .toList()));
     }
     rows.add(
@@ -83,7 +80,7 @@ final class TunePage {
             "name",
             "Result, with time to page",
             "cells",
-            faults.stream().map(fault -> result(fault, tuning)).toList()));
+            faults.stream().map(TunePage::result).toList()));
     return Map.of(
         "name",
         name,
@@ -93,21 +90,18 @@ final class TunePage {
         rows);
   }
 
-  private static Map<String, String> result(FaultResponse fault, Tuning tuning) {
+  private static Map<String, String> result(FaultResponse fault) {
     String level = fault.level().label();
-    return fault
-        .firstPage(tuning)
-        .map(each -> cell(each, tuning))
-        .orElse(cell(level, level.replace('-', ' ')));
+    return fault.firstPage().map(TunePage::cell).orElse(cell(level, level.replace('-', ' ')));
   }
 
-  private static Map<String, String> cell(FaultResponse.Cell cell, Tuning tuning) {
+  private static Map<String, String> cell(FaultResponse.Cell cell) {
     Detection found = cell.found();
     String ratio =
         found.detectedCount() < found.total()
             ? " (%d of %d)".formatted(found.detectedCount(), found.total())
             : "";
-    String level = FaultResponse.isInhibited(cell, tuning) ? "inhibited" : cell.level().label();
+    String level = cell.isInhibited() ? "inhibited" : cell.level().label();
     return cell(level, level + " " + TuningFormat.delay(cell.seconds()) + ratio);
   }
 

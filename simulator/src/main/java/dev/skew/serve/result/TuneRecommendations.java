@@ -1,64 +1,102 @@
 package dev.skew.serve.result;
 
 import dev.skew.kernel.text.YamlText;
-import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.PlainRules;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Durations;
-import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.report.RuleFileUpdater;
 import dev.skew.rehearse.tune.report.TuningFormat;
-import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.Score.Detection;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The recommendations of a tuning as YAML, with the evidence in comments. */
+/**
+ * The changes to make: the defects to fix by hand, and then everything that {@code --write} does,
+ * as YAML with the evidence in comments.
+ */
 final class TuneRecommendations {
+  /** Of each kind of change, unless all are asked for. */
+  private static final int MAX_SHOWN = 10;
 
-  private final List<String> lines;
-  private final Set<String> recorded = new HashSet<>();
+  private TuneRecommendations() {}
 
-  private TuneRecommendations(List<String> lines) {
-    this.lines = lines;
-  }
-
-  static TuneSection of(Tuning tuning) {
-    TuneSection section = TuneSection.of("Recommendations");
-    TuneRecommendations yaml = new TuneRecommendations(section.code());
-    tuning.rules().forEach(rule -> rule.advice().ifPresent(advice -> yaml.change(rule, advice)));
-    Map<Rule.Alerting, Map<NamedFault, Tuning.Addition>> byRule = new LinkedHashMap<>();
-    tuning
-        .additions()
-        .forEach(
-            (fault, each) ->
-                byRule.computeIfAbsent(each.rule(), key -> new LinkedHashMap<>()).put(fault, each));
-    byRule.values().forEach(yaml::addition);
-    Tuning.Seeds seeds = tuning.seeds();
-    if (!tuning.missed().isEmpty()) {
-      section.addParagraph(
-          "No applicable built-in rule detects these faults without false positives: "
-              + String.join(", ", tuning.missed().stream().map(NamedFault::label).toList())
-              + ".");
+  static TuneSection of(TuneReport report, boolean showsAll) {
+    Tuning tuning = report.tuning();
+    TuneSection section = TuneSection.of("Changes to make");
+    int limit = showsAll ? Integer.MAX_VALUE : MAX_SHOWN;
+    List<String> fixes = fixes(report);
+    fixes.stream().limit(limit).forEach(section::addParagraph);
+    List<List<String>> edits = edits(report);
+    edits.stream().limit(limit).forEach(section.code()::addAll);
+    int hidden = Math.max(0, fixes.size() - limit) + Math.max(0, edits.size() - limit);
+    if (hidden > 0) {
+      section.addParagraph("Use --details for " + DisplayText.count(hidden, "more change") + ".");
     }
-    section.addParagraph(
-        section.code().isEmpty()
-            ? "The evidence supports no other threshold or 'for' duration."
-            : "Selected on seeds %d..%d and validated on seeds %d..%d:"
-                .formatted(
-                    seeds.first(), seeds.lastSelection(), seeds.lastSelection() + 1, seeds.last()));
+    Tuning.Seeds seeds = tuning.seeds();
+    if (!edits.isEmpty()) {
+      section.addParagraph(
+          "Selected on seeds %d..%d and validated on seeds %d..%d; --write applies them:"
+              .formatted(
+                  seeds.first(), seeds.lastSelection(), seeds.lastSelection() + 1, seeds.last()));
+    } else if (fixes.isEmpty()
+        && tuning.rules().stream().anyMatch(each -> each.verdict().kind().isConclusive())) {
+      section.addParagraph(
+          "The evidence supports no other threshold, 'for' duration or added rule.");
+    }
     return section;
   }
 
-  private void change(RuleTuning rule, Tuning.Advice advice) {
-    String name = rule.rule().name();
-    lines.add(
-        "- alert: "
-            + YamlText.blockValue(name)
-            + (name.equals(rule.name()) ? "" : "  #" + rule.name().substring(name.length())));
+  /** All changes as YAML, with those to make by hand as comments; empty if there are none. */
+  static String text(TuneReport report) {
+    return Stream.concat(
+            fixes(report).stream().map(TuneRecommendations::comment),
+            edits(report).stream().flatMap(List::stream))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static List<String> fixes(TuneReport report) {
+    List<String> fixes = new ArrayList<>();
+    for (RuleTuning rule : report.tuning().rules()) {
+      String name = rule.name() + " (" + place(rule) + "): ";
+      if (rule.verdict().kind().isProblem()) {
+        rule.facts().proof().ifPresent(each -> fixes.add(name + each.suggestion()));
+      }
+      for (String other : rule.delivery().duplicated()) {
+        fixes.add(
+            name
+                + "duplicates %s; their alerts have the same labels and are delivered as one. Remove one, or add a label that tells them apart"
+                    .formatted(other));
+      }
+    }
+    return fixes;
+  }
+
+  private static String place(RuleTuning rule) {
+    return Optional.ofNullable(rule.rule().source().get("alert"))
+        .map(each -> each.problem(0, ""))
+        .map(each -> each.file() + ":" + each.line())
+        .orElse("built in");
+  }
+
+  private static List<List<String>> edits(TuneReport report) {
+    Tuning tuning = report.tuning();
+    List<List<String>> edits = new ArrayList<>();
+    for (RuleTuning rule : tuning.rules()) {
+      rule.advice().ifPresent(advice -> edits.add(change(rule, advice)));
+    }
+    RuleFileUpdater.additions(tuning).forEach(group -> edits.add(addition(group, tuning)));
+    return edits;
+  }
+
+  private static List<String> change(RuleTuning rule, Tuning.Advice advice) {
+    List<String> lines = new ArrayList<>();
+    lines.add("- alert: " + YamlText.blockValue(rule.rule().name()) + "  " + comment(place(rule)));
     for (String change : TuningFormat.changes(rule, advice.variant())) {
       lines.add(
           "  "
@@ -67,6 +105,7 @@ final class TuneRecommendations {
                   ? "  # was " + Durations.format(rule.rule().forMillis())
                   : ""));
     }
+    advice.caveats().forEach(each -> lines.add("  " + comment(each)));
     advice.bounds().forEach(bound -> lines.add("  # " + bound.text()));
     advice
         .after()
@@ -83,26 +122,37 @@ final class TuneRecommendations {
     lines.add(
         "  # false positives/week: %s, was %s"
             .formatted(noise(advice.after()), noise(advice.before())));
+    return lines;
   }
 
-  private void addition(Map<NamedFault, Tuning.Addition> byFault) {
-    Tuning.Addition addition = byFault.values().iterator().next();
-    for (Rule.Recording each : addition.reads()) {
-      if (recorded.add(each.name() + expression(each))) {
-        lines.add("- record: " + YamlText.blockValue(each.name()));
-        lines.add(expression(each));
+  /** The group exactly as it is written. */
+  private static List<String> addition(RuleGroup group, Tuning tuning) {
+    List<String> lines = new ArrayList<>(List.of(comment("A new group in " + group.file())));
+    for (Tuning.Addition each : tuning.additions()) {
+      if (each.target().equals(group.file())) {
+        each.faults()
+            .forEach(
+                fault ->
+                    lines.add(
+                        comment(
+                            "%s detects %s: %s"
+                                .formatted(
+                                    each.rule().name(),
+                                    fault.label(),
+                                    detection(each.of(fault))))));
       }
     }
-    lines.add("- alert: %s  # new, from %s".formatted(addition.rule().name(), addition.file()));
-    lines.add(expression(addition.rule()));
-    lines.add("  for: " + Durations.format(addition.rule().forMillis()));
-    byFault.forEach(
-        (fault, each) -> lines.add("  # " + fault.label() + ": " + detection(each.of(fault))));
-    lines.add("  # false positives/week: " + noise(addition.score()));
+    PlainRules.text(List.of(group))
+        .stripTrailing()
+        .substring("groups:\n".length())
+        .stripIndent()
+        .lines()
+        .forEach(lines::add);
+    return lines;
   }
 
-  private static String expression(Rule rule) {
-    return "  expr: " + YamlText.blockValue(PromqlEngine.format(rule.expression()));
+  private static String comment(String text) {
+    return YamlText.comment(text).stripTrailing();
   }
 
   private static String detection(Detection found) {

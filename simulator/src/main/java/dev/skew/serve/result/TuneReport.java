@@ -6,6 +6,7 @@ import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -16,10 +17,13 @@ import dev.skew.rehearse.tune.advice.UntestedRule;
 import dev.skew.rehearse.tune.report.FaultResponse;
 import dev.skew.rehearse.tune.report.Gate;
 import dev.skew.rehearse.tune.report.Requirement;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The result of tuning a set of rules.
@@ -39,6 +43,8 @@ public record TuneReport(
     Optional<TuningPlan> plan,
     List<UntestedRule> untested,
     Optional<ProfileProposal> proposal) {
+  /** A report that is not detailed has the matrices and names of at most this many groups. */
+  static final int MAX_GROUPS = 3;
 
   public static TuneReport of(
       RuleFile file,
@@ -50,7 +56,10 @@ public record TuneReport(
     List<UntestedRule> untested = UntestedRule.in(file, tuning, plan);
     return new TuneReport(
         file.name(),
-        RuleLint.findings(file, ReferenceSeries.lintContext(file.groups(), profile)),
+        RuleLint.findings(
+            file,
+            ReferenceSeries.lintContext(
+                file.groups(), plan.map(each -> each.adoption().profile()).orElse(profile))),
         tuning,
         gate.evaluate(
             tuning,
@@ -59,7 +68,16 @@ public record TuneReport(
         gate.isRouted(),
         plan,
         untested,
-        untested.isEmpty() ? Optional.empty() : ProfileProposal.find(file.groups(), profile));
+        untested.isEmpty() || adopts(plan)
+            ? Optional.empty()
+            : ProfileProposal.find(file.groups(), profile));
+  }
+
+  /** A plan that has adopted names already tests what a proposed profile would. */
+  private static boolean adopts(Optional<TuningPlan> plan) {
+    return plan.stream()
+        .flatMap(each -> each.adoption().alerts().stream())
+        .anyMatch(each -> !each.names().isEmpty() || !each.assumed().isEmpty());
   }
 
   /** Whether the gate passes. */
@@ -75,22 +93,53 @@ public record TuneReport(
     return FaultResponse.matrix(tuning, untested);
   }
 
-  /** The rows of the matrix by scenario, in the order of the plan. */
-  public Map<String, List<FaultResponse>> matrixByScenario() {
-    List<FaultResponse> rows = matrix();
-    if (plan.isEmpty()) {
-      return Map.of(tuning.scenario(), rows);
+  /** The rows of the matrix by scenario and group, in the order of the plan. */
+  public Map<String, List<FaultResponse>> matrices(boolean isDetailed) {
+    if (!isDetailed && tuning.groups().size() > MAX_GROUPS) {
+      return Map.of();
     }
+    Map<String, String> scenarios = new LinkedHashMap<>();
+    for (PlannedScenario scenario : plan.map(TuningPlan::scenarios).orElse(List.of())) {
+      scenario.faults().forEach(fault -> scenarios.put(fault.name(), scenario.name()));
+    }
+    List<String> order = List.copyOf(scenarios.keySet());
     Map<String, List<FaultResponse>> blocks = new LinkedHashMap<>();
-    for (PlannedScenario scenario : plan.get().scenarios()) {
-      blocks.put(
-          scenario.name(),
-          scenario.faults().stream()
-              .flatMap(
-                  fault -> rows.stream().filter(row -> row.fault().label().equals(fault.name())))
-              .toList());
+    for (FaultResponse row :
+        matrix().stream()
+            .sorted(
+                Comparator.comparing(FaultResponse::group)
+                    .thenComparing(each -> order.indexOf(each.fault().label())))
+            .toList()) {
+      String scenario = scenarios.getOrDefault(row.fault().label(), tuning.scenario());
+      blocks
+          .computeIfAbsent(TuneVerdicts.inGroup(scenario, row.group()), key -> new ArrayList<>())
+          .add(row);
     }
     return blocks;
+  }
+
+  /** The bindings that tested rules rest on, although nobody has confirmed them. */
+  List<AssumedBinding> assumed() {
+    return tuning.rules().stream()
+        .flatMap(each -> each.facts().assumed().stream())
+        .distinct()
+        .sorted(Comparator.comparing(AssumedBinding::metric))
+        .toList();
+  }
+
+  /** Empty if the user's profile has all of the bindings, marked as assumed. */
+  static String confirmingProfile(List<AssumedBinding> bindings) {
+    String entries =
+        bindings.stream()
+            .filter(each -> !each.yaml().isEmpty())
+            .map(each -> "  - " + each.yaml() + "\n")
+            .collect(Collectors.joining());
+    return entries.isEmpty() ? "" : "metrics:\n" + entries;
+  }
+
+  /** A pull request comment. */
+  public String markdown(TuneSections content) {
+    return TuneMarkdown.of(this, content);
   }
 
   /** A self-contained page. */

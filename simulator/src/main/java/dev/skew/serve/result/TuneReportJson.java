@@ -14,7 +14,11 @@ final class TuneReportJson {
   private TuneReportJson() {}
 
   static void write(JsonObject json, TuneReport report) {
-    json.put("file", report.file());
+    json.put("file", report.file())
+        .put("summary", TuneSummary.of(report))
+        .put("changes", TuneRecommendations.text(report))
+        .put("confirmingProfile", TuneReport.confirmingProfile(report.assumed()))
+        .putObjects("assumed", report.assumed(), CheckedRules::assumption);
     CheckedRules.writeFindings(json, report.findings());
     TuningJson.write(json, report.tuning());
     json.putObjects("required", report.gateResults(), TuneReportJson::requirement)
@@ -42,6 +46,7 @@ final class TuneReportJson {
 
   private static void row(JsonObject json, FaultResponse row) {
     json.put("fault", row.fault().label())
+        .put("group", row.group())
         .put("outcome", row.level().label())
         .putObjects("alerts", row.alerts(), TuneReportJson::cell);
   }

@@ -1,5 +1,7 @@
 package dev.skew.serve.result;
 
+import dev.skew.kernel.text.Problem;
+import dev.skew.observe.lint.Finding;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.tune.PlannedScenario;
@@ -9,8 +11,6 @@ import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.advice.UntestedRule;
 import dev.skew.rehearse.tune.report.FaultResponse;
 import dev.skew.rehearse.tune.report.FaultResponse.Level;
-import dev.skew.rehearse.tune.report.Gate;
-import dev.skew.rehearse.tune.report.Requirement;
 import dev.skew.rehearse.tune.report.TuningFormat;
 import dev.skew.rehearse.tune.trial.Noise;
 import dev.skew.world.fault.Quantities;
@@ -21,8 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The text and tables of a tuning report, except for its matrix. */
 public final class TuneSections {
@@ -30,51 +32,45 @@ public final class TuneSections {
   /** Longer lists are summarized unless the report is detailed. */
   private static final int MAX_LISTED = 10;
 
-  private static final int MAX_EXAMPLES = 3;
-
   private final TuneReport report;
   private final Tuning tuning;
   private final boolean isDetailed;
+  private final boolean showsAllChanges;
   private final List<RuleTuning> evaluated;
+  private final TuneVerdicts verdicts;
 
-  public TuneSections(TuneReport report, boolean isDetailed) {
+  /**
+   * Prepares the sections.
+   *
+   * @param isWritten whether the recommendations are applied, so that none may be left out
+   */
+  public TuneSections(TuneReport report, boolean isDetailed, boolean isWritten) {
     this.report = report;
     this.tuning = report.tuning();
     this.isDetailed = isDetailed;
-    this.evaluated = FaultResponse.evaluated(tuning, report.untested());
+    this.showsAllChanges = isDetailed || isWritten;
+    this.evaluated = FaultResponse.evaluated(tuning.rules(), report.untested());
+    this.verdicts = new TuneVerdicts(report, isDetailed);
   }
 
-  /** A summary of the rules and runs. */
-  public List<String> introduction() {
-    List<String> lines = new ArrayList<>();
-    if (evaluated.isEmpty()) {
-      lines.add("No rule could be tested, so this report says nothing about their quality.");
-    } else {
-      lines.add(
-          "Evaluated %d of %s."
-              .formatted(
-                  evaluated.size(), DisplayText.count(tuning.rules().size(), "alerting rule")));
-    }
-    if (tuning.runs() > 0) {
-      lines.add(
-          "Seeds %d..%d: %s, %s of virtual time."
-              .formatted(
-                  tuning.seeds().first(),
-                  tuning.seeds().last(),
-                  DisplayText.count(tuning.runs(), "run"),
-                  DisplayText.roughDuration(tuning.virtualMillis() / 1000.0)));
-    }
-    if (tuning.abortedRuns() > 0) {
-      lines.add(
-          DisplayText.count(tuning.abortedRuns(), "run")
-              + " stopped early on an invariant violation; results up to that point are included.");
-    }
-    return lines;
+  public Map<String, List<FaultResponse>> matrices() {
+    return report.matrices(isDetailed);
   }
 
-  /** The sections that follow the matrix, without empty ones. */
-  public List<TuneSection> sections() {
-    List<TuneSection> all = new ArrayList<>(List.of(gaps()));
+  /** The sections before the matrix: the verdicts, and what to do about them. */
+  public List<TuneSection> answer() {
+    return filled(
+        List.of(
+            verdicts.differences(),
+            verdicts.verdicts(),
+            verdicts.requirements(),
+            TuneRecommendations.of(report, showsAllChanges),
+            verdicts.bindings()));
+  }
+
+  /** The sections that follow the matrix. */
+  public List<TuneSection> evidence() {
+    List<TuneSection> all = new ArrayList<>(List.of(groups(), gaps()));
     if (isDetailed && report.plan().isPresent()) {
       all.add(plan(report.plan().get()));
     }
@@ -87,13 +83,22 @@ public final class TuneSections {
     if (isDetailed || report.plan().isEmpty()) {
       all.add(TuneStatistics.receivers(tuning));
     }
-    all.addAll(List.of(noise(), undelivered(), silent(), untested(), findings()));
-    tuning.against().ifPresent(each -> all.add(TuneStatistics.comparison(tuning.overall(), each)));
-    if (!evaluated.isEmpty() || !tuning.additions().isEmpty()) {
-      all.add(TuneRecommendations.of(tuning));
-    }
-    all.addAll(List.of(notes(), requirements()));
-    return all.stream().filter(TuneSection::hasContent).toList();
+    all.addAll(List.of(noise(), undelivered(), untested(), findings()));
+    tuning
+        .against()
+        .filter(each -> isDetailed || report.plan().isEmpty())
+        .ifPresent(each -> all.add(TuneStatistics.comparison(tuning.overall(), each)));
+    all.addAll(List.of(verdicts.names(), notes()));
+    return filled(all);
+  }
+
+  /** The evidence that a short report keeps. */
+  List<TuneSection> brief() {
+    return filled(List.of(groups(), gaps(), noise(), undelivered(), untested()));
+  }
+
+  private static List<TuneSection> filled(List<TuneSection> sections) {
+    return sections.stream().filter(TuneSection::hasContent).toList();
   }
 
   /** The faults of a plan and the length of its runs. */
@@ -115,19 +120,62 @@ public final class TuneSections {
     return section;
   }
 
+  /** Those with the most rules to change come first. */
+  private TuneSection groups() {
+    TuneSection section =
+        TuneSection.of("Independent groups", "group", "alerts", "to change", "faults");
+    Map<String, List<FaultResponse>> rows =
+        report.matrix().stream().collect(Collectors.groupingBy(FaultResponse::group));
+    Map<String, List<RuleTuning>> rules =
+        tuning.rules().stream().collect(Collectors.groupingBy(each -> each.facts().group()));
+    Function<String, Long> problems =
+        group ->
+            rules.getOrDefault(group, List.of()).stream()
+                .filter(each -> each.verdict().kind().isProblem())
+                .count();
+    tuning.groups().stream()
+        .map(Tuning.GroupResult::name)
+        .filter(group -> tuning.groups().size() > 1)
+        .sorted(Comparator.comparing(problems).reversed())
+        .forEach(
+            group ->
+                section.row(
+                    group.isEmpty() ? "(no namespace)" : group,
+                    String.valueOf(rules.getOrDefault(group, List.of()).size()),
+                    String.valueOf(problems.apply(group)),
+                    rows.containsKey(group)
+                        ? TuneSummary.faults(rows.get(group))
+                        : "none aimed at it"));
+    verdicts.cut(section);
+    return section;
+  }
+
   private TuneSection gaps() {
     TuneSection section = TuneSection.of("Faults that do not always page");
+    if (matrices().isEmpty()) {
+      return section;
+    }
     Map<String, String> descriptions = new HashMap<>();
     report.plan().stream()
         .flatMap(plan -> plan.scenarios().stream())
         .flatMap(each -> each.faults().stream())
-        .forEach(fault -> descriptions.put(fault.name(), fault.description()));
+        .forEach(
+            fault ->
+                descriptions.put(
+                    fault.name(),
+                    fault.description() + (fault.hurtsUsers() ? " (hurts users)" : "")));
     for (FaultResponse row :
         report.matrix().stream()
             .sorted(Comparator.comparing(FaultResponse::level).reversed())
             .toList()) {
       String name = row.fault().label();
-      gap(row).ifPresent(gap -> section.row(name, gap, descriptions.getOrDefault(name, "")));
+      gap(row)
+          .ifPresent(
+              gap ->
+                  section.row(
+                      TuneVerdicts.inGroup(name, row.group()),
+                      gap,
+                      descriptions.getOrDefault(name, "")));
     }
     if (!report.untested().isEmpty()
         && report.matrix().stream().anyMatch(row -> row.level() == Level.MISSED)) {
@@ -144,12 +192,13 @@ public final class TuneSections {
   private Optional<String> gap(FaultResponse row) {
     return switch (row.level()) {
       case PAGES ->
-          FaultResponse.detection(tuning.paged(), row.fault())
+          row.firstPage()
+              .map(FaultResponse.Cell::found)
               .filter(found -> found.detectedCount() < found.total())
               .map(found -> "pages in " + found.detectedCount() + " of " + found.total());
       case WARNS -> Optional.of("only warns");
       case UNDELIVERED -> Optional.of("reaches nobody");
-      case MISSED -> Optional.of("nothing fires");
+      case MISSED -> Optional.of("not detected");
       case NOT_TESTED -> Optional.of("not tested");
     };
   }
@@ -164,11 +213,12 @@ public final class TuneSections {
               .toList();
       if (!rule.isHeartbeat() && !sources.isEmpty()) {
         section.row(
-            rule.name(),
+            verdicts.name(rule),
             TuningFormat.falsePositives(rule.score()),
             rule.score().isAlwaysFiring() ? "a healthy cluster" : String.join(", ", sources));
       }
     }
+    verdicts.cut(section);
     if (!evaluated.isEmpty()) {
       section.addParagraph(
           section.rows().isEmpty()
@@ -199,50 +249,64 @@ public final class TuneSections {
 
   private TuneSection undelivered() {
     TuneSection section = TuneSection.of("Notifications that were not sent");
-    evaluated.forEach(
-        rule ->
-            TuningFormat.undelivered(rule)
-                .forEach(reason -> section.addParagraph(rule.name() + ": " + reason)));
-    return section;
-  }
-
-  private TuneSection silent() {
-    TuneSection section = TuneSection.of("Rules that never fired");
+    Map<String, List<String>> byReason = new LinkedHashMap<>();
     for (RuleTuning rule : evaluated) {
-      rule.silence()
-          .ifPresent(
-              each ->
-                  section.addParagraph(
-                      rule.name() + ": " + (each.isTested() ? each.reason() : each.describe())));
+      TuningFormat.undelivered(rule)
+          .forEach(
+              reason ->
+                  byReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(rule.name()));
     }
+    addByText(section, byReason, MAX_LISTED);
     return section;
   }
 
+  /** Rules with the same text share a paragraph. */
+  private void addByText(TuneSection section, Map<String, List<String>> rulesByText, int limit) {
+    List<String> lines = new ArrayList<>();
+    rulesByText.forEach(
+        (text, rules) -> lines.add(String.join(", ", verdicts.abridged(rules)) + ": " + text));
+    addLimited(section, lines, limit);
+  }
+
+  private void addLimited(TuneSection section, List<String> lines, int limit) {
+    lines.stream().limit(isDetailed ? lines.size() : limit).forEach(section::addParagraph);
+    if (!isDetailed && lines.size() > limit) {
+      section.addParagraph("Use --details for the other %,d.".formatted(lines.size() - limit));
+    }
+  }
+
+  /** Adds to the verdicts: the rules that were tested in part, skipped or left out of the table. */
   private TuneSection untested() {
     TuneSection section = TuneSection.of("Rules not tested");
-    boolean isSummary = !isDetailed && report.untested().size() > MAX_LISTED;
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     Map<String, List<String>> byPrefix = new TreeMap<>();
     for (UntestedRule each : report.untested()) {
-      if (isSummary && each.unknownMetric().isPresent()) {
+      if (verdicts.listsAll()
+          && each.cause() != UntestedRule.Cause.PARTIAL
+          && each.cause() != UntestedRule.Cause.SKIPPED) {
+        continue;
+      }
+      if (each.unknownMetric().isPresent()) {
         String prefix = each.unknownMetric().get().replaceFirst("([_:]).*", "$1*");
         byPrefix.computeIfAbsent(prefix, key -> new ArrayList<>()).add(each.rule());
       } else {
         byReason.computeIfAbsent(each.reason(), key -> new ArrayList<>()).add(each.rule());
       }
     }
-    byReason.forEach(
-        (reason, rules) ->
-            section.addParagraph(String.join(", ", abridged(rules)) + ": " + reason));
-    byPrefix.forEach(
-        (prefix, rules) ->
-            section.addParagraph(
-                "Missing %s metrics: %s".formatted(prefix, String.join(", ", abridged(rules)))));
-    if (!byPrefix.isEmpty()) {
-      section.addParagraph("Use --details to list each rule with its selectors.");
-    }
+    addByText(section, byReason, MAX_LISTED);
+    addLimited(
+        section,
+        byPrefix.entrySet().stream()
+            .sorted(Comparator.comparingInt(each -> -each.getValue().size()))
+            .map(
+                each ->
+                    "Missing %s metrics: %s"
+                        .formatted(
+                            each.getKey(), String.join(", ", verdicts.abridged(each.getValue()))))
+            .toList(),
+        MAX_LISTED);
     report.proposal().ifPresent(each -> propose(each, section));
-    if (report.proposal().isEmpty() && evaluated.isEmpty() && section.hasContent()) {
+    if (report.proposal().isEmpty() && evaluated.isEmpty() && !report.untested().isEmpty()) {
       section.addParagraph(
           "Use --profile to give simulated metrics your names, or skew backtest to evaluate the rules on your own history.");
     }
@@ -260,22 +324,24 @@ public final class TuneSections {
     }
   }
 
-  private List<String> abridged(List<String> items) {
-    return isDetailed || items.size() <= MAX_EXAMPLES + 1
-        ? items
-        : Stream.concat(
-                items.stream().limit(MAX_EXAMPLES),
-                Stream.of("and " + (items.size() - MAX_EXAMPLES) + " more"))
-            .toList();
-  }
-
+  /** Those with a proven effect are among the changes to make. */
   private TuneSection findings() {
-    TuneSection section = TuneSection.of("Lint findings");
-    report.findings().forEach(each -> section.addParagraph(each.problem().toString()));
+    TuneSection section = TuneSection.of("Other lint findings");
+    Set<Problem> proven =
+        tuning.rules().stream()
+            .flatMap(each -> each.facts().proof().stream())
+            .map(Finding::problem)
+            .collect(Collectors.toSet());
+    addLimited(
+        section,
+        report.findings().stream()
+            .filter(each -> !proven.contains(each.problem()) && (isDetailed || !each.isNote()))
+            .map(each -> (each.isNote() ? "note: " : "") + each.problem())
+            .toList(),
+        MAX_LISTED);
     return section;
   }
 
-  /** Rules with the same note share a paragraph. */
   private TuneSection notes() {
     TuneSection section = TuneSection.of("Notes");
     Map<String, List<String>> rulesByNote = new LinkedHashMap<>();
@@ -287,26 +353,25 @@ public final class TuneSections {
       notes.forEach(
           note -> rulesByNote.computeIfAbsent(note, key -> new ArrayList<>()).add(rule.name()));
     }
-    rulesByNote.forEach(
-        (note, rules) -> section.addParagraph(String.join(", ", abridged(rules)) + ": " + note));
+    addByText(section, rulesByNote, MAX_LISTED);
     tuning.notes().forEach(section::addParagraph);
     if (report.plan().isPresent() && !evaluated.isEmpty()) {
       section.addParagraph(
-          "Planned clusters are small and serve 2 to 4 requests/s. To test thresholds that depend on size or traffic, edit the files from --save-plan.");
+          "Planned clusters are small and serve a few requests per second. To test thresholds that depend on size or traffic, edit the files from --save-plan.");
     }
-    return section;
-  }
-
-  private TuneSection requirements() {
-    TuneSection section = TuneSection.of("Requirements");
-    for (Requirement.RequirementResult each : report.gateResults()) {
-      section.addParagraph(each.subject() + ": " + each.verdict());
-      abridged(each.reasons()).forEach(reason -> section.addParagraph("  " + reason));
-      if (each.subject().equals(Gate.ALL_TESTED) && !evaluated.isEmpty()) {
-        section.addParagraph("  Use --allow-untested to check the tested rules only.");
-      } else if (each.subject().equals(Gate.ALL_DELIVERED)) {
-        section.addParagraph("  Fix the routing, or use --allow-undelivered if it is intended.");
-      }
+    if (tuning.abortedRuns() > 0) {
+      section.addParagraph(
+          DisplayText.count(tuning.abortedRuns(), "run")
+              + " stopped early on an invariant violation; results up to that point are included.");
+    }
+    if (tuning.runs() > 0) {
+      section.addParagraph(
+          "Seeds %d..%d: %s, %s of virtual time."
+              .formatted(
+                  tuning.seeds().first(),
+                  tuning.seeds().last(),
+                  DisplayText.count(tuning.runs(), "run"),
+                  DisplayText.roughDuration(tuning.virtualMillis() / 1000.0)));
     }
     return section;
   }

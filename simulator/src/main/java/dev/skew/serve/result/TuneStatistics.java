@@ -30,23 +30,27 @@ final class TuneStatistics {
             "medal",
             "first alert");
     Tuning tuning = report.tuning();
-    if (FaultResponse.evaluated(tuning, report.untested()).isEmpty()) {
+    if (FaultResponse.evaluated(tuning.rules(), report.untested()).isEmpty()) {
       return section;
     }
-    tuning
-        .overall()
-        .detections()
-        .forEach(
-            (fault, found) ->
-                section.row(
-                    fault.label(),
-                    found.detectedCount() + " of " + found.total(),
-                    TuningFormat.percentage(found.recall()),
-                    TuningFormat.delay(found.delay(50)),
-                    TuningFormat.delay(found.delay(95)),
-                    TuningFormat.delay(found.delay(99)),
-                    medal(found, report),
-                    tuning.fastestRules().getOrDefault(fault, "-")));
+    for (Tuning.GroupResult group : tuning.groups()) {
+      String name = tuning.groups().size() == 1 ? "" : group.name();
+      group
+          .scores()
+          .fired()
+          .detections()
+          .forEach(
+              (fault, found) ->
+                  section.row(
+                      TuneVerdicts.inGroup(fault.label(), name),
+                      found.detectedCount() + " of " + found.total(),
+                      TuningFormat.percentage(found.recall()),
+                      TuningFormat.delay(found.delay(50)),
+                      TuningFormat.delay(found.delay(95)),
+                      TuningFormat.delay(found.delay(99)),
+                      medal(found, report),
+                      Tuning.fastest(fault, group.rules()).orElse("-")));
+    }
     return section;
   }
 

@@ -58,7 +58,7 @@ class FreshRestartsTest {
     tuning
         .rules()
         .forEach(rule -> rule.advice().ifPresent(each -> recommended.add(each.variant().rule())));
-    for (Addition each : tuning.additions().values()) {
+    for (Addition each : tuning.additions()) {
       recommended.addAll(each.reads());
       recommended.add(each.rule());
     }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.tune.trial.Noise;
+import dev.skew.rehearse.tune.verdict.SilenceDiagnosis;
 
 /**
  * The benign event that limits how sensitive a setting can be.

@@ -3,85 +3,173 @@ package dev.skew.rehearse.tune.advice;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.advice.Tuning.Addition;
+import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.rule.Candidates.Setting;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.rule.RuleSet;
-import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.Score;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/**
- * Suggests built-in rules for faults that the user's rules miss.
- *
- * @param builtIn the built-in rules of the model in use
- * @param rules their results in the same runs as the user's rules
- */
-record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRules) {
-
+/** Suggests built-in rules, in a team's own terms, for faults that its rules miss. */
+final class BuiltInRuleAdvisor {
   private static final double TOLERANCE_SECONDS = 60;
 
-  private record Option(Addition addition, Score selection) {
-    static Option of(RuleRuns rule, Setting setting, List<Rule.Recording> reads) {
-      String file = rule.candidates().group().file();
-      Rule.Alerting variant = rule.candidates().variant(setting).rule();
-      Addition addition = new Addition(file, variant, reads, rule.half(true).score(setting));
-      return new Option(addition, rule.half(false).score(setting));
+  /** A built-in rule, with its scores on the two halves of the seeds. */
+  private record Option(
+      String file, Rule.Alerting rule, List<Rule.Recording> reads, Score selection, Score heldOut) {
+
+    boolean detects(NamedFault fault) {
+      return selection.usuallyDetects(fault) && heldOut.usuallyDetects(fault);
     }
+
+    Option as(Rule.Alerting other) {
+      return new Option(file, other, reads, selection, heldOut);
+    }
+  }
+
+  private final RuleSet builtIn;
+  private final RuleSet userRules;
+  private final RuleInputs.Resolver inputs;
+  private final Map<String, PlannedFault> planned = new HashMap<>();
+  private final List<Option> options;
+
+  /**
+   * Scores the built-in rules.
+   *
+   * @param rules their results in the same runs as the user's rules
+   * @param faults those of the automatic plan, if there is one
+   */
+  BuiltInRuleAdvisor(
+      RuleSet builtIn, List<RuleRuns> rules, RuleSet userRules, List<PlannedFault> faults) {
+    this.builtIn = builtIn;
+    this.userRules = userRules;
+    this.inputs = new RuleInputs.Resolver(userRules.groups());
+    faults.forEach(each -> planned.put(each.name(), each));
+    this.options =
+        rules.stream()
+            .filter(RuleRuns::isSimulated)
+            .flatMap(each -> option(each).stream())
+            .toList();
   }
 
   /**
    * For each fault, a rule that detects it soon and is silent on routine events, if there is one.
    */
-  Map<NamedFault, Addition> additionsFor(List<NamedFault> faults) {
-    List<Option> options = rules.stream().flatMap(each -> option(each).stream()).toList();
-    Map<NamedFault, Addition> additions = new TreeMap<>();
-    faults.forEach(fault -> best(fault, options).ifPresent(each -> additions.put(fault, each)));
+  List<Addition> additionsFor(List<NamedFault> undetected, List<RuleTuning> team) {
+    List<NamedFault> faults = undetected.stream().filter(each -> !isAddressed(each, team)).toList();
+    List<Rule.Alerting> alerts =
+        team.stream().filter(each -> !each.isHeartbeat()).map(RuleTuning::rule).toList();
+    TeamConventions conventions =
+        new TeamConventions(
+            alerts, alerts.stream().flatMap(each -> inputs.of(each).selectors().stream()).toList());
+    List<Option> adapted =
+        options.stream()
+            .filter(each -> faults.stream().anyMatch(each::detects))
+            .filter(each -> team.stream().noneMatch(own -> duplicates(each.rule, own)))
+            .flatMap(
+                each ->
+                    conventions
+                        .adapt(each.rule, each.reads, hurtsUsers(each))
+                        .map(each::as)
+                        .stream())
+            .toList();
+    Map<Option, List<NamedFault>> chosen = new LinkedHashMap<>();
+    for (NamedFault fault : faults) {
+      best(fault, List.copyOf(chosen.keySet()))
+          .or(() -> best(fault, adapted))
+          .ifPresent(each -> chosen.computeIfAbsent(each, key -> new ArrayList<>()).add(fault));
+    }
+    List<Addition> additions = new ArrayList<>();
+    chosen.forEach(
+        (each, detected) ->
+            additions.add(
+                new Addition(
+                    each.file,
+                    each.rule,
+                    each.reads,
+                    each.heldOut,
+                    List.copyOf(detected),
+                    fileOf(alerts))));
     return additions;
+  }
+
+  /**
+   * Whether the team has a rule for a fault that only the size of the fault, or a defect that the
+   * report names, kept from firing.
+   */
+  private boolean isAddressed(NamedFault fault, List<RuleTuning> team) {
+    PlannedFault own = planned.get(fault.label());
+    return own != null
+        && team.stream()
+            .filter(each -> each.facts().isAimed(fault))
+            .anyMatch(
+                each ->
+                    !each.verdict().kind().isConclusive()
+                        || each.verdict().detected().stream()
+                            .map(found -> planned.get(found.fault()))
+                            .anyMatch(
+                                other -> other != null && other.family().equals(own.family())));
+  }
+
+  /** A second rule on the same metrics does not repair the first. */
+  private static boolean duplicates(Rule.Alerting alert, RuleTuning own) {
+    return own.rule().name().equals(alert.name())
+        || (own.verdict().detected().isEmpty()
+            && ExpressionTraits.metrics(own.rule().expression())
+                .equals(ExpressionTraits.metrics(alert.expression())));
+  }
+
+  /** Nothing says whether the faults of a user's scenario do. */
+  private boolean hurtsUsers(Option option) {
+    return option.selection.detections().keySet().stream()
+        .filter(option::detects)
+        .map(fault -> planned.get(fault.label()))
+        .allMatch(fault -> fault != null && fault.hurtsUsers());
+  }
+
+  private String fileOf(List<Rule.Alerting> alerts) {
+    Rule last = alerts.get(alerts.size() - 1);
+    return userRules.groups().stream()
+        .filter(group -> group.rules().contains(last))
+        .findFirst()
+        .orElseThrow()
+        .file();
   }
 
   /** A built-in rule, with a longer {@code for} if routine events require one. */
   private Optional<Option> option(RuleRuns rule) {
     List<Rule.Recording> reads = new ArrayList<>(recordings(rule.rule().expression()));
-    List<Rule> present =
-        userRules.groups().stream().flatMap(each -> each.rules().stream()).toList();
     reads.removeIf(read -> RuleSet.contains(userRules.groups(), read));
-    if (present.stream().anyMatch(each -> collides(each, rule.rule(), reads))
-        || assumesKubernetes(rule.rule(), present)) {
+    boolean overwrites =
+        userRules.groups().stream()
+            .flatMap(each -> each.rules().stream())
+            .anyMatch(own -> reads.stream().anyMatch(each -> each.name().equals(own.name())));
+    if (overwrites) {
       return Optional.empty();
     }
     BenignEvidence evidence = new BenignEvidence(rule);
     return rule.candidates().settings().stream()
         .filter(each -> each.forMillis() >= rule.rule().forMillis() && evidence.hasMargin(each))
         .min(Comparator.comparingLong(Setting::forMillis))
-        .map(setting -> Option.of(rule, setting, reads));
-  }
-
-  /** Only a rule that reads kube-state-metrics shows that the team has it. */
-  static boolean assumesKubernetes(Rule suggestion, List<Rule> present) {
-    return readsKubernetes(suggestion)
-        && present.stream().noneMatch(BuiltInRuleAdvisor::readsKubernetes);
-  }
-
-  private static boolean readsKubernetes(Rule rule) {
-    return ExpressionTraits.metrics(rule.expression()).stream()
-        .anyMatch(name -> name.startsWith("kube_"));
-  }
-
-  /**
-   * Whether adding an alert and its recording rules would duplicate the output of a user's rule.
-   */
-  private static boolean collides(Rule present, Rule.Alerting alert, List<Rule.Recording> reads) {
-    return present instanceof Rule.Alerting other
-        ? other.name().equals(alert.name()) && Severity.label(other).equals(Severity.label(alert))
-        : reads.stream().anyMatch(each -> each.name().equals(present.name()));
+        .map(
+            setting ->
+                new Option(
+                    rule.candidates().group().file(),
+                    rule.candidates().variant(setting).rule(),
+                    List.copyOf(reads),
+                    rule.half(false).score(setting),
+                    rule.half(true).score(setting)));
   }
 
   /** The built-in recording rules that an expression depends on, transitively. */
@@ -98,12 +186,8 @@ record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRul
    * Among the rules that detect a fault about as fast as any, selects the most specific: the one
    * that other faults trigger least.
    */
-  private static Optional<Addition> best(NamedFault fault, List<Option> options) {
-    List<Option> detecting =
-        options.stream()
-            .filter(each -> each.selection.usuallyDetects(fault))
-            .filter(each -> each.addition.score().usuallyDetects(fault))
-            .toList();
+  private static Optional<Option> best(NamedFault fault, List<Option> options) {
+    List<Option> detecting = options.stream().filter(each -> each.detects(fault)).toList();
     double fastest =
         detecting.stream()
             .mapToDouble(each -> each.selection.undetectedSeconds(fault))
@@ -114,7 +198,6 @@ record BuiltInRuleAdvisor(RuleSet builtIn, List<RuleRuns> rules, RuleSet userRul
         .min(
             Comparator.<Option>comparingInt(
                     each -> each.selection.detectedCount() - each.selection.detectedCount(fault))
-                .thenComparingDouble(each -> each.selection.undetectedSeconds(fault)))
-        .map(Option::addition);
+                .thenComparingDouble(each -> each.selection.undetectedSeconds(fault)));
   }
 }

@@ -94,7 +94,7 @@ final class HistoryEvidence {
         FiringPeriod.merged(alarms),
         episodes,
         incidents,
-        new ThresholdProximity(worst(rule), 0, false, false, false),
+        new ThresholdProximity(worst(rule), Double.NaN, 0, false, false, false),
         List.of(),
         notes("only partly", rule));
   }
@@ -148,7 +148,8 @@ final class HistoryEvidence {
             && sent.add(List.of(page.receiver(), alert.labels(), fired))) {
           boolean isPaging = PagingPolicy.isPaging(routing, page.receiver(), alert.labels());
           sentNotifications.add(
-              new SentNotification(page.receiver(), page.atMillis(), rule, fired, fired, isPaging));
+              new SentNotification(
+                  page.receiver(), page.atMillis(), rule, rule, fired, fired, isPaging));
         }
       }
     }

@@ -23,7 +23,9 @@ record NotificationSource(List<RuleRuns> rules, Predicate<SentNotification> filt
   public List<FiringPeriod> causedIn(TrialOutcome outcome, @Nullable TrialOutcome idle) {
     Predicate<SentNotification> isDetectable =
         page ->
-            outcome.isDetectableAt(page.firedMillis()) && outcome.isDetectableAt(page.atMillis());
+            rules.get(page.rule()).credit() == RuleRuns.Credit.FULL
+                && outcome.isDetectableAt(page.firedMillis())
+                && outcome.isDetectableAt(page.atMillis());
     return alarms(
         outcome, filter.and(isDetectable).and(page -> idle == null || !firesIn(idle, page)));
   }
@@ -41,7 +43,7 @@ record NotificationSource(List<RuleRuns> rules, Predicate<SentNotification> filt
 
   private List<FiringPeriod> alarms(TrialOutcome outcome, Predicate<SentNotification> counts) {
     return FiringPeriod.merged(
-        outcome.results().get(RuleRuns.TUNED).pages().stream()
+        outcome.results().get(rules.get(0).setIndex()).pages().stream()
             .filter(counts)
             .filter(page -> !isStartup(outcome, page))
             .map(

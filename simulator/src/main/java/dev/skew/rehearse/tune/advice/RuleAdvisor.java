@@ -16,6 +16,10 @@ import dev.skew.rehearse.tune.trial.Noise;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
+import dev.skew.rehearse.tune.verdict.AlertFacts;
+import dev.skew.rehearse.tune.verdict.RuleShape;
+import dev.skew.rehearse.tune.verdict.SilenceDiagnosis;
+import dev.skew.rehearse.tune.verdict.Verdict;
 import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +44,9 @@ final class RuleAdvisor {
   private static final double MIN_GAIN_RATIO = 0.2;
 
   private final RuleRuns runs;
+  private final AlertFacts facts;
+  private final RuleShape shape;
+  private final Verdict verdict;
   private final RuleRuns heldOut;
   private final Candidates candidates;
   private final BenignEvidence evidence;
@@ -48,14 +55,17 @@ final class RuleAdvisor {
   private final Map<Setting, ScoredVariant> tried = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
 
-  RuleAdvisor(RuleRuns runs) {
-    this.runs = runs;
+  RuleAdvisor(JudgedRules rules, int index) {
+    this.runs = rules.runs().get(index);
+    this.facts = rules.facts().get(index);
+    this.shape = rules.shapes().get(index);
+    this.verdict = rules.verdicts().get(index);
     this.heldOut = runs.half(true);
     this.candidates = runs.candidates();
     this.evidence = new BenignEvidence(runs);
     this.score = runs.score();
     this.diagnosis =
-        score.isSilent() || !runs.isSimulated()
+        (score.isSilent() && runs.credit() != RuleRuns.Credit.NONE) || !runs.isSimulated()
             ? Optional.of(SilenceDiagnosis.of(runs))
             : Optional.empty();
     RuleRuns selection = runs.half(false);
@@ -86,7 +96,7 @@ final class RuleAdvisor {
    * @param discarded routine runs that gave no usable result
    */
   List<Advice> options(List<RuleAdvisor> all, List<TrialOutcome> discarded) {
-    if (isHeartbeat()) {
+    if (isHeartbeat() || runs.credit() == RuleRuns.Credit.NONE || hasOtherDefect()) {
       return List.of();
     }
     if (runs.outcomes().stream()
@@ -97,12 +107,13 @@ final class RuleAdvisor {
       notes.add("not varied: it reads the state of alerts");
       return List.of();
     }
-    List<RuleAdvisor> others = all.stream().filter(each -> each != this).toList();
+    List<RuleAdvisor> others =
+        all.stream().filter(each -> each != this && isInGroup(each)).toList();
     if (isNoisy()) {
       return loosened(others);
     }
     noteUnfinished();
-    if (diagnosis.filter(each -> !each.isTested()).isPresent()) {
+    if (!verdict.kind().isConclusive()) {
       return List.of();
     }
     List<Advice> options = tightened(others);
@@ -111,6 +122,22 @@ final class RuleAdvisor {
       return List.of();
     }
     return options;
+  }
+
+  private boolean isInGroup(RuleAdvisor other) {
+    return other.facts.group().isEmpty() || other.facts.group().equals(facts.group());
+  }
+
+  /** Whether the rule is wrong in a way that another threshold or {@code for} would only hide. */
+  private boolean hasOtherDefect() {
+    boolean firesInVain = runs.credit() != RuleRuns.Credit.FULL && !score.isSilent() && !isNoisy();
+    return verdict.kind() != Verdict.Kind.ALWAYS_FIRES
+        && (firesInVain || facts.proof().isPresent());
+  }
+
+  /** Whether a threshold that fits the simulation need not fit the user's system. */
+  private boolean isThresholdAssumed() {
+    return facts.isPlanned() && shape.dependsOnLoad();
   }
 
   private void noteUnfinished() {
@@ -196,8 +223,7 @@ final class RuleAdvisor {
     boolean keepsIncidents =
         incidents.stream()
             .allMatch(each -> kept.stream().anyMatch(other -> each.isFiringAt(other.fromMillis())));
-    boolean detects =
-        tried(setting).score().detectsAnything() && heldOut.score(setting).detectsAnything();
+    boolean detects = detectsAimed(tried(setting).score()) && detectsAimed(heldOut.score(setting));
     if (!keepsIncidents || (incidents.isEmpty() && !detects)) {
       return false;
     }
@@ -217,10 +243,16 @@ final class RuleAdvisor {
                     .anyMatch(each -> each.detectedCount(fault) >= score.detectedCount(fault)));
   }
 
+  private boolean detectsAimed(Score result) {
+    return result.detections().keySet().stream()
+        .anyMatch(each -> facts.isAimed(each) && result.detectedCount(each) > 0);
+  }
+
   private List<Advice> tightened(List<RuleAdvisor> others) {
     // A rule is not stretched to cover a fault that only other rules detect.
     List<NamedFault> faults =
         score.detections().keySet().stream()
+            .filter(facts::isAimed)
             .filter(
                 fault ->
                     score.usuallyDetects(fault)
@@ -229,6 +261,7 @@ final class RuleAdvisor {
     Score before = tried(candidates.current()).score();
     List<Setting> faster =
         changes(-1)
+            .filter(each -> each.expression() == candidates.own() || !isThresholdAssumed())
             .filter(
                 each ->
                     faults.stream().anyMatch(fault -> isFaster(tried(each).score(), before, fault)))
@@ -297,7 +330,25 @@ final class RuleAdvisor {
         tried(setting).variant(),
         heldOut.score(),
         heldOut.score(setting),
-        evidence.bounds(setting));
+        evidence.bounds(setting),
+        caveats(setting));
+  }
+
+  private List<String> caveats(Setting setting) {
+    List<String> caveats = new ArrayList<>();
+    if (setting.expression() != candidates.own()) {
+      if (ExpressionTraits.isInMilliseconds(runs.rule().expression())) {
+        caveats.add("the metric is in milliseconds");
+      }
+      if (isThresholdAssumed() || (facts.isPlanned() && score.isAlwaysFiring())) {
+        caveats.add(
+            "the threshold fits the assumed traffic, sizes and latency; compare it with your own");
+      }
+    }
+    if (!facts.assumed().isEmpty()) {
+      caveats.add("rests on the assumed binding of " + String.join(", ", facts.assumedMetrics()));
+    }
+    return caveats;
   }
 
   private String describe(Setting setting) {
@@ -330,6 +381,8 @@ final class RuleAdvisor {
     return new RuleTuning(
         name,
         runs.rule(),
+        facts,
+        verdict,
         score,
         diagnosis,
         SettingSweep.of(List.copyOf(tried.values()), chosen.map(this::tried)),

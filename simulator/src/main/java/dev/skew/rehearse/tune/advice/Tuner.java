@@ -45,8 +45,7 @@ public final class Tuner {
    * @param quiet additional seeds that run without a fault
    * @param rates overrides of the weekly rates of routine events
    * @param untested gives the reason if the experiments cannot test a rule
-   * @param adopted the names under which the rules and the old ones are tested; empty if they are
-   *     tested as written
+   * @param plan the automatic plan, if the experiments are its own
    */
   public record Setup(
       RuleSet ruleSet,
@@ -57,22 +56,27 @@ public final class Tuner {
       Map<String, Double> rates,
       Optional<History> history,
       Function<Rule.Alerting, Optional<String>> untested,
-      Optional<Adoption> adopted) {
+      Optional<TuningPlan> plan) {
 
     /** The adopted names, or else the rules as written under the profile of the experiments. */
     public Adoption adoption() {
-      return adopted.orElseGet(
-          () ->
-              Adoption.asWritten(
-                  ruleSet.groups(),
-                  experiments.isEmpty()
-                      ? MonitoringProfile.DEFAULT
-                      : experiments.get(0).scenario().monitoring()));
+      return adopted()
+          .orElseGet(
+              () ->
+                  Adoption.asWritten(
+                      ruleSet.groups(),
+                      experiments.isEmpty()
+                          ? MonitoringProfile.DEFAULT
+                          : experiments.get(0).scenario().monitoring()));
     }
 
-    Setup adopting(Adoption names) {
+    private Optional<Adoption> adopted() {
+      return plan.map(TuningPlan::adoption);
+    }
+
+    Setup planned(TuningPlan source) {
       return new Setup(
-          ruleSet, experiments, seeds, old, quiet, rates, history, untested, Optional.of(names));
+          ruleSet, experiments, seeds, old, quiet, rates, history, untested, Optional.of(source));
     }
 
     public static Setup of(RuleSet ruleSet, List<Experiment> experiments, Seeds seeds) {
@@ -90,35 +94,26 @@ public final class Tuner {
 
     public Setup against(RuleSet other) {
       return new Setup(
-          ruleSet,
-          experiments,
-          seeds,
-          Optional.of(other),
-          quiet,
-          rates,
-          history,
-          untested,
-          adopted);
+          ruleSet, experiments, seeds, Optional.of(other), quiet, rates, history, untested, plan);
     }
 
     public Setup quietSeeds(long first, long last) {
       Optional<Seeds> range = Optional.of(Seeds.of(first, last));
-      return new Setup(ruleSet, experiments, seeds, old, range, rates, history, untested, adopted);
+      return new Setup(ruleSet, experiments, seeds, old, range, rates, history, untested, plan);
     }
 
     public Setup rates(Map<String, Double> overrides) {
       Map<String, Double> checked = RoutineRates.checked(overrides);
-      return new Setup(
-          ruleSet, experiments, seeds, old, quiet, checked, history, untested, adopted);
+      return new Setup(ruleSet, experiments, seeds, old, quiet, checked, history, untested, plan);
     }
 
     public Setup history(History evidence) {
       return new Setup(
-          ruleSet, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested, adopted);
+          ruleSet, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested, plan);
     }
 
     public Setup untested(Function<Rule.Alerting, Optional<String>> reason) {
-      return new Setup(ruleSet, experiments, seeds, old, quiet, rates, history, reason, adopted);
+      return new Setup(ruleSet, experiments, seeds, old, quiet, rates, history, reason, plan);
     }
   }
 
@@ -145,7 +140,7 @@ public final class Tuner {
         setup.experiments.isEmpty()
             ? List.of()
             : setup.experiments.get(0).scenario().builtInRules();
-    evaluators.add(evaluator(setup.ruleSet, true, setup.untested, setup.adopted));
+    evaluators.add(evaluator(setup.ruleSet, true, setup.untested, setup.adopted()));
     evaluators.add(
         evaluator(
             RuleSet.of(builtIn, setup.ruleSet.routing()),
@@ -153,7 +148,7 @@ public final class Tuner {
             rule -> Optional.empty(),
             Optional.empty()));
     setup.old.ifPresent(
-        old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted)));
+        old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted())));
     this.runner = new TrialRunner(simulation, List.copyOf(evaluators));
     Seeds seeds = setup.seeds;
     for (Experiment each : filled.experiments()) {
@@ -273,7 +268,7 @@ public final class Tuner {
             .map(each -> each.scenario().name())
             .collect(Collectors.joining(", "));
     return new TuningAnalysis(
-            evaluators, Stream.concat(outcomes.stream(), history.stream()).toList())
-        .tuning(name, setup.seeds, setup.history, filled.notesWithWarnings(setup.seeds.first()));
+            evaluators, Stream.concat(outcomes.stream(), history.stream()).toList(), setup)
+        .tuning(name, filled.notesWithWarnings(setup.seeds.first()));
   }
 }

@@ -8,6 +8,10 @@ import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.TuningTrial;
+import dev.skew.rehearse.tune.verdict.AlertFacts;
+import dev.skew.rehearse.tune.verdict.SilenceDiagnosis;
+import dev.skew.rehearse.tune.verdict.Verdict;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +26,7 @@ import java.util.Optional;
  * @param overall all rules together; any of them may detect a fault
  * @param fastestRules the rule that detects each fault first
  * @param rules in file order
- * @param additions built-in rules for faults that these usually miss
+ * @param groups the independent groups of rules; one, unless the rules select several namespaces
  * @param notified the notifications to all receivers
  * @param receivers the notifications by receiver name
  * @param against another version of the file, on the same runs
@@ -40,7 +44,7 @@ public record Tuning(
     Score overall,
     Map<NamedFault, String> fastestRules,
     List<RuleTuning> rules,
-    Map<NamedFault, Addition> additions,
+    List<GroupResult> groups,
     Score notified,
     Map<String, Score> receivers,
     Optional<Comparison> against,
@@ -58,14 +62,43 @@ public record Tuning(
    * @param notified those to any receiver
    * @param paged those that page
    * @param problems why an alert that detected a fault reached no receiver
+   * @param duplicated the earlier rules whose alerts have the same labels, and are sent as one with
+   *     its own
    */
-  public record Delivery(Score notified, Score paged, List<Undelivered> problems) {}
+  public record Delivery(
+      Score notified, Score paged, List<Undelivered> problems, List<String> duplicated) {}
 
-  /** Faults that the rules miss more often than not, and for which there is no other rule. */
-  public List<NamedFault> missed() {
-    return undetected(overall, rules).stream()
-        .filter(fault -> !additions.containsKey(fault))
-        .toList();
+  /** Some rules together: their firings, their notifications, and those that page. */
+  public record Scores(Score fired, Score notified, Score paged) {}
+
+  /**
+   * The result for an independent group of rules, over the faults that are relevant to it.
+   *
+   * @param name such as a namespace; empty for the rules that select none
+   * @param rules its own, and those that belong to every group
+   * @param confirmed the scores without the rules whose bindings are assumed
+   * @param additions built-in rules for faults that it usually misses
+   * @param old the scores of the same group in the older rules
+   */
+  public record GroupResult(
+      String name,
+      List<RuleTuning> rules,
+      Scores scores,
+      Scores confirmed,
+      List<Addition> additions,
+      Optional<Scores> old) {}
+
+  /** The name of the rule that detects a fault first. */
+  public static Optional<String> fastest(NamedFault fault, List<RuleTuning> rules) {
+    return rules.stream()
+        .filter(rule -> rule.score().detectedCount(fault) > 0)
+        .min(Comparator.comparingDouble(rule -> rule.score().undetectedSeconds(fault)))
+        .map(RuleTuning::name);
+  }
+
+  /** The additions of all groups. */
+  public List<Addition> additions() {
+    return groups.stream().flatMap(each -> each.additions.stream()).toList();
   }
 
   /** Faults that the rules miss more often than not, even with the recommended settings. */
@@ -98,6 +131,7 @@ public record Tuning(
    * The result for one rule.
    *
    * @param name unique in the file
+   * @param score of the firings that its verdict lets count
    * @param silence why it never fired; empty if it did
    * @param sweep the scores of its settings
    * @param advice empty if no setting is better on both halves of the seeds
@@ -108,6 +142,8 @@ public record Tuning(
   public record RuleTuning(
       String name,
       Rule.Alerting rule,
+      AlertFacts facts,
+      Verdict verdict,
       Score score,
       Optional<SilenceDiagnosis> silence,
       SettingSweep sweep,
@@ -116,6 +152,11 @@ public record Tuning(
       List<String> notes,
       Delivery delivery,
       List<String> gaps) {
+
+    /** Whether it was evaluated on a binding that nobody has confirmed. */
+    public boolean isAssumed() {
+      return !facts.assumed().isEmpty();
+    }
 
     /** Whether it fires by design. It then counts neither as a detection nor as noise. */
     public boolean isHeartbeat() {
@@ -160,8 +201,10 @@ public record Tuning(
    * @param before the current rule, on the held-out seeds
    * @param after the new setting, on the same seeds
    * @param bounds the benign events that limit the new setting
+   * @param caveats the assumptions that the new setting rests on
    */
-  public record Advice(RuleVariant variant, Score before, Score after, List<Bound> bounds) {
+  public record Advice(
+      RuleVariant variant, Score before, Score after, List<Bound> bounds, List<String> caveats) {
 
     /** Whether it is no worse overall, and significantly faster for some fault. */
     boolean isSignificantlyFaster() {
@@ -177,8 +220,16 @@ public record Tuning(
    * @param file that contains it
    * @param reads the recording rules that it needs, in dependency order
    * @param score on the held-out seeds
+   * @param faults those that it is recommended for
+   * @param target the rule file that it belongs in
    */
-  public record Addition(String file, Rule.Alerting rule, List<Rule.Recording> reads, Score score) {
+  public record Addition(
+      String file,
+      Rule.Alerting rule,
+      List<Rule.Recording> reads,
+      Score score,
+      List<NamedFault> faults,
+      String target) {
 
     /** Its detections of the given fault. */
     public Score.Detection of(NamedFault fault) {
@@ -192,6 +243,11 @@ public record Tuning(
    * @param old all rules of the older file together
    * @param undetectedSeconds the paired increase in undetected time per fault; omits faults with
    *     only one run
+   * @param rules the older alerts
    */
-  public record Comparison(Score old, Map<NamedFault, Estimate> undetectedSeconds) {}
+  public record Comparison(
+      Score old, Map<NamedFault, Estimate> undetectedSeconds, List<OldRule> rules) {}
+
+  /** An alert of the older rules, with its display name. */
+  public record OldRule(String name, Rule.Alerting rule, AlertFacts facts, Verdict verdict) {}
 }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.backtest.History;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.advice.Tuning.Addition;
 import dev.skew.rehearse.tune.advice.Tuning.Advice;
 import dev.skew.rehearse.tune.advice.Tuning.Comparison;
@@ -9,7 +10,6 @@ import dev.skew.rehearse.tune.advice.Tuning.Delivery;
 import dev.skew.rehearse.tune.advice.Tuning.DetectionError;
 import dev.skew.rehearse.tune.advice.Tuning.Routine;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
-import dev.skew.rehearse.tune.advice.Tuning.Seeds;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.FiringPeriod;
@@ -26,6 +26,7 @@ import dev.skew.rehearse.tune.trial.TrialOutcome.SentNotification;
 import dev.skew.rehearse.tune.trial.TuningTrial;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,65 +51,94 @@ final class TuningAnalysis {
   private final List<TrialOutcome> simulated;
   private final List<TrialOutcome> outcomes;
   private final List<TrialOutcome> discarded;
+  private final Tuner.Setup setup;
+  private final JudgedRules judged;
   private final List<RuleRuns> rules;
 
   /** Takes the rules under test, the built-in rules and, optionally, rules to compare with. */
-  TuningAnalysis(List<RuleEvaluator> evaluators, List<TrialOutcome> all) {
+  TuningAnalysis(List<RuleEvaluator> evaluators, List<TrialOutcome> all, Tuner.Setup setup) {
     this.evaluators = evaluators;
     this.ruleSet = evaluators.get(RuleRuns.TUNED).ruleSet();
     this.names = ruleSet.names();
     this.simulated = all.stream().filter(each -> each.trial().isPresent()).toList();
     this.outcomes = all.stream().filter(each -> each.defect().isEmpty()).toList();
     this.discarded = all.stream().filter(each -> each.defect().isPresent()).toList();
-    this.rules = rules(RuleRuns.TUNED);
+    this.setup = setup;
+    this.judged = judged(RuleRuns.TUNED);
+    this.rules = judged.runs();
+  }
+
+  private JudgedRules judged(int index) {
+    return JudgedRules.of(evaluators.get(index).ruleSet(), rules(index), setup);
   }
 
   private List<RuleRuns> rules(int index) {
     return RuleRuns.of(evaluators.get(index), index, outcomes);
   }
 
-  Tuning tuning(String scenario, Seeds seeds, Optional<History> history, List<String> setupNotes) {
+  Tuning tuning(String scenario, List<String> setupNotes) {
+    List<PlannedFault> planned =
+        setup.plan().stream()
+            .flatMap(plan -> plan.scenarios().stream())
+            .flatMap(each -> each.faults().stream())
+            .toList();
     Score overall = Score.of(outcomes, RuleRuns.alarmSources(rules));
     List<RuleTuning> results = results();
-    Map<NamedFault, Addition> additions =
+    Optional<JudgedRules> old =
+        evaluators.size() > OLD ? Optional.of(judged(OLD)) : Optional.empty();
+    BuiltInRuleAdvisor advisor =
         new BuiltInRuleAdvisor(
-                evaluators.get(RuleRuns.BUILT_IN).ruleSet(), rules(RuleRuns.BUILT_IN), ruleSet)
-            .additionsFor(Tuning.undetected(overall, results));
+            evaluators.get(RuleRuns.BUILT_IN).ruleSet(),
+            rules(RuleRuns.BUILT_IN),
+            ruleSet,
+            planned);
+    List<Tuning.GroupResult> groups =
+        new GroupAnalysis(judged, old, results, outcomes, advisor).groups();
+    List<Addition> additions = groups.stream().flatMap(each -> each.additions().stream()).toList();
     List<String> notes = new ArrayList<>(setupNotes);
     notes.addAll(notes(overall));
-    history.ifPresent(each -> notes.addAll(historyNotes(each, results, additions.values())));
+    setup.history().ifPresent(each -> notes.addAll(historyNotes(each, results, additions)));
     return new Tuning(
         scenario,
-        seeds,
+        setup.seeds(),
         simulated.size(),
         (int) outcomes.stream().filter(each -> !each.isComplete()).count(),
         simulated.stream().mapToLong(TrialOutcome::durationMillis).sum(),
         overall,
         fastestRules(overall, results),
         results,
-        additions,
+        groups,
         scoreNotifications(page -> true),
         receivers(),
-        comparison(overall),
+        old.map(each -> comparison(overall, each)),
         detectionErrors(),
         scoreNotifications(SentNotification::isPaging),
         baseline(),
         List.copyOf(notes));
   }
 
-  private Optional<Comparison> comparison(Score overall) {
-    if (evaluators.size() <= OLD) {
-      return Optional.empty();
-    }
-    Score old = Score.of(outcomes, RuleRuns.alarmSources(rules(OLD)));
-    return Optional.of(new Comparison(old, overall.undetectedDifference(old)));
+  private Comparison comparison(Score overall, JudgedRules old) {
+    Score score = Score.of(outcomes, RuleRuns.alarmSources(old.runs()));
+    List<String> oldNames = old.ruleSet().names();
+    List<Tuning.OldRule> alerts =
+        IntStream.range(0, oldNames.size())
+            .mapToObj(
+                i ->
+                    new Tuning.OldRule(
+                        oldNames.get(i),
+                        old.runs().get(i).rule(),
+                        old.facts().get(i),
+                        old.verdicts().get(i)))
+            .toList();
+    return new Comparison(score, overall.undetectedDifference(score), alerts);
   }
 
   private List<RuleTuning> results() {
-    List<RuleAdvisor> advisors = rules.stream().map(RuleAdvisor::new).toList();
+    List<RuleAdvisor> advisors =
+        rules.stream().map(each -> new RuleAdvisor(judged, each.index())).toList();
     List<List<Advice>> options =
         advisors.stream().map(each -> each.options(advisors, discarded)).toList();
-    List<Optional<Advice>> chosen = Tiers.choose(ruleSet.alerts(), options);
+    List<Optional<Advice>> chosen = chosen(options);
     List<RuleTuning> results = new ArrayList<>();
     for (int i = 0; i < rules.size(); i++) {
       RuleAdvisor advisor = advisors.get(i);
@@ -122,8 +152,31 @@ final class TuningAnalysis {
     return results;
   }
 
+  /** Rules of different groups are not tiers, however alike they are. */
+  private List<Optional<Advice>> chosen(List<List<Advice>> options) {
+    List<Optional<Advice>> chosen =
+        new ArrayList<>(Collections.nCopies(rules.size(), Optional.empty()));
+    for (List<Integer> group :
+        IntStream.range(0, rules.size())
+            .boxed()
+            .collect(Collectors.groupingBy(this::groupOf))
+            .values()) {
+      List<Optional<Advice>> own =
+          Tiers.choose(
+              group.stream().map(ruleSet.alerts()::get).toList(),
+              group.stream().map(options::get).toList());
+      IntStream.range(0, group.size()).forEach(i -> chosen.set(group.get(i), own.get(i)));
+    }
+    return chosen;
+  }
+
+  private String groupOf(int rule) {
+    return judged.facts().get(rule).group();
+  }
+
   private String tiersOf(int rule) {
     return IntStream.range(0, names.size())
+        .filter(i -> groupOf(i).equals(groupOf(rule)))
         .filter(
             i -> i != rule && Tiers.areTiers(ruleSet.alerts().get(i), ruleSet.alerts().get(rule)))
         .mapToObj(names::get)
@@ -141,8 +194,18 @@ final class TuningAnalysis {
       advisor.note(
           "in some runs, the alert, the fault or the run ended before a notification was sent");
     }
+    List<String> duplicated =
+        outcomes.stream()
+            .flatMap(each -> each.results().get(RuleRuns.TUNED).pages().stream())
+            .filter(page -> page.rule() == rule && page.firstRule() != rule)
+            .map(page -> names.get(page.firstRule()))
+            .distinct()
+            .toList();
     return new Delivery(
-        notified, scoreNotifications(page -> page.rule() == rule && page.isPaging()), problems);
+        notified,
+        scoreNotifications(page -> page.rule() == rule && page.isPaging()),
+        problems,
+        duplicated);
   }
 
   /** The distinct values of a field in fault runs and history. */
@@ -250,10 +313,7 @@ final class TuningAnalysis {
   private static Map<NamedFault, String> fastestRules(Score overall, List<RuleTuning> rules) {
     Map<NamedFault, String> names = new TreeMap<>();
     for (NamedFault fault : overall.detections().keySet()) {
-      rules.stream()
-          .filter(rule -> rule.score().detectedCount(fault) > 0)
-          .min(Comparator.comparingDouble(rule -> rule.score().undetectedSeconds(fault)))
-          .ifPresent(rule -> names.put(fault, rule.name()));
+      Tuning.fastest(fault, rules).ifPresent(rule -> names.put(fault, rule));
     }
     return names;
   }
@@ -270,6 +330,6 @@ final class TuningAnalysis {
   }
 
   private Score scoreNotifications(Predicate<SentNotification> filter) {
-    return Score.of(outcomes, List.of(new NotificationSource(rules, filter)));
+    return judged.notifications(outcomes, filter);
   }
 }

@@ -123,7 +123,7 @@ public final class TuningPlan {
   public Tuner.Setup setup(RuleSet ruleSet, Tuning.Seeds seeds) {
     return Tuner.Setup.of(ruleSet, experiments(), seeds)
         .untested(rule -> untested(rule).map(UntestedRule::reason))
-        .adopting(adoption);
+        .planned(this);
   }
 
   Optional<UntestedRule> untested(Rule.Alerting rule) {

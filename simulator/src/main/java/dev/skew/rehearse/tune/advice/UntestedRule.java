@@ -3,6 +3,8 @@ package dev.skew.rehearse.tune.advice;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.trial.RuleRuns;
+import dev.skew.rehearse.tune.verdict.SilenceDiagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,8 @@ public record UntestedRule(
     /** It was evaluated, but one of its selectors matches nothing. */
     PARTIAL,
     TOO_LONG,
+    /** It fires on the healthy system only because of the traffic and sizes that a plan assumes. */
+    ASSUMED_LOAD,
     SKIPPED
   }
 
@@ -54,6 +58,10 @@ public record UntestedRule(
         rule.silence().filter(each -> each.isExcluded() || !each.missing().isEmpty());
     if (silence.isPresent()) {
       return Optional.of(new UntestedRule(rule.name(), Cause.NO_SERIES, silence.get().reason()));
+    }
+    if (rule.verdict().credit() == RuleRuns.Credit.NONE && rule.gaps().isEmpty()) {
+      return Optional.of(
+          new UntestedRule(rule.name(), Cause.ASSUMED_LOAD, rule.verdict().reason()));
     }
     return rule.gaps().isEmpty()
         ? Optional.empty()

@@ -3,6 +3,7 @@ package dev.skew.rehearse.tune.report;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.advice.Tuning.GroupResult;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.UntestedRule;
 import dev.skew.rehearse.tune.advice.UntestedRule.Cause;
@@ -18,9 +19,12 @@ import java.util.stream.Collectors;
 /**
  * One row of the fault-by-alert matrix.
  *
+ * @param group the independent group whose alerts respond; empty if there is only one
  * @param alerts those that detected the fault in any run, in file order
+ * @param firstPage the first page of any of them, timed at its delivery
  */
-public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
+public record FaultResponse(
+    String group, NamedFault fault, Level level, List<Cell> alerts, Optional<Cell> firstPage) {
 
   /** The strongest response in any run. */
   public enum Level implements Keyword {
@@ -31,12 +35,15 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
     NOT_TESTED
   }
 
-  /** How one alert responded. */
-  public record Cell(String rule, Level level, Detection found) {
-
+  /**
+   * How one alert responded.
+   *
+   * @param isInhibited whether it was not delivered only because another alert inhibited it
+   */
+  public record Cell(String rule, Level level, Detection found, boolean isInhibited) {
     /** The median time to fire, over the runs in which it fired. */
     public double seconds() {
-      return found.delaySeconds().get((found.detectedCount() - 1) / 2);
+      return found.medianSeconds();
     }
   }
 
@@ -44,55 +51,43 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
     return alerts.stream().filter(each -> each.rule.equals(rule)).findFirst();
   }
 
-  /** Whether an alert was not delivered only because another alert inhibited it. */
-  public static boolean isInhibited(Cell cell, Tuning tuning) {
-    return cell.level == Level.UNDELIVERED
-        && tuning.rules().stream()
-            .filter(rule -> rule.name().equals(cell.rule))
-            .flatMap(rule -> rule.delivery().problems().stream())
-            .map(Undelivered::cause)
-            .distinct()
-            .toList()
-            .equals(List.of(Undelivered.Cause.INHIBITED));
-  }
-
-  /** The first page of any rule, timed at its delivery. */
-  public Optional<Cell> firstPage(Tuning tuning) {
-    return detection(tuning.paged(), fault).map(found -> new Cell("", Level.PAGES, found));
-  }
-
   /** The alerts that occur in some rows, in order of appearance. */
   public static List<String> alertsOf(List<FaultResponse> rows) {
     return rows.stream().flatMap(row -> row.alerts.stream()).map(Cell::rule).distinct().toList();
   }
 
-  /** One row per fault. If no rule could be evaluated, the faults are not tested. */
+  /** One row per group and fault. If no rule could be evaluated, the faults are not tested. */
   public static List<FaultResponse> matrix(Tuning tuning, List<UntestedRule> untested) {
-    Level undetected = evaluated(tuning, untested).isEmpty() ? Level.NOT_TESTED : Level.MISSED;
     List<FaultResponse> rows = new ArrayList<>();
-    for (var all : tuning.overall().detections().entrySet()) {
-      NamedFault fault = all.getKey();
-      List<Cell> cells = new ArrayList<>();
-      for (RuleTuning rule : tuning.rules()) {
-        detection(rule.score(), fault)
-            .filter(found -> !rule.isHeartbeat())
-            .ifPresent(found -> cells.add(new Cell(rule.name(), level(rule, fault), found)));
+    for (GroupResult group : tuning.groups()) {
+      Level undetected =
+          evaluated(group.rules(), untested).isEmpty() ? Level.NOT_TESTED : Level.MISSED;
+      for (var all : group.scores().fired().detections().entrySet()) {
+        NamedFault fault = all.getKey();
+        List<Cell> cells =
+            group.rules().stream().flatMap(rule -> cell(rule, fault).stream()).toList();
+        Level otherwise = all.getValue().total() == 0 ? Level.NOT_TESTED : undetected;
+        rows.add(
+            new FaultResponse(
+                tuning.groups().size() == 1 ? "" : group.name(),
+                fault,
+                cells.stream().map(Cell::level).sorted().findFirst().orElse(otherwise),
+                cells,
+                detection(group.scores().paged(), fault)
+                    .map(found -> new Cell("", Level.PAGES, found, false))));
       }
-      Level otherwise = all.getValue().total() == 0 ? Level.NOT_TESTED : undetected;
-      Level level = cells.stream().map(Cell::level).sorted().findFirst().orElse(otherwise);
-      rows.add(new FaultResponse(fault, level, cells));
     }
     return rows;
   }
 
   /** The rules that were evaluated on data, without heartbeats. */
-  public static List<RuleTuning> evaluated(Tuning tuning, List<UntestedRule> untested) {
+  public static List<RuleTuning> evaluated(List<RuleTuning> rules, List<UntestedRule> untested) {
     Set<String> excluded =
         untested.stream()
-            .filter(each -> each.cause() == Cause.NO_SERIES || each.cause() == Cause.TOO_LONG)
+            .filter(each -> each.cause() != Cause.PARTIAL && each.cause() != Cause.SKIPPED)
             .map(UntestedRule::rule)
             .collect(Collectors.toSet());
-    return tuning.rules().stream()
+    return rules.stream()
         .filter(rule -> !rule.isHeartbeat() && !excluded.contains(rule.name()))
         .toList();
   }
@@ -101,6 +96,20 @@ public record FaultResponse(NamedFault fault, Level level, List<Cell> alerts) {
   public static Optional<Detection> detection(Score score, NamedFault fault) {
     return Optional.ofNullable(score.detections().get(fault))
         .filter(found -> found.detectedCount() > 0);
+  }
+
+  private static Optional<Cell> cell(RuleTuning rule, NamedFault fault) {
+    Level level = level(rule, fault);
+    boolean isInhibited =
+        level == Level.UNDELIVERED
+            && rule.delivery().problems().stream()
+                .map(Undelivered::cause)
+                .distinct()
+                .toList()
+                .equals(List.of(Undelivered.Cause.INHIBITED));
+    return detection(rule.score(), fault)
+        .filter(found -> !rule.isHeartbeat())
+        .map(found -> new Cell(rule.name(), level, found, isInhibited));
   }
 
   private static Level level(RuleTuning rule, NamedFault fault) {

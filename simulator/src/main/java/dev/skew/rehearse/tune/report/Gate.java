@@ -4,7 +4,9 @@ import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.advice.Tuning.GroupResult;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.advice.Tuning.Scores;
 import dev.skew.rehearse.tune.advice.UntestedRule;
 import dev.skew.rehearse.tune.report.Requirement.RequirementResult;
 import dev.skew.rehearse.tune.report.Requirement.Status;
@@ -24,14 +26,17 @@ import java.util.function.Supplier;
  *     instead of firing alerts
  * @param allowsUntested accept untested rules, provided that some rule was tested
  * @param allowsUndelivered accept alerts that the routing drops; they still detect nothing
+ * @param allowsAssumed count the rules whose bindings are assumed; otherwise they are untested
  */
 public record Gate(
     List<Requirement> requirements,
     boolean isRouted,
     boolean allowsUntested,
-    boolean allowsUndelivered) {
+    boolean allowsUndelivered,
+    boolean allowsAssumed) {
 
   public static final String ALL_TESTED = "rule coverage";
+  public static final String ALL_CONFIRMED = "assumed bindings";
   public static final String ALL_DELIVERED = "alert delivery";
 
   public Gate {
@@ -44,39 +49,41 @@ public record Gate(
     if (requirements.isEmpty()) {
       return List.of();
     }
-    boolean isVacuous =
-        tuning.overall().detections().isEmpty()
-            || FaultResponse.evaluated(tuning, untested).isEmpty();
-    boolean isIncomplete = !untested.isEmpty() && !allowsUntested;
-    Score score = isRouted ? tuning.notified() : tuning.overall();
+    List<RuleTuning> evaluated = FaultResponse.evaluated(tuning.rules(), untested);
+    List<RuleTuning> assumed = evaluated.stream().filter(each -> !counts(each)).toList();
     List<RequirementResult> results = new ArrayList<>();
+    List<GroupResult> tested =
+        tuning.groups().stream().filter(each -> isTested(each, untested)).toList();
     for (Requirement each : requirements) {
-      if (isVacuous) {
-        results.add(
-            new RequirementResult(
-                each.text(), Status.NOT_TESTED, "no rule could be tested", List.of()));
-      } else if (each.isPerFault()) {
-        Score counted = each.measure() == Requirement.Measure.PAGE_RECALL ? tuning.paged() : score;
-        for (var found : counted.detections().entrySet()) {
-          RequirementResult result = each.evaluate(found.getKey(), found.getValue());
-          results.add(explained(result, found.getKey(), tuning, isIncomplete));
-        }
-      } else {
-        results.add(each.evaluate(score));
+      if (tested.isEmpty()) {
+        String reason =
+            assumed.isEmpty()
+                ? "no rule could be tested"
+                : "all tested rules have assumed bindings";
+        results.add(new RequirementResult(each.text(), Status.NOT_TESTED, reason, List.of()));
+      }
+      for (GroupResult group : allowsUntested || tested.isEmpty() ? tested : tuning.groups()) {
+        boolean isNamed = tuning.groups().size() > 1 && !group.name().isEmpty();
+        evaluate(each, group, untested).stream()
+            .map(result -> isNamed ? result.in(group.name()) : result)
+            .forEach(results::add);
       }
     }
-    if (isIncomplete) {
-      results.add(
-          new RequirementResult(
+    if (!allowsUntested) {
+      results.addAll(
+          untested(
               ALL_TESTED,
-              Status.NOT_TESTED,
-              untested.size() + (untested.size() == 1 ? " rule" : " rules"),
               untested.stream().map(each -> each.rule() + ": " + each.reason()).toList()));
+      results.addAll(
+          untested(
+              ALL_CONFIRMED,
+              assumed.stream()
+                  .map(
+                      each -> each.name() + ": " + String.join(", ", each.facts().assumedMetrics()))
+                  .toList()));
     }
     List<String> dropped =
-        isRouted && !allowsUndelivered
-            ? dropped(FaultResponse.evaluated(tuning, untested), routes.get())
-            : List.of();
+        isRouted && !allowsUndelivered ? dropped(evaluated, routes.get()) : List.of();
     if (!dropped.isEmpty()) {
       results.add(
           new RequirementResult(
@@ -85,21 +92,68 @@ public record Gate(
     return results;
   }
 
+  private boolean counts(RuleTuning rule) {
+    return allowsAssumed || !rule.isAssumed();
+  }
+
+  private boolean isTested(GroupResult group, List<UntestedRule> untested) {
+    return !group.scores().fired().detections().isEmpty()
+        && FaultResponse.evaluated(group.rules(), untested).stream().anyMatch(this::counts);
+  }
+
+  private static List<RequirementResult> untested(String subject, List<String> rules) {
+    String count = rules.size() + (rules.size() == 1 ? " rule" : " rules");
+    return rules.isEmpty()
+        ? List.of()
+        : List.of(new RequirementResult(subject, Status.NOT_TESTED, count, rules));
+  }
+
+  private List<RequirementResult> evaluate(
+      Requirement requirement, GroupResult group, List<UntestedRule> untested) {
+    if (!isTested(group, untested)) {
+      return List.of(
+          new RequirementResult(
+              requirement.text(), Status.NOT_TESTED, "no rule could be tested", List.of()));
+    }
+    Scores scores = allowsAssumed ? group.scores() : group.confirmed();
+    Score score = isRouted ? scores.notified() : scores.fired();
+    if (!requirement.isPerFault()) {
+      return List.of(requirement.evaluate(score));
+    }
+    boolean isIncomplete = !allowsUntested && !untested.isEmpty();
+    Score counted =
+        requirement.measure() == Requirement.Measure.PAGE_RECALL ? scores.paged() : score;
+    return counted.detections().entrySet().stream()
+        .map(
+            each ->
+                explained(
+                    requirement.evaluate(each.getKey(), each.getValue()),
+                    each.getKey(),
+                    group,
+                    isIncomplete))
+        .toList();
+  }
+
   private RequirementResult explained(
-      RequirementResult result, NamedFault fault, Tuning tuning, boolean isIncomplete) {
+      RequirementResult result, NamedFault fault, GroupResult group, boolean isIncomplete) {
     if (result.status() != Status.NOT_MET) {
       return result;
     }
-    if (isIncomplete && FaultResponse.detection(tuning.overall(), fault).isEmpty()) {
+    List<RuleTuning> detecting =
+        group.rules().stream()
+            .filter(rule -> FaultResponse.detection(rule.score(), fault).isPresent())
+            .toList();
+    if (detecting.isEmpty() ? isIncomplete : detecting.stream().noneMatch(this::counts)) {
+      String reason =
+          detecting.isEmpty()
+              ? "no tested rule detects it, but an untested rule might"
+              : "only rules with assumed bindings detect it";
       return new RequirementResult(
-          result.subject(),
-          Status.NOT_TESTED,
-          result.measured(),
-          List.of("no tested rule detects it, but an untested rule might"));
+          result.subject(), Status.NOT_TESTED, result.measured(), List.of(reason));
     }
     List<String> reasons =
-        tuning.rules().stream()
-            .filter(rule -> isRouted && FaultResponse.detection(rule.score(), fault).isPresent())
+        detecting.stream()
+            .filter(rule -> isRouted)
             .flatMap(
                 rule ->
                     TuningFormat.undelivered(rule).stream()

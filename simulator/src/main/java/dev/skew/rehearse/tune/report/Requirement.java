@@ -75,6 +75,10 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
       return status == Status.MET;
     }
 
+    RequirementResult in(String group) {
+      return new RequirementResult(subject + " in " + group, status, measured, reasons);
+    }
+
     /** For example, {@code not met, measured 0 % [0, 66]}. */
     public String verdict() {
       return status == Status.NOT_TESTED

@@ -12,11 +12,14 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
-import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -54,16 +57,23 @@ public final class RuleFileUpdater {
       }
       editor.change(wanted);
     }
-    RuleGroup added = additions(tuning, editors);
-    boolean isDone = added.rules().isEmpty();
-    for (int i = editors.size() - 1; i >= 0 && !isDone; i--) {
-      isDone = editors.get(i).append(added, COMMENT);
+    List<RuleGroup> left = new ArrayList<>();
+    for (RuleGroup added : additions(tuning)) {
+      if (!append(added, editors)) {
+        left.add(added);
+      }
     }
     List<RuleSource> edited = new ArrayList<>(editors.stream().map(RuleEditor::source).toList());
-    if (!isDone) {
-      edited.add(withComment(edited.remove(edited.size() - 1), added));
-    }
+    left.forEach(added -> edited.add(withComment(edited.remove(edited.size() - 1), added)));
     return edited;
+  }
+
+  /** Tries the file of the team's own rules, and then the others from the last to the first. */
+  private static boolean append(RuleGroup added, List<RuleEditor> editors) {
+    List<RuleEditor> order = new ArrayList<>(editors);
+    Collections.reverse(order);
+    order.sort(Comparator.comparing(each -> !each.source().name().equals(added.file())));
+    return order.stream().anyMatch(each -> each.append(added, COMMENT));
   }
 
   private static List<RuleEditor> open(List<RuleSource> sources, Mode mode)
@@ -85,13 +95,18 @@ public final class RuleFileUpdater {
     return alerts.map(alert -> PromqlEngine.format(alert.expression())).toList();
   }
 
-  /** The added alerts, after those of their recording rules that the files do not have yet. */
-  private static RuleGroup additions(Tuning tuning, List<RuleEditor> editors) {
-    Set<Rule> rules = new LinkedHashSet<>();
-    tuning.additions().values().forEach(each -> rules.addAll(each.reads()));
-    editors.forEach(editor -> rules.removeIf(rule -> RuleSet.contains(editor.groups(), rule)));
-    tuning.additions().values().forEach(each -> rules.add(each.rule()));
-    return new RuleGroup("", GROUP, INTERVAL_MILLIS, 0, 0, List.copyOf(rules));
+  /** The group to add to each file: its alerts, after the recording rules that they need. */
+  public static List<RuleGroup> additions(Tuning tuning) {
+    Set<Rule> recorded = new HashSet<>();
+    Map<String, List<Rule>> byFile = new LinkedHashMap<>();
+    for (Tuning.Addition each : tuning.additions()) {
+      List<Rule> rules = byFile.computeIfAbsent(each.target(), key -> new ArrayList<>());
+      each.reads().stream().filter(recorded::add).forEach(rules::add);
+      rules.add(each.rule());
+    }
+    return byFile.entrySet().stream()
+        .map(each -> new RuleGroup(each.getKey(), GROUP, INTERVAL_MILLIS, 0, 0, each.getValue()))
+        .toList();
   }
 
   /** For a file that cannot hold another Prometheus group. JSON has no comments. */

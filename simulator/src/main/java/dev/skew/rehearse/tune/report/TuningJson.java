@@ -4,7 +4,9 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.template.AlertTemplate;
 import dev.skew.rehearse.ledger.Estimate;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.advice.Bound;
 import dev.skew.rehearse.tune.advice.SettingSweep;
 import dev.skew.rehearse.tune.advice.SettingSweep.ScoredVariant;
@@ -18,6 +20,8 @@ import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Noise;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.Score.Detection;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Writes a tuning as JSON. Delays are in seconds, or null if there was no detection. */
 public final class TuningJson {
@@ -39,7 +43,12 @@ public final class TuningJson {
     tuning.fastestRules().forEach((fault, rule) -> firstBy.put(fault.label(), rule));
     json.putObjects("rules", tuning.rules(), TuningJson::rule);
     JsonObject additions = json.putObject("additions");
-    tuning.additions().forEach((fault, each) -> addition(additions.putObject(fault.label()), each));
+    Map<NamedFault, Addition> byFault = new TreeMap<>();
+    tuning
+        .additions()
+        .forEach(each -> each.faults().forEach(fault -> byFault.putIfAbsent(fault, each)));
+    byFault.forEach((fault, each) -> addition(additions.putObject(fault.label()), each));
+    json.putObjects("groups", tuning.groups(), TuningJson::group);
     json.putObjects("mistakes", tuning.detectionErrors(), TuningJson::detectionError)
         .putObjects("baseline", tuning.baseline(), TuningJson::routine)
         .put("notes", tuning.notes());
@@ -47,12 +56,50 @@ public final class TuningJson {
     score(json.putObject("told"), tuning.notified());
     JsonObject receivers = json.putObject("receivers");
     tuning.receivers().forEach((name, score) -> score(receivers.putObject(name), score));
-    tuning.against().ifPresent(comparison -> against(json.putObject("against"), comparison));
+    tuning
+        .against()
+        .ifPresent(comparison -> against(json.putObject("against"), comparison, tuning));
+  }
+
+  private static void group(JsonObject json, Tuning.GroupResult group) {
+    json.put("name", group.name())
+        .put("rules", group.rules().stream().map(RuleTuning::name).toList())
+        .putObjects("additions", group.additions(), TuningJson::addition);
+    score(json.putObject("all"), group.scores().fired());
+    score(json.putObject("paged"), group.scores().paged());
+  }
+
+  private static void difference(JsonObject json, Difference difference) {
+    json.put("direction", difference.direction().label())
+        .put("subject", difference.subject().label())
+        .put("name", difference.name())
+        .put("group", difference.group())
+        .put("before", difference.before())
+        .put("after", difference.after());
+  }
+
+  private static void verdict(JsonObject json, RuleTuning rule) {
+    json.put("verdict", rule.verdict().kind().label())
+        .put("reason", rule.verdict().reason())
+        .put("basis", rule.facts().basis().label())
+        .put("group", rule.facts().group())
+        .put("adopted", rule.facts().names())
+        .put("assumed", rule.facts().assumedMetrics())
+        .put("aimed", rule.facts().aimed().stream().map(PlannedFault::name).toList())
+        .putObjects(
+            "detects",
+            rule.verdict().detected(),
+            (out, each) -> out.put("fault", each.fault()).putRounded("seconds", each.seconds()))
+        .put("duplicates", rule.delivery().duplicated());
   }
 
   private static void addition(JsonObject json, Addition addition) {
     json.put("file", addition.file()).put("name", addition.rule().name());
     setting(json, addition.rule());
+    json.put("labels", AlertTemplate.texts(addition.rule().labels()))
+        .put("annotations", AlertTemplate.texts(addition.rule().annotations()))
+        .put("target", addition.target())
+        .put("faults", addition.faults().stream().map(NamedFault::label).toList());
     json.putObjects(
         "reads",
         addition.reads(),
@@ -61,7 +108,8 @@ public final class TuningJson {
     score(json.putObject("score"), addition.score());
   }
 
-  private static void against(JsonObject json, Tuning.Comparison comparison) {
+  private static void against(JsonObject json, Tuning.Comparison comparison, Tuning tuning) {
+    json.putObjects("differences", Difference.in(tuning), TuningJson::difference);
     score(json.putObject("all"), comparison.old());
     JsonObject unnoticed = json.putObject("unnoticedSeconds");
     for (var each : comparison.undetectedSeconds().entrySet()) {
@@ -106,6 +154,7 @@ public final class TuningJson {
 
   private static void rule(JsonObject json, RuleTuning rule) {
     json.put("name", rule.name());
+    verdict(json, rule);
     setting(json, rule.rule());
     score(json.putObject("score"), rule.score());
     json.put("heartbeat", rule.isHeartbeat())
@@ -114,7 +163,7 @@ public final class TuningJson {
         .putObjects("bounds", rule.bounds(), TuningJson::bound);
     if (rule.silence().isPresent()) {
       json.putObject("silence")
-          .put("tested", rule.silence().get().isTested())
+          .put("tested", rule.verdict().kind().isConclusive())
           .put("reason", rule.silence().get().reason());
     }
     SettingSweep sweep = rule.sweep();
@@ -127,7 +176,7 @@ public final class TuningJson {
     setting(json, advice.variant().rule());
     score(json.putObject("before"), advice.before());
     score(json.putObject("after"), advice.after());
-    json.putObjects("bounds", advice.bounds(), TuningJson::bound);
+    json.putObjects("bounds", advice.bounds(), TuningJson::bound).put("caveats", advice.caveats());
   }
 
   private static void variant(JsonObject json, SettingSweep sweep, ScoredVariant scored) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 
 /**
@@ -77,6 +78,15 @@ public record Candidates(
       boolean exceedsScale = value <= scale && other >= scale && (isRatio || !threshold.isUpper());
       if (other != 0 && (other < 0) == (value < 0) && !exceedsScale) {
         values.add(other);
+      }
+    }
+    if (threshold.isUpper() && value > 0 && value < 10) {
+      // The threshold may be in seconds for milliseconds, or a fraction for a percentage.
+      if (ExpressionTraits.isInMilliseconds(measured)) {
+        DoubleStream.of(1000, 2000, 5000)
+            .forEach(each -> values.add(Threshold.rounded(value * each)));
+      } else if (scale == 100 && value < 1) {
+        values.add(Threshold.rounded(value * scale));
       }
     }
     return List.copyOf(threshold.isUpper() ? values : values.descendingSet());

@@ -26,6 +26,9 @@ public final class ExpressionTraits {
   private static final Pattern FRACTIONAL_METRIC =
       Pattern.compile("(^|[_:])(seconds|ratio|percent|load\\d*|i?rate\\w*)($|:|_(?!count|bucket))");
 
+  private static final Pattern MILLISECONDS =
+      Pattern.compile("(_ms|_millis|_milliseconds|^envoy_.*_rq_time)(_sum|_bucket)?$");
+
   private ExpressionTraits() {}
 
   static Stream<Expr> nodes(Expr expression) {
@@ -33,11 +36,24 @@ public final class ExpressionTraits {
         Stream.of(expression), expression.children().stream().flatMap(ExpressionTraits::nodes));
   }
 
-  /** The metric names that an expression selects. */
-  public static Set<String> metrics(Expr expression) {
+  /** The selectors of an expression, from left to right. */
+  public static Stream<VectorSelector> selectors(Expr expression) {
     return nodes(expression)
         .filter(VectorSelector.class::isInstance)
-        .map(each -> ((VectorSelector) each).metric())
+        .map(VectorSelector.class::cast);
+  }
+
+  /** Whether an expression reads a duration in milliseconds, and does not convert it. */
+  public static boolean isInMilliseconds(Expr expression) {
+    return metrics(expression).stream().anyMatch(each -> MILLISECONDS.matcher(each).find())
+        && nodes(expression)
+            .noneMatch(each -> each instanceof NumberLiteral number && number.value() == 1000);
+  }
+
+  /** The metric names that an expression selects. */
+  public static Set<String> metrics(Expr expression) {
+    return selectors(expression)
+        .map(VectorSelector::metric)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

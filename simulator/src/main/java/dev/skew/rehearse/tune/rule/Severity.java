@@ -23,10 +23,15 @@ public enum Severity {
     return of(label(rule));
   }
 
+  /** Whether a label states a severity. */
+  public static boolean isLabel(String name) {
+    return name.endsWith("severity") || name.equals("priority");
+  }
+
   /** The rule's {@code severity} label, or a variant such as {@code sloth_severity}. */
   public static String label(Rule.Alerting rule) {
     return rule.labels().entrySet().stream()
-        .filter(each -> each.getKey().endsWith("severity") || each.getKey().equals("priority"))
+        .filter(each -> isLabel(each.getKey()))
         .min(Comparator.comparing(each -> !each.getKey().equals("severity")))
         .map(each -> each.getValue().text())
         .orElse("");

@@ -150,6 +150,11 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
     return isUpper() ? Math.max(one, other) : Math.min(one, other);
   }
 
+  /** The better of two values, ignoring NaN. */
+  public double better(double one, double other) {
+    return -worse(-one, -other);
+  }
+
   /** Whether the threshold can be varied, unlike a test for a state. */
   boolean isTunable() {
     BinaryOperator operator = comparison.operator();

@@ -31,7 +31,10 @@ final class Notifications {
   private record Key(Labels labels, long firedMillis) {}
 
   private final Routing routing;
-  private final Map<Key, Firing> firings = new HashMap<>();
+
+  /** Alertmanager knows an alert only by its labels, so several rules can raise the same one. */
+  private final Map<Key, List<Firing>> firings = new HashMap<>();
+
   private final Map<Integer, Set<Undelivered>> problems = new HashMap<>();
   private final Map<Integer, Set<String>> warnings = new HashMap<>();
   private final List<SentNotification> delivered = new ArrayList<>();
@@ -40,12 +43,24 @@ final class Notifications {
   Notifications(
       RuleSet ruleSet, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
     this.routing = ruleSet.routing();
+    List<Firing> changes = new ArrayList<>();
     for (int rule = 0; rule < transitions.size(); rule++) {
       for (AlertTransition each : transitions.get(rule)) {
-        if (each.to() == AlertState.FIRING
-            && !ExpressionTraits.isHeartbeat(ruleSet.alerts().get(rule))) {
-          firings.put(new Key(each.labels(), each.atMillis()), new Firing(rule, each));
+        if (!ExpressionTraits.isHeartbeat(ruleSet.alerts().get(rule))) {
+          changes.add(new Firing(rule, each));
         }
+      }
+    }
+    changes.sort(Comparator.comparingLong(each -> each.transition.atMillis()));
+    Map<Labels, Key> open = new HashMap<>();
+    for (Firing each : changes) {
+      AlertTransition change = each.transition;
+      if (change.to() == AlertState.FIRING) {
+        Key key =
+            open.computeIfAbsent(change.labels(), labels -> new Key(labels, change.atMillis()));
+        firings.computeIfAbsent(key, first -> new ArrayList<>()).add(each);
+      } else if (change.from() == AlertState.FIRING) {
+        open.remove(change.labels());
       }
     }
     List<AlertTransition> all =
@@ -75,19 +90,23 @@ final class Notifications {
     for (Page page : pages) {
       for (Page.Alert alert : page.alerts()) {
         Key key = new Key(alert.labels(), alert.startedAtMillis());
-        Firing firing = firings.get(key);
+        List<Firing> sources = firings.getOrDefault(key, List.of());
         if (alert.isFiring()
-            && firing != null
             && receivers.computeIfAbsent(key, each -> new HashSet<>()).add(page.receiver())) {
-          delivered.add(
-              new SentNotification(
-                  page.receiver(),
-                  page.atMillis() - startMillis,
-                  firing.rule,
-                  firing.transition.activeAtMillis() - startMillis,
-                  alert.startedAtMillis() - startMillis,
-                  PagingPolicy.isPaging(routing, page.receiver(), alert.labels())));
-          add(warnings, firing.rule, routing.mutedAtOtherTimes(alert.labels()));
+          int first = sources.stream().mapToInt(Firing::rule).min().orElse(0);
+          for (Firing firing : sources) {
+            long fired = firing.transition.atMillis();
+            delivered.add(
+                new SentNotification(
+                    page.receiver(),
+                    Math.max(page.atMillis(), fired) - startMillis,
+                    firing.rule,
+                    first,
+                    firing.transition.activeAtMillis() - startMillis,
+                    fired - startMillis,
+                    PagingPolicy.isPaging(routing, page.receiver(), alert.labels())));
+            add(warnings, firing.rule, routing.mutedAtOtherTimes(alert.labels()));
+          }
         }
       }
     }
@@ -107,7 +126,7 @@ final class Notifications {
         recent.retainAll(firing.keySet());
       }
       if (each.to() == AlertState.FIRING) {
-        firing.put(each.labels(), new Key(each.labels(), now));
+        firing.putIfAbsent(each.labels(), new Key(each.labels(), now));
         recent.add(each.labels());
       } else {
         Key ended = firing.remove(each.labels());
@@ -122,16 +141,13 @@ final class Notifications {
   }
 
   private void explain(Key key, long atMillis, Set<Labels> others) {
-    Firing firing = firings.get(key);
-    if (firing == null) {
-      return;
-    }
+
     List<Undelivered> reasons =
         LongStream.of(key.firedMillis, atMillis)
             .mapToObj(at -> routing.undelivered(key.labels, at, others))
             .flatMap(List::stream)
             .toList();
-    add(problems, firing.rule, reasons);
+    firings.getOrDefault(key, List.of()).forEach(each -> add(problems, each.rule, reasons));
   }
 
   private static <T> void add(Map<Integer, Set<T>> byRule, int rule, List<T> items) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One rule's view of the outcomes of a tuning.
@@ -26,7 +27,16 @@ public record RuleRuns(
     int setIndex,
     int index,
     Optional<String> untested,
-    List<TrialOutcome> outcomes) {
+    List<TrialOutcome> outcomes,
+    Credit credit) {
+
+  /** Which firings of the rule as written count in scores. */
+  public enum Credit {
+    FULL,
+    /** They can be false positives, but not detections. */
+    NOISE_ONLY,
+    NONE
+  }
 
   /** The index of the rules under test in {@link TrialOutcome#results}. */
   public static final int TUNED = 0;
@@ -40,7 +50,12 @@ public record RuleRuns(
         .mapToObj(
             i ->
                 new RuleRuns(
-                    rules.candidates().get(i), setIndex, i, rules.untested().get(i), outcomes))
+                    rules.candidates().get(i),
+                    setIndex,
+                    i,
+                    rules.untested().get(i),
+                    outcomes,
+                    Credit.FULL))
         .toList();
   }
 
@@ -59,6 +74,10 @@ public record RuleRuns(
         .filter(each -> !ExpressionTraits.isHeartbeat(each.rule()))
         .map(each -> each.alarmSource(each.candidates.current()))
         .toList();
+  }
+
+  public RuleRuns with(Credit other) {
+    return new RuleRuns(candidates, setIndex, index, untested, outcomes, other);
   }
 
   public Rule.Alerting rule() {
@@ -115,7 +134,7 @@ public record RuleRuns(
   public RuleRuns half(boolean isHeldOut) {
     List<TrialOutcome> half = new ArrayList<>(outcomes);
     half.removeIf(each -> each.trial().filter(trial -> trial.isHeldOut() != isHeldOut).isPresent());
-    return new RuleRuns(candidates, setIndex, index, untested, half);
+    return new RuleRuns(candidates, setIndex, index, untested, half, credit);
   }
 
   public Score score() {
@@ -149,7 +168,7 @@ public record RuleRuns(
 
   /** The alarms of the rule as written, without those of the cluster's start. */
   public List<FiringPeriod> alarms(TrialOutcome outcome) {
-    return afterStartup(outcome, in(outcome).alarms());
+    return credit == Credit.NONE ? List.of() : afterStartup(outcome, in(outcome).alarms());
   }
 
   private List<FiringPeriod> alarms(List<Episode> episodes, Rule.Alerting variant) {
@@ -174,7 +193,14 @@ public record RuleRuns(
     return new AlarmSource() {
       @Override
       public List<FiringPeriod> in(TrialOutcome outcome) {
-        return afterStartup(outcome, includingStartup(outcome));
+        return isCurrent ? alarms(outcome) : afterStartup(outcome, includingStartup(outcome));
+      }
+
+      @Override
+      public List<FiringPeriod> causedIn(TrialOutcome outcome, @Nullable TrialOutcome idle) {
+        return isCurrent && credit != Credit.FULL
+            ? List.of()
+            : AlarmSource.super.causedIn(outcome, idle);
       }
 
       @Override

@@ -88,6 +88,11 @@ public record Score(
       return percentile(delaySeconds, percent);
     }
 
+    /** The median delay of the detections, of which there must be one. */
+    public double medianSeconds() {
+      return delaySeconds.get((detectedCount() - 1) / 2);
+    }
+
     /** The number of repeated alarms per detection. */
     public double flaps() {
       return detectedCount() == 0 ? 0 : (double) (alarms - detectedCount()) / detectedCount();

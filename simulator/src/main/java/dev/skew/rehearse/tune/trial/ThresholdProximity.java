@@ -17,6 +17,7 @@ import java.util.stream.DoubleStream;
  * How close a rule came to firing.
  *
  * @param worst the value closest to its threshold or furthest beyond it; NaN if there was none
+ * @param best the value at the other extreme
  * @param pendingMillis the longest time for which its condition was continuously true
  * @param isPendingAtEnd whether it was still true when a run ended
  * @param isCutShort whether the end of a run interrupted the longest such time of a series; a
@@ -26,12 +27,14 @@ import java.util.stream.DoubleStream;
  */
 public record ThresholdProximity(
     double worst,
+    double best,
     long pendingMillis,
     boolean isPendingAtEnd,
     boolean isCutShort,
     boolean isWorsening) {
 
-  static final ThresholdProximity NONE = new ThresholdProximity(Double.NaN, 0, false, false, false);
+  static final ThresholdProximity NONE =
+      new ThresholdProximity(Double.NaN, Double.NaN, 0, false, false, false);
 
   /** Few enough for the limits of a range query. */
   private static final int STEPS_PER_QUERY = 2_000;
@@ -47,15 +50,18 @@ public record ThresholdProximity(
     long endMillis = input.endMillis();
     long step = rule.group().intervalMillis();
     double worst = Double.NaN;
+    double best = Double.NaN;
     boolean isWorsening = false;
     if (rule.threshold().isPresent()) {
       Threshold threshold = rule.threshold().get();
       long phase = input.setup().phases().phaseMillis(rule.group());
       long first = input.eventMillis() + Math.floorMod(phase - input.eventMillis(), step);
       long tail = first + Math.max(0, (endMillis - TAIL_MILLIS - first) / step) * step;
-      double before = worstBetween(threshold, input.setup(), first, tail - step, step);
-      worst =
-          threshold.worse(before, worstBetween(threshold, input.setup(), tail, endMillis, step));
+      Extremes early = between(threshold, input.setup(), first, tail - step, step);
+      Extremes late = between(threshold, input.setup(), tail, endMillis, step);
+      double before = early.worst;
+      worst = threshold.worse(before, late.worst);
+      best = threshold.better(early.best, late.best);
       isWorsening = Math.abs(worst - before) > MIN_GROWTH * Math.abs(before);
     }
     Map<Labels, Long> since = new HashMap<>();
@@ -74,20 +80,27 @@ public record ThresholdProximity(
       longest = Math.max(longest, millis);
       isCutShort |= millis >= finished.getOrDefault(each.getKey(), 0L);
     }
-    return new ThresholdProximity(worst, longest, !since.isEmpty(), isCutShort, isWorsening);
+    return new ThresholdProximity(worst, best, longest, !since.isEmpty(), isCutShort, isWorsening);
   }
 
-  private static double worstBetween(
+  private record Extremes(double worst, double best) {}
+
+  private static Extremes between(
       Threshold threshold, RuleSetup setup, long firstMillis, long lastMillis, long step) {
     double worst = Double.NaN;
+    double best = Double.NaN;
     for (long from = firstMillis; from <= lastMillis; from += STEPS_PER_QUERY * step) {
       long to = Math.min(lastMillis, from + (STEPS_PER_QUERY - 1) * step);
-      worst = threshold.worse(worst, worst(threshold, setup, from, to, step));
+      for (double value : values(threshold, setup, from, to, step)) {
+        worst = threshold.worse(worst, value);
+        best = threshold.better(best, value);
+      }
     }
-    return worst;
+    return new Extremes(worst, best);
   }
 
-  private static double worst(Threshold threshold, RuleSetup setup, long from, long to, long step) {
+  private static double[] values(
+      Threshold threshold, RuleSetup setup, long from, long to, long step) {
     try {
       return setup
           .engine()
@@ -95,9 +108,9 @@ public record ThresholdProximity(
           .series()
           .stream()
           .flatMapToDouble(points -> points.samples().values())
-          .reduce(Double.NaN, threshold::worse);
+          .toArray();
     } catch (PromqlException e) {
-      return Double.NaN; // the query failed, so there is no value
+      return new double[0]; // the query failed, so there is no value
     }
   }
 
@@ -105,8 +118,10 @@ public record ThresholdProximity(
   public static ThresholdProximity worstOf(
       List<ThresholdProximity> runs, Optional<Threshold> threshold) {
     DoubleStream values = runs.stream().mapToDouble(ThresholdProximity::worst);
+    DoubleStream opposite = runs.stream().mapToDouble(ThresholdProximity::best);
     return new ThresholdProximity(
         threshold.map(each -> values.reduce(Double.NaN, each::worse)).orElse(Double.NaN),
+        threshold.map(each -> opposite.reduce(Double.NaN, each::better)).orElse(Double.NaN),
         runs.stream().mapToLong(ThresholdProximity::pendingMillis).max().orElse(0),
         runs.stream().anyMatch(ThresholdProximity::isPendingAtEnd),
         runs.stream().anyMatch(ThresholdProximity::isCutShort),

@@ -63,12 +63,18 @@ public record TrialOutcome(
   /**
    * The period of a fault and its aftereffects.
    *
+   * @param clearedMillis when its cause was removed or, if nothing removes it, the same as {@code
+   *     recoveredMillis}
    * @param recoveredMillis when the cluster recovered; {@link Long#MAX_VALUE} if it did not
    */
-  public record FaultWindow(long startMillis, long recoveredMillis) {
+  public record FaultWindow(long startMillis, long clearedMillis, long recoveredMillis) {
 
     /** Queries look back, so a slightly later alert is still attributed to the fault. */
     private static final long LOOKBACK_MILLIS = 2 * 60_000;
+
+    public FaultWindow(long startMillis, long recoveredMillis) {
+      this(startMillis, recoveredMillis, recoveredMillis);
+    }
 
     boolean isDetectableAt(long atMillis) {
       return atMillis >= startMillis && (isOpen() || atMillis <= recoveredMillis + LOOKBACK_MILLIS);
@@ -103,12 +109,14 @@ public record TrialOutcome(
    * The first notification of an alert to a receiver.
    *
    * @param rule the index of the alert's rule
+   * @param firstRule the first rule that raised an alert with the same labels at the same time
    * @param activeMillis when its condition became true
    */
   public record SentNotification(
       String receiver,
       long atMillis,
       int rule,
+      int firstRule,
       long activeMillis,
       long firedMillis,
       boolean isPaging) {}

@@ -158,8 +158,13 @@ public record TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluator
           fault.what().equals(FaultClass.CLOCK) ? 0 : clearedNanos.getOrDefault(fault.entry(), 0L);
       long recoveredNanos = Math.max(fault.resolvedNanos(), cleared);
       return new FaultWindow(
-          fault.startNanos() / SimTime.MILLISECOND,
-          recoveredNanos == Long.MAX_VALUE ? recoveredNanos : recoveredNanos / SimTime.MILLISECOND);
+          millis(fault.startNanos()),
+          millis(cleared == 0 ? recoveredNanos : cleared),
+          millis(recoveredNanos));
+    }
+
+    private static long millis(long nanos) {
+      return nanos == Long.MAX_VALUE ? nanos : nanos / SimTime.MILLISECOND;
     }
 
     /** Alerts on an event that causes a lasting outage are not false positives. */

@@ -41,7 +41,7 @@ import picocli.CommandLine.TypeConversionException;
     description = {
       "Evaluate alert rules against simulated faults and recommend changes.",
       "",
-      "Shows which alerts page for each fault and how soon, which faults nothing detects, and which rules fire during routine events. Without --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half."
+      "Gives each alert a verdict, lists the changes to make, and shows which alerts page for each fault and how soon. Without --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half."
     })
 public final class TuneCommand extends CliCommand {
 
@@ -107,8 +107,14 @@ public final class TuneCommand extends CliCommand {
   private boolean allowsUndelivered;
 
   @Option(
+      names = "--allow-assumed",
+      description =
+          "Let rules count for --require although the meaning of their metrics is assumed.")
+  private boolean allowsAssumed;
+
+  @Option(
       names = "--details",
-      description = "Also print the plan, all statistics and every untested rule.")
+      description = "Also print the plan, all statistics, and every verdict, group and change.")
   private boolean isDetailed;
 
   @Option(
@@ -142,7 +148,8 @@ public final class TuneCommand extends CliCommand {
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
-      description = "Output format: text, json, html or junit (default: ${DEFAULT-VALUE}).")
+      description =
+          "Output format: text, json, html, junit or markdown (default: ${DEFAULT-VALUE}).")
   private TuneFormat format = TuneFormat.TEXT;
 
   @Mixin private HistoryOptions history = new HistoryOptions();
@@ -187,10 +194,11 @@ public final class TuneCommand extends CliCommand {
             .rates(rates);
     Tuner tuner = tuner(old.map(setup::against).orElse(setup), selection.profile());
     Tuning tuning = new TuneRunner(tuner, console, services.wallNanos()).run(Threads.count(jobs));
-    Gate gate = new Gate(requirements, routing != null, allowsUntested, allowsUndelivered);
+    Gate gate =
+        new Gate(requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
     TuneReport report =
         TuneReport.of(files.merged(), tuning, gate, plan, selection.profile(), routes);
-    format.write(report, isDetailed, console);
+    format.write(report, new TuneSections(report, isDetailed, output != null), console);
     if (reportFile != null) {
       TuneExport.write(reportFile, report.html());
     }

@@ -1,8 +1,10 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.rehearse.tune.verdict.Verdict;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.result.JunitResults;
 import dev.skew.serve.result.TuneReport;
+import dev.skew.serve.result.TuneSections;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -14,29 +16,39 @@ enum TuneFormat {
   TEXT,
   JSON,
   HTML,
-  JUNIT;
+  JUNIT,
+  MARKDOWN;
 
-  void write(TuneReport report, boolean isDetailed, Console console) {
+  void write(TuneReport report, TuneSections content, Console console) {
     switch (this) {
-      case TEXT -> new TuneText(console).write(report, isDetailed);
+      case TEXT -> new TuneText(console).write(report, content);
       case JSON -> console.printJson(report::writeTo);
       case HTML -> console.out().print(report.html());
-      case JUNIT -> junit(report, isDetailed, console);
+      case MARKDOWN -> console.out().print(report.markdown(content));
+      case JUNIT -> junit(report, content, console);
     }
   }
 
-  /** Checks are test cases, untested rules are skipped cases, and the text report is the output. */
-  private static void junit(TuneReport report, boolean isDetailed, Console console) {
+  /**
+   * Checks are test cases, rules without a result are skipped cases, and the text report is the
+   * output.
+   */
+  private static void junit(TuneReport report, TuneSections content, Console console) {
     Map<String, String> failures = new LinkedHashMap<>();
     report.gateResults().forEach(each -> failures.put(each.subject(), each.failure()));
     Map<String, String> skipped = new LinkedHashMap<>();
     for (var each : report.untested()) {
       skipped.merge("rule " + each.rule(), "not tested: " + each.reason(), (a, b) -> a + "; " + b);
     }
+    for (var each : report.tuning().rules()) {
+      if (each.verdict().kind() == Verdict.Kind.NOT_REACHED) {
+        skipped.putIfAbsent("rule " + each.name(), "not reached: " + each.verdict().reason());
+      }
+    }
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
     TEXT.write(
-        report, isDetailed, new Console(console.in(), out, console.err(), false, false, false, 0));
+        report, content, new Console(console.in(), out, console.err(), false, false, false, 0));
     new JunitResults(console.out())
         .checks(report.file(), failures, skipped, text.toString(StandardCharsets.UTF_8));
   }

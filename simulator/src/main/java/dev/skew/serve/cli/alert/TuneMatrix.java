@@ -1,6 +1,5 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.report.FaultResponse;
 import dev.skew.rehearse.tune.report.TuningFormat;
 import java.util.ArrayList;
@@ -10,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The fault-by-alert matrix as text. Alerts are numbered columns, split into blocks that fit. */
-record TuneMatrix(List<FaultResponse> rows, Tuning tuning) {
+record TuneMatrix(List<FaultResponse> rows) {
 
   static final List<String> LEGEND =
       List.of(
@@ -44,7 +43,7 @@ record TuneMatrix(List<FaultResponse> rows, Tuning tuning) {
   }
 
   private String paged(FaultResponse row) {
-    return row.firstPage(tuning)
+    return row.firstPage()
             .map(cell -> TuningFormat.delay(cell.seconds()) + partial(cell))
             .orElse(row.level() == FaultResponse.Level.NOT_TESTED ? "not tested" : "never")
         + " ";
@@ -55,7 +54,7 @@ record TuneMatrix(List<FaultResponse> rows, Tuning tuning) {
         switch (cell.level()) {
           case PAGES -> "P";
           case WARNS -> "w";
-          default -> FaultResponse.isInhibited(cell, tuning) ? "i" : "x";
+          default -> cell.isInhibited() ? "i" : "x";
         };
     long seconds = Math.round(cell.seconds());
     return mark

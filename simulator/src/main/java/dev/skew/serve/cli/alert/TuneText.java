@@ -8,9 +8,11 @@ import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.result.TuneReport;
 import dev.skew.serve.result.TuneSection;
 import dev.skew.serve.result.TuneSections;
+import dev.skew.serve.result.TuneSummary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /** Lays out a tuning report. Prose wraps on a terminal only, so that logs can be searched. */
 record TuneText(Console console) {
@@ -18,26 +20,27 @@ record TuneText(Console console) {
   private static final int DEFAULT_MATRIX_WIDTH = 100;
   private static final int MIN_WRAPPED_WIDTH = 20;
 
-  void write(TuneReport report, boolean isDetailed) {
-    TuneSections content = new TuneSections(report, isDetailed);
+  void write(TuneReport report, TuneSections content) {
     console.println(console.paint(Paint.STRONG, printable(report.title())));
-    content.introduction().forEach(line -> wrap("", line, 0));
-    matrix(report);
-    content.sections().forEach(this::write);
+    TuneSummary.of(report).forEach(line -> wrap("", line, 0));
+    content.answer().forEach(this::write);
+    matrix(content.matrices());
+    content.evidence().forEach(this::write);
   }
 
-  private void matrix(TuneReport report) {
+  private void matrix(Map<String, List<FaultResponse>> matrices) {
     int matrixWidth = console.isTerminal() ? console.columns() : DEFAULT_MATRIX_WIDTH;
-    report
-        .matrixByScenario()
-        .forEach(
-            (name, rows) -> {
-              title("Faults and alerts: " + name);
-              new TuneMatrix(rows, report.tuning())
-                  .lines(matrixWidth - 2)
-                  .forEach(line -> console.println(printable("  " + line).stripTrailing()));
-            });
-    if (!FaultResponse.alertsOf(report.matrix()).isEmpty()) {
+    matrices.forEach(
+        (name, rows) -> {
+          if (FaultResponse.alertsOf(rows).isEmpty()) {
+            return; // the list of faults that do not page says as much
+          }
+          title("Faults and alerts: " + name);
+          new TuneMatrix(rows)
+              .lines(matrixWidth - 2)
+              .forEach(line -> console.println(printable("  " + line).stripTrailing()));
+        });
+    if (matrices.values().stream().anyMatch(rows -> !FaultResponse.alertsOf(rows).isEmpty())) {
       console.println();
       TuneMatrix.LEGEND.forEach(line -> wrap("  ", line, 2));
     }

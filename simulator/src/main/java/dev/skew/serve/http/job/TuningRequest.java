@@ -31,6 +31,7 @@ record TuningRequest(
     @Nullable String require,
     @Nullable Boolean allowUntested,
     @Nullable Boolean allowUndelivered,
+    @Nullable Boolean allowAssumed,
     @Nullable JsonNode baseline,
     @Nullable JsonNode scenario,
     @Nullable List<String> faults,
@@ -65,6 +66,7 @@ record TuningRequest(
         require,
         allowUntested,
         allowUndelivered,
+        allowAssumed,
         baseline == null || baseline.isNull() ? null : baseline,
         hasScenario() ? scenario : null,
         faults,
@@ -80,7 +82,8 @@ record TuningRequest(
             : HttpProblem.parse("require", () -> Requirement.parse(require)),
         monitoring().routing() != null,
         Boolean.TRUE.equals(allowUntested),
-        Boolean.TRUE.equals(allowUndelivered));
+        Boolean.TRUE.equals(allowUndelivered),
+        Boolean.TRUE.equals(allowAssumed));
   }
 
   Map<String, Double> rates() {

@@ -46,7 +46,8 @@ class TiersTest {
 
   private static List<Advice> option(String severity, String setting) {
     return List.of(
-        new Advice(new RuleVariant(rule(severity, setting), 1), NOTHING, NOTHING, List.of()));
+        new Advice(
+            new RuleVariant(rule(severity, setting), 1), NOTHING, NOTHING, List.of(), List.of()));
   }
 
   private static Rule.Alerting rule(String severity, String setting) {

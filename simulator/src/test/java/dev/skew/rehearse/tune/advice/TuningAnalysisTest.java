@@ -10,11 +10,9 @@ import static dev.skew.rehearse.tune.Tunings.setup;
 import static dev.skew.rehearse.tune.Tunings.text;
 import static dev.skew.rehearse.tune.Tunings.tune;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
@@ -28,7 +26,6 @@ import dev.skew.rehearse.backtest.TimeRanges;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.advice.Tuning.Routine;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.Tuning.Seeds;
@@ -38,10 +35,8 @@ import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.world.fault.spi.FaultClass;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -219,25 +214,7 @@ class TuningAnalysisTest {
     assertThat(tuning.rules().get(0).isHeartbeat()).isTrue();
     assertThat(tuning.rules().get(1).silence().orElseThrow().missing())
         .containsExactly("up{job=\"api\"}");
-    assertThat(tuning.additions().values())
-        .extracting(each -> each.rule().forMillis())
-        .containsExactly(180_000L);
-  }
-
-  @Test
-  void aKubernetesRuleIsSuggestedOnlyBesideAnother() {
-    List<Rule> rules =
-        ruleSet(
-                "{alert: NodeDown, expr: 'kube_node_status_condition == 0'}",
-                "{alert: Down, expr: 'up == 0'}",
-                "{alert: PodDown, expr: 'kube_pod_status_ready == 0'}")
-            .groups()
-            .get(0)
-            .rules();
-
-    assertThat(BuiltInRuleAdvisor.assumesKubernetes(rules.get(0), rules.subList(1, 2))).isTrue();
-    assertThat(BuiltInRuleAdvisor.assumesKubernetes(rules.get(0), rules.subList(1, 3))).isFalse();
-    assertThat(BuiltInRuleAdvisor.assumesKubernetes(rules.get(1), List.of())).isFalse();
+    assertThat(tuning.additions()).isEmpty();
   }
 
   @Test
@@ -262,23 +239,6 @@ class TuningAnalysisTest {
 
     assertThat(rule.bounds().get(0).value()).isGreaterThan(3 * 75);
     assertThat(rule.advice()).isEmpty();
-  }
-
-  @Test
-  void onlyRulesThatCanBeExercisedCountTowardTheLimit() {
-    Function<String, Tuner> tuner =
-        metric ->
-            new Tuner(
-                new Simulation(),
-                setup(
-                    ruleSet(
-                        Collections.nCopies(201, "{alert: A, expr: " + metric + " > 1}")
-                            .toArray(String[]::new)),
-                    OUTAGE,
-                    2));
-
-    assertThat(tuner.apply("kube_pods").runs()).isPositive();
-    assertThatThrownBy(() -> tuner.apply("up")).hasMessageContaining("limit of 200");
   }
 
   @Test

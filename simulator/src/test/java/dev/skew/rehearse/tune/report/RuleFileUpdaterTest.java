@@ -7,6 +7,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.adopt.Basis;
 import dev.skew.rehearse.tune.advice.SettingSweep;
 import dev.skew.rehearse.tune.advice.SettingSweep.ScoredVariant;
 import dev.skew.rehearse.tune.advice.Tuning;
@@ -18,6 +19,8 @@ import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.verdict.AlertFacts;
+import dev.skew.rehearse.tune.verdict.Verdict;
 import dev.skew.world.fault.spi.FaultClass;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,12 +94,13 @@ class RuleFileUpdaterTest {
             "more.yml",
             (Rule.Alerting) rules.get(1),
             List.of((Rule.Recording) rules.get(0)),
-            NOTHING);
+            NOTHING,
+            List.of(NamedFault.of(FaultClass.CLOCK)),
+            "r.yml");
 
     String updated =
         RuleFileUpdater.of(
-                List.of(new RuleSource("r.yml", text)),
-                tuning(List.of(), Map.of(NamedFault.of(FaultClass.CLOCK), addition)))
+                List.of(new RuleSource("r.yml", text)), tuning(List.of(), List.of(addition)))
             .get(0)
             .text();
 
@@ -121,18 +125,21 @@ class RuleFileUpdaterTest {
           new RuleTuning(
               present.name(),
               present,
+              new AlertFacts(
+                  "", Basis.KNOWN, List.of(), List.of(), Map.of(), List.of(), false, List.of()),
+              Verdict.of(Verdict.Kind.NOISY, ""),
               NOTHING,
               Optional.empty(),
               SettingSweep.of(
                   List.of(new ScoredVariant(new RuleVariant(present, 0), NOTHING)),
                   Optional.empty()),
-              Optional.of(new Advice(variant, NOTHING, NOTHING, List.of())),
+              Optional.of(new Advice(variant, NOTHING, NOTHING, List.of(), List.of())),
               List.of(),
               List.of(),
-              new Tuning.Delivery(NOTHING, NOTHING, List.of()),
+              new Tuning.Delivery(NOTHING, NOTHING, List.of(), List.of()),
               List.of()));
     }
-    return RuleFileUpdater.of(List.of(new RuleSource("r.yml", text)), tuning(rules, Map.of()))
+    return RuleFileUpdater.of(List.of(new RuleSource("r.yml", text)), tuning(rules, List.of()))
         .get(0)
         .text();
   }
@@ -141,7 +148,8 @@ class RuleFileUpdaterTest {
     return RuleFile.read("r.yml", text, RuleFile.Dialect.DEFAULT);
   }
 
-  private static Tuning tuning(List<RuleTuning> rules, Map<NamedFault, Addition> additions) {
+  private static Tuning tuning(List<RuleTuning> rules, List<Addition> additions) {
+    Tuning.Scores none = new Tuning.Scores(NOTHING, NOTHING, NOTHING);
     return new Tuning(
         "small",
         Seeds.of(1, 2),
@@ -151,7 +159,7 @@ class RuleFileUpdaterTest {
         NOTHING,
         Map.of(),
         rules,
-        additions,
+        List.of(new Tuning.GroupResult("", rules, none, none, additions, Optional.empty())),
         NOTHING,
         Map.of(),
         Optional.empty(),

@@ -94,6 +94,7 @@ class BurnRateTest {
 
     assertThat(tuning.path("notes").toString())
         .contains("6h of healthy history, added for SlowBurn (6h), FastBurn (1h)");
+    assertThat(tuning.path("rules").findValuesAsText("verdict")).containsOnly("detects");
     assertDetection(medianDelay(tuning, 0), FAST_SECONDS);
     assertDetection(medianDelay(tuning, 1), SLOW_SECONDS);
   }

@@ -82,16 +82,16 @@ class TuneWithoutScenarioTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "expr: 'up{job=\"web\"} == 0' | up{job=\"web\"} matches no series",
-        "expr: job:queue > 5 | queue_length, read through job:queue",
-        "expr: up == 0 or queue_length > 5 | in part: queue_length",
-        "expr: absent(queue_length) | queue_length matches no series",
+        "expr: 'up{job=\"web\"} == 0' | no selected fault belongs to a system",
+        "expr: job:fraud > 5 | fraud_score, read through job:fraud",
+        "expr: up == 0 or fraud_score > 5 | in part: fraud_score",
+        "expr: absent(fraud_score) | fraud_score matches no series",
         "expr: up == 0, for: 5h | exceeds the plan's limit of 4h",
         "expr: 'count_over_time({app=\"a\"} != \"ok\" [5m]) > 0' | skipped"
       })
   void anUntestedRuleFailsTheGateUnlessAccepted(String rule, String reason) throws IOException {
     skew.rules(
-        "r.yml", DOWN, "record: 'job:queue', expr: sum(queue_length)", "alert: Other, " + rule);
+        "r.yml", DOWN, "record: 'job:fraud', expr: sum(fraud_score)", "alert: Other, " + rule);
 
     Answer answer = skew.run(GATE);
 
@@ -140,7 +140,8 @@ class TuneWithoutScenarioTest {
         "alert: Watchdog, expr: vector(1)",
         "alert: A, expr: 'up{job=\"kube-etcd\"} == 0'");
 
-    Answer answer = skew.run("tune r.yml --allow-untested --require recall>=0,false-pages<=1/week");
+    Answer answer =
+        skew.run("tune r.yml --no-adopt --allow-untested --require recall>=0,false-pages<=1/week");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(answer.out())
@@ -165,10 +166,10 @@ class TuneWithoutScenarioTest {
 
   @Test
   void htmlAndJunitCarryTheMatrixAndEscapeNames() throws IOException {
-    skew.rules("r.yml", DOWN.replace("Down", "'<b>Down'"), "alert: Queue, expr: queue_length > 5");
+    skew.rules("r.yml", DOWN.replace("Down", "'<b>Down'"), "alert: Queue, expr: fraud_score > 5");
 
     assertThat(skew.run(GATE + " --format html").out())
-        .contains("&lt;b&gt;Down<td class=\"pages\">", "queue_length")
+        .contains("&lt;b&gt;Down<td class=\"pages\">", "fraud_score")
         .doesNotContain("<b>");
     assertThat(skew.run(GATE + " --format junit").out())
         .contains("<skipped", "failures=\"1\"", "P5m")

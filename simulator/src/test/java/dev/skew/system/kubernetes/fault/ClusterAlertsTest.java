@@ -21,7 +21,7 @@ import dev.skew.rehearse.tune.Tunings;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
-import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.rehearse.tune.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -240,9 +240,7 @@ class ClusterAlertsTest {
 
     Tuning tuning = Tunings.tune(plan.setup(rules, Tuning.Seeds.of(1, 4)), "off");
 
-    assertThat(tuning.additions().keySet())
-        .extracting(NamedFault::label)
-        .containsExactly("pod-crash-loop");
+    assertThat(tuning.rules().get(0).verdict().kind()).isEqualTo(Verdict.Kind.MISSED);
     assertThat(tuning.rules().get(0).silence().orElseThrow().reason())
         .startsWith("pending for at most");
   }

@@ -1,4 +1,4 @@
-package dev.skew.rehearse.tune.advice;
+package dev.skew.rehearse.tune.verdict;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Gap;
@@ -48,7 +48,8 @@ public record SilenceDiagnosis(
     return (isTested ? "never fired: " : "not tested: ") + reason;
   }
 
-  static SilenceDiagnosis of(RuleRuns runs) {
+  /** Diagnoses a rule from all of its runs. */
+  public static SilenceDiagnosis of(RuleRuns runs) {
     List<TrialOutcome> faulty =
         runs.outcomes().stream().filter(each -> each.fault().isPresent()).toList();
     if (!runs.isSimulated()) {
@@ -123,7 +124,7 @@ public record SilenceDiagnosis(
         observed + "; threshold is " + condition(threshold.get()));
   }
 
-  private static String condition(Threshold threshold) {
+  static String condition(Threshold threshold) {
     return threshold.symbol() + " " + number(threshold.value());
   }
 
@@ -132,7 +133,8 @@ public record SilenceDiagnosis(
     return value != 0 && distance < NEAR * Math.max(Math.abs(value), Math.abs(threshold.value()));
   }
 
-  static String number(double value) {
+  /** Formats a value with three significant digits. */
+  public static String number(double value) {
     return Double.isFinite(value)
         ? Quantities.number(new BigDecimal(value).round(new MathContext(3)).doubleValue())
         : Double.toString(value);

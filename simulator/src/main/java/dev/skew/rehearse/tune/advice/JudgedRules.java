@@ -1,0 +1,98 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.observe.lint.LintContext;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.RuleRuns;
+import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.trial.TrialOutcome;
+import dev.skew.rehearse.tune.trial.TrialOutcome.SentNotification;
+import dev.skew.rehearse.tune.verdict.AlertFacts;
+import dev.skew.rehearse.tune.verdict.Judge;
+import dev.skew.rehearse.tune.verdict.RuleShape;
+import dev.skew.rehearse.tune.verdict.Verdict;
+import dev.skew.world.meter.Signal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+/**
+ * The alerts of a rule set with their verdicts, by index.
+ *
+ * @param runs in which only the firings count that the verdicts allow
+ */
+record JudgedRules(
+    RuleSet ruleSet,
+    List<RuleRuns> runs,
+    List<AlertFacts> facts,
+    List<RuleShape> shapes,
+    List<Verdict> verdicts) {
+
+  static JudgedRules of(RuleSet ruleSet, List<RuleRuns> all, Tuner.Setup setup) {
+    Adoption adoption =
+        setup.plan().isPresent() || all.get(0).setIndex() == RuleRuns.TUNED
+            ? setup.adoption()
+            : Adoption.asWritten(ruleSet.groups(), setup.adoption().profile());
+    LintContext context = ReferenceSeries.lintContext(ruleSet.groups(), adoption.profile());
+    List<AlertFacts> facts =
+        all.stream()
+            .map(each -> facts(each, adoption.of(each.rule()), context, setup.plan()))
+            .toList();
+    List<RuleShape> shapes = RuleShape.of(ruleSet);
+    List<Verdict> verdicts =
+        all.stream()
+            .map(each -> Judge.of(each, facts.get(each.index()), shapes.get(each.index())))
+            .toList();
+    List<RuleRuns> runs =
+        all.stream().map(each -> each.with(verdicts.get(each.index()).credit())).toList();
+    return new JudgedRules(ruleSet, runs, facts, shapes, verdicts);
+  }
+
+  /** Nothing is assumed or adopted for an alert that the runs did not evaluate. */
+  private static AlertFacts facts(
+      RuleRuns runs, AdoptedAlert alert, LintContext context, Optional<TuningPlan> plan) {
+    boolean isRun = runs.isSimulated();
+    Map<String, Signal> signals = new TreeMap<>();
+    if (isRun) {
+      alert
+          .readings()
+          .forEach(
+              each ->
+                  each.signal().ifPresent(signal -> signals.put(each.selector().metric(), signal)));
+    }
+    return new AlertFacts(
+        alert.group(),
+        alert.basis(),
+        isRun ? alert.names() : List.of(),
+        isRun ? alert.assumed() : List.of(),
+        signals,
+        RuleLint.affecting(runs.rule(), context),
+        plan.isPresent(),
+        plan.filter(each -> isRun).map(each -> each.aimedAt(runs.rule())).orElse(List.of()));
+  }
+
+  /** Whether an alert is one of a group's own, or was tested and belongs to every group. */
+  boolean belongsTo(int rule, String group) {
+    String own = facts.get(rule).group();
+    return own.equals(group) || (own.isEmpty() && runs.get(rule).isSimulated());
+  }
+
+  /** Scores some of the alerts together. */
+  Tuning.Scores scores(List<TrialOutcome> outcomes, IntPredicate includes) {
+    List<RuleRuns> included = runs.stream().filter(each -> includes.test(each.index())).toList();
+    return new Tuning.Scores(
+        Score.of(outcomes, RuleRuns.alarmSources(included)),
+        notifications(outcomes, page -> includes.test(page.rule())),
+        notifications(outcomes, page -> includes.test(page.rule()) && page.isPaging()));
+  }
+
+  Score notifications(List<TrialOutcome> outcomes, Predicate<SentNotification> filter) {
+    return Score.of(outcomes, List.of(new NotificationSource(runs, filter)));
+  }
+}

@@ -1,0 +1,157 @@
+package dev.skew.rehearse.tune.verdict;
+
+import dev.skew.rehearse.tune.trial.Episode;
+import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.rehearse.tune.trial.RuleRuns;
+import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.trial.ThresholdProximity;
+import dev.skew.rehearse.tune.trial.TrialOutcome;
+import dev.skew.rehearse.tune.trial.TrialOutcome.FaultWindow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What one alert did in the runs of one fault.
+ *
+ * @param found its firings that the fault caused
+ */
+record FaultRuns(NamedFault fault, RuleRuns rule, List<TrialOutcome> runs, Score.Detection found) {
+  /** Shorter faults end before a rule can tell their course from their start. */
+  private static final long BRIEF_MILLIS = 2 * 60_000;
+
+  /** The faults that were injected in runs that had the series of the rule. */
+  static List<FaultRuns> of(RuleRuns rule, Score score) {
+    Map<NamedFault, List<TrialOutcome>> byFault = new TreeMap<>();
+    for (TrialOutcome each : rule.outcomes()) {
+      if (each.fault().isPresent()
+          && !each.faultWindows().isEmpty()
+          && rule.in(each).isEvaluated()) {
+        byFault.computeIfAbsent(each.fault().get(), key -> new ArrayList<>()).add(each);
+      }
+    }
+    return byFault.entrySet().stream()
+        .map(
+            each ->
+                new FaultRuns(
+                    each.getKey(),
+                    rule,
+                    each.getValue(),
+                    Objects.requireNonNull(score.detections().get(each.getKey()))))
+        .toList();
+  }
+
+  String name() {
+    return fault.label();
+  }
+
+  boolean everFires() {
+    return found.detectedCount() > 0;
+  }
+
+  /** Each repetition of a fault has a window, and one alert can outlast them all. */
+  boolean usuallyFires() {
+    return 2 * firingRuns() > runs.size();
+  }
+
+  long firingRuns() {
+    Map<TrialOutcome.Key, TrialOutcome> idle = TrialOutcome.idleRuns(rule.outcomes());
+    List<Score.AlarmSource> source = RuleRuns.alarmSources(List.of(rule));
+    return runs.stream()
+        .filter(
+            run ->
+                Score.missed(run, idle.get(run.key()), source).size() < run.faultWindows().size())
+        .count();
+  }
+
+  /** The median time to fire, over the runs in which it fired. */
+  double seconds() {
+    return found.medianSeconds();
+  }
+
+  /** Whether the condition was usually true in the last third of the fault. */
+  boolean holds() {
+    return usually(
+        run ->
+            episodes(run)
+                .anyMatch(each -> each.untilMillis() > end(run) - (end(run) - start(run)) / 3));
+  }
+
+  /** Whether the condition usually became true before the fault was cleared. */
+  boolean startsInTime() {
+    return usually(run -> episodes(run).findAny().isPresent());
+  }
+
+  private boolean usually(Predicate<TrialOutcome> test) {
+    return 2 * runs.stream().filter(run -> isBrief(run) || test.test(run)).count() > runs.size();
+  }
+
+  boolean neverResolves() {
+    return runs.stream()
+        .allMatch(
+            run ->
+                end(run) < run.durationMillis()
+                    && rule.alarms(run).stream()
+                        .anyMatch(each -> each.isFiringAt(run.durationMillis())));
+  }
+
+  boolean firesAfterwards() {
+    return runs.stream()
+        .anyMatch(run -> rule.alarms(run).stream().anyMatch(each -> each.fromMillis() >= end(run)));
+  }
+
+  boolean isTrueAfterwards() {
+    return runs.stream()
+        .anyMatch(
+            run ->
+                rule.episodes(run, rule.candidates().own()).stream()
+                    .anyMatch(each -> each.fromMillis() >= end(run)));
+  }
+
+  /** The longest time for which the condition was true. */
+  long longestMillis() {
+    return runs.stream().flatMap(this::episodes).mapToLong(Episode::millis).max().orElse(0);
+  }
+
+  /** Whether the end of the fault ended the longest time for which the condition was true. */
+  boolean isCutShort() {
+    return runs.stream()
+        .anyMatch(
+            run ->
+                episodes(run)
+                    .max(Comparator.comparingLong(Episode::millis))
+                    .filter(each -> each.untilMillis() >= end(run))
+                    .isPresent());
+  }
+
+  ThresholdProximity proximity() {
+    return ThresholdProximity.worstOf(
+        runs.stream().map(each -> rule.in(each).proximity()).toList(),
+        rule.candidates().threshold());
+  }
+
+  /** The periods in which the condition was true while the fault was present. */
+  private Stream<Episode> episodes(TrialOutcome run) {
+    return rule.episodes(run, rule.candidates().own()).stream()
+        .filter(each -> each.untilMillis() > start(run) && each.fromMillis() < end(run));
+  }
+
+  private static boolean isBrief(TrialOutcome run) {
+    return end(run) - start(run) <= BRIEF_MILLIS;
+  }
+
+  private static long start(TrialOutcome run) {
+    return run.faultWindows().get(0).startMillis();
+  }
+
+  private static long end(TrialOutcome run) {
+    long cleared =
+        run.faultWindows().stream().mapToLong(FaultWindow::clearedMillis).max().orElse(0);
+    return Math.min(cleared, run.durationMillis());
+  }
+}

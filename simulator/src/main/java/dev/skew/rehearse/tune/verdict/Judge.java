@@ -1,0 +1,158 @@
+package dev.skew.rehearse.tune.verdict;
+
+import static dev.skew.rehearse.tune.verdict.SilenceDiagnosis.number;
+
+import dev.skew.observe.lint.Finding;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.trial.Noise;
+import dev.skew.rehearse.tune.trial.RuleRuns;
+import dev.skew.rehearse.tune.trial.RuleRuns.Credit;
+import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.trial.ThresholdProximity;
+import dev.skew.rehearse.tune.verdict.RuleShape.Unit;
+import dev.skew.rehearse.tune.verdict.Verdict.Kind;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides the verdict of an alert. A proof comes first, then its behavior without a fault, and then
+ * its response to faults. What rests on an assumed traffic or size is never held against it.
+ */
+public final class Judge {
+  /** A healthy ratio or latency within this factor of a threshold could be on either side of it. */
+  private static final double PLAUSIBLE_FACTOR = 10;
+
+  private static final Set<String> LOAD_EVENTS = Set.of(Noise.IDLE, "traffic-swing", "scale-up");
+
+  private final RuleRuns rule;
+  private final AlertFacts facts;
+  private final RuleShape shape;
+  private final Score score;
+  private final FaultJudge faults;
+
+  private Judge(RuleRuns rule, AlertFacts facts, RuleShape shape) {
+    this.rule = rule;
+    this.facts = facts;
+    this.shape = shape;
+    this.score = rule.score();
+    this.faults = new FaultJudge(rule, score, facts, shape);
+  }
+
+  /** Takes runs in which all firings of the rule count. */
+  public static Verdict of(RuleRuns rule, AlertFacts facts, RuleShape shape) {
+    if (ExpressionTraits.isHeartbeat(rule.rule())) {
+      return Verdict.of(Kind.NOT_TESTED, "a heartbeat, which fires by design").with(Credit.FULL);
+    }
+    Judge judge = new Judge(rule, facts, shape);
+    return facts.proof().map(judge::proven).or(judge::withoutFault).orElseGet(judge::withFaults);
+  }
+
+  private Verdict proven(Finding proof) {
+    String reason = proof.problem().message();
+    String missed = faults.missedFault().map(each -> "; it missed " + each).orElse("");
+    return switch (proof.effect()) {
+      case CANNOT_FIRE ->
+          Verdict.of(score.detectsAnything() ? Kind.MISSED : Kind.CANNOT_FIRE, reason + missed);
+      case MISSES -> Verdict.of(Kind.MISSED, reason + missed);
+      case ALWAYS_FIRES -> Verdict.of(Kind.ALWAYS_FIRES, reason);
+      case NOISY, NONE -> Verdict.of(Kind.NOISY, reason);
+    };
+  }
+
+  /** Empty if the rule is silent without a fault. */
+  private Optional<Verdict> withoutFault() {
+    List<String> sources =
+        score.noise().stream()
+            .filter(each -> each.firings() > 0)
+            .map(Noise::event)
+            .distinct()
+            .toList();
+    if (sources.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Movement> moved =
+        faults.movement().filter(each -> !Double.isNaN(each.healthy().worst()));
+    String value =
+        moved
+            .map(
+                each ->
+                    " (value %s, threshold %s)".formatted(number(steady(each)), each.condition()))
+            .orElse("");
+    boolean isSimulatedOnly = !sources.contains(Noise.HISTORY);
+    boolean isSteady = score.isAlwaysFiring() || LOAD_EVENTS.containsAll(sources);
+    if (isSimulatedOnly && score.isAlwaysFiring() && rule.coverage().firesWithoutData()) {
+      return Optional.of(Verdict.of(Kind.NOT_TESTED, rule.coverage().reason()).with(Credit.NONE));
+    }
+    if (isSimulatedOnly && isSteady && moved.filter(this::isLevelAssumed).isPresent()) {
+      String reason = "fires at the assumed traffic and sizes, which may not be yours" + value;
+      return Optional.of(Verdict.of(Kind.NOT_TESTED, reason).with(Credit.NONE));
+    }
+    if (score.isAlwaysFiring()) {
+      return Optional.of(
+          Verdict.of(Kind.ALWAYS_FIRES, "fires on a healthy system" + value + hint(moved)));
+    }
+    Verdict response = withFaults();
+    String reason = "fires without a fault, on " + String.join(", ", sources);
+    return Optional.of(
+        new Verdict(
+            Kind.NOISY,
+            sources.equals(List.of(Noise.IDLE))
+                ? "fires at times on a healthy system" + value
+                : reason,
+            response.detected(),
+            response.credit()));
+  }
+
+  /** A rate starts from zero with the simulated system. */
+  private double steady(Movement moved) {
+    ThresholdProximity healthy = moved.healthy();
+    return shape.isRate() && shape.unit() == Unit.ABSOLUTE
+        ? Math.max(healthy.worst(), healthy.best())
+        : healthy.worst();
+  }
+
+  private String hint(Optional<Movement> moved) {
+    if (moved.filter(this::isInverted).isPresent()) {
+      return "; faults move the value the other way, so the comparison is inverted";
+    }
+    return ExpressionTraits.isInMilliseconds(rule.rule().expression())
+        ? "; the metric is in milliseconds"
+        : "";
+  }
+
+  /** A fault that stops traffic lowers a rate of requests, whatever the rule is for. */
+  private boolean isInverted(Movement moved) {
+    boolean isTraffic = shape.unit() == Unit.ABSOLUTE && shape.isRate() && steady(moved) != 0;
+    return moved.isOpposite() && !isTraffic;
+  }
+
+  /** Whether the healthy value of a real system could be on the other side of the threshold. */
+  private boolean isLevelAssumed(Movement moved) {
+    if (!facts.isPlanned() || shape.testsState() || isInverted(moved)) {
+      return false;
+    }
+    double healthy = moved.healthy().worst();
+    double factor = healthy / moved.threshold().value();
+    boolean isPerfect = shape.unit() == Unit.RATIO && (healthy == 1 || healthy == 100);
+    return shape.unit() == Unit.ABSOLUTE
+        || (!isPerfect && factor < PLAUSIBLE_FACTOR && factor > 1 / PLAUSIBLE_FACTOR);
+  }
+
+  private Verdict withFaults() {
+    if (!rule.isSimulated()) {
+      return Verdict.of(Kind.NOT_TESTED, SilenceDiagnosis.of(rule).reason());
+    }
+    Verdict verdict = faults.verdict();
+    if (verdict.kind() == Kind.DETECTS || score.detectsAnything()) {
+      return verdict;
+    }
+    SilenceDiagnosis silence = SilenceDiagnosis.of(rule);
+    if (silence.isTooLong()) {
+      return Verdict.of(Kind.NOT_REACHED, silence.reason());
+    }
+    return rule.gaps().isEmpty()
+        ? verdict
+        : Verdict.of(Kind.NOT_TESTED, "in part: " + rule.gaps().get(0).message());
+  }
+}

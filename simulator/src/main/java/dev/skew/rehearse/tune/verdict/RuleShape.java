@@ -1,0 +1,256 @@
+package dev.skew.rehearse.tune.verdict;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.promql.AggregateOperator;
+import dev.skew.observe.promql.BinaryOperator;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.Expr.Aggregate;
+import dev.skew.observe.promql.Expr.Binary;
+import dev.skew.observe.promql.Expr.Call;
+import dev.skew.observe.promql.Expr.Parens;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.rule.Threshold;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What the form of an alert says about it, with the recording rules that it reads. */
+public final class RuleShape {
+  private static final Pattern RATIO =
+      Pattern.compile("(^|[_:])(ratio|percent|utili[sz]ation)|(^|_)(up|success|cpu_usage)$");
+  private static final Pattern DURATION =
+      Pattern.compile("(duration|latency|rq_time|response_time)");
+  private static final Pattern COUNTER = Pattern.compile("_(total|sum|count|bucket)$");
+  private static final Set<String> TARGETS = Set.of("instance", "node", "pod");
+  private static final String RATES = "i?rate|increase";
+  private static final String CHANGES = RATES + "|changes|resets|i?delta|deriv|predict_linear";
+  private static final String CALENDAR = "hour|minute|month|year|day_of_\\w+";
+
+  /** What a compared value is. Only a ratio is the same at any traffic and size. */
+  enum Unit {
+    RATIO,
+    LATENCY,
+    ABSOLUTE
+  }
+
+  private final Map<String, List<Expr>> recorded;
+  private final Expr expression;
+  private final Optional<Threshold> threshold;
+  private final Expr measured;
+  private final Unit unit;
+
+  private RuleShape(Rule.Alerting rule, Map<String, List<Expr>> recorded) {
+    this.recorded = recorded;
+    this.expression = rule.expression();
+    this.threshold = Threshold.in(expression);
+    this.measured = threshold.map(Threshold::measured).orElse(expression);
+    this.unit = unit(measured, new HashSet<>());
+  }
+
+  /** The shape of each alert of a rule set. */
+  public static List<RuleShape> of(RuleSet ruleSet) {
+    Map<String, List<Expr>> recorded = new HashMap<>();
+    ruleSet.groups().stream()
+        .flatMap(group -> group.rules().stream())
+        .filter(Rule.Recording.class::isInstance)
+        .forEach(
+            each ->
+                recorded
+                    .computeIfAbsent(each.name(), name -> new ArrayList<>())
+                    .add(each.expression()));
+    return ruleSet.alerts().stream().map(rule -> new RuleShape(rule, recorded)).toList();
+  }
+
+  Optional<Threshold> threshold() {
+    return threshold;
+  }
+
+  Unit unit() {
+    return unit;
+  }
+
+  /** Whether its threshold is a level that depends on the traffic or size of the system. */
+  public boolean dependsOnLoad() {
+    return unit != Unit.RATIO && !testsState();
+  }
+
+  /** Whether it asks if something is so, as {@code == 0} and {@code > 0} do, and not how much. */
+  boolean testsState() {
+    if (threshold.isEmpty()) {
+      return true;
+    }
+    Threshold limit = threshold.get();
+    boolean isBinary = limit.value() == 0 || limit.value() == 1;
+    if (limit.isUpper()) {
+      return limit.value() <= 0 || (limit.value() == 1 && limit.symbol().equals(">=") && !isRate());
+    }
+    return isEquality() && isBinary && !isRate();
+  }
+
+  boolean isEquality() {
+    return threshold.filter(each -> each.symbol().matches("[=!]=")).isPresent();
+  }
+
+  /** Whether the value is computed from the rate of a counter. */
+  boolean isRate() {
+    return calls(measured, RATES);
+  }
+
+  /** Whether the value grows with what it counts, unlike {@code 1 - errors / total}. */
+  boolean isPlainRate() {
+    return isRate() && nodes(measured).noneMatch(RuleShape::isSubtraction);
+  }
+
+  /** Whether the value combines several targets, of which a fault may hit only one. */
+  boolean isPooled() {
+    return nodes(measured)
+        .anyMatch(
+            each ->
+                each instanceof Aggregate total
+                    && total.grouping().isWithout()
+                        == total.grouping().labels().stream().anyMatch(TARGETS::contains));
+  }
+
+  boolean isUnscaledRatio() {
+    return unit == Unit.RATIO && nodes(measured).noneMatch(Expr.NumberLiteral.class::isInstance);
+  }
+
+  private static boolean isSubtraction(Expr node) {
+    return node instanceof Binary binary && binary.operator() == BinaryOperator.SUBTRACT;
+  }
+
+  boolean isQuantile() {
+    return calls(measured, "histogram_quantile");
+  }
+
+  boolean dependsOnCalendar() {
+    return calls(expression, CALENDAR);
+  }
+
+  /** Whether it reports events or a change, so that it is meant to resolve by itself. */
+  boolean reportsEvents() {
+    boolean isRecency =
+        calls(expression, "time") && !threshold.map(Threshold::isUpper).orElse(false);
+    boolean looksBack =
+        nodes(expression)
+            .anyMatch(
+                each -> each instanceof VectorSelector read && read.shift().offsetMillis() > 0);
+    boolean counts = unit == Unit.ABSOLUTE && calls(expression, CHANGES);
+    return !isEquality()
+        && (counts || looksBack || isRecency || calls(expression, "predict_linear"));
+  }
+
+  /** Whether it limits one value from both sides, as the lower of two severity tiers can. */
+  boolean isBand() {
+    Map<String, Set<Boolean>> sides = new HashMap<>();
+    collectSides(expression, false, sides);
+    return sides.values().stream().anyMatch(each -> each.size() == 2);
+  }
+
+  private static void collectSides(Expr node, boolean isNegated, Map<String, Set<Boolean>> sides) {
+    if (node instanceof Parens parens) {
+      collectSides(parens.inner(), isNegated, sides);
+    } else if (node instanceof Binary set && set.operator().isSet()) {
+      if (set.operator() != BinaryOperator.OR) {
+        collectSides(set.left(), isNegated, sides);
+        collectSides(set.right(), isNegated != (set.operator() == BinaryOperator.UNLESS), sides);
+      }
+    } else {
+      Optional<Threshold> limit = Threshold.in(node);
+      List<Boolean> found = new ArrayList<>();
+      Expr value = node;
+      for (; limit.isPresent(); limit = Threshold.in(value)) {
+        if (!limit.get().symbol().matches("[=!]=")) {
+          found.add(limit.get().isUpper() != isNegated);
+        }
+        value = limit.get().measured();
+      }
+      String text = PromqlEngine.format(value).replaceAll("[()]", "");
+      sides.computeIfAbsent(text, key -> new HashSet<>()).addAll(found);
+    }
+  }
+
+  /** A metric with the name of a counter whose value since the start of its process is compared. */
+  Optional<String> rawCounter() {
+    boolean isDifference = nodes(measured).anyMatch(RuleShape::isSubtraction);
+    return threshold.isEmpty() || isDifference || calls(measured, CHANGES + "|count_over_time")
+        ? Optional.empty()
+        : counters(measured).findFirst();
+  }
+
+  private Stream<String> counters(Expr node) {
+    if (node instanceof Aggregate aggregate && aggregate.operator() == AggregateOperator.COUNT) {
+      return Stream.empty();
+    }
+    return node instanceof VectorSelector read
+        ? Stream.of(read.metric()).filter(name -> COUNTER.matcher(name).find())
+        : node.children().stream().flatMap(this::counters);
+  }
+
+  private Unit unit(Expr node, Set<String> followed) {
+    if (node instanceof VectorSelector read) {
+      List<Expr> writers = recorded.getOrDefault(read.metric(), List.of());
+      if (!writers.isEmpty() && followed.add(read.metric())) {
+        return unit(writers.get(0), followed);
+      }
+      return RATIO.matcher(read.metric()).find()
+          ? Unit.RATIO
+          : DURATION.matcher(read.metric()).find() ? Unit.LATENCY : Unit.ABSOLUTE;
+    }
+    if (node instanceof Binary binary
+        && binary.operator() == BinaryOperator.DIVIDE
+        && binary.left().readsSeries()
+        && binary.right().readsSeries()) {
+      return reads(binary.left(), ".*_sum") ? Unit.LATENCY : Unit.RATIO;
+    }
+    if (node instanceof Call call && call.function().name().equals("histogram_quantile")) {
+      return Unit.LATENCY;
+    }
+    if (node instanceof Call call && call.function().name().matches("i?rate")) {
+      // The seconds that one CPU or disk spends per second are a fraction.
+      return reads(call, "node_.*_seconds_total") ? Unit.RATIO : Unit.ABSOLUTE;
+    }
+    boolean isTotal =
+        node instanceof Call call
+            ? call.function().name().matches("increase|changes|resets|(count|sum)_over_time")
+            : node instanceof Aggregate aggregate
+                && (aggregate.operator() == AggregateOperator.COUNT
+                    || aggregate.operator() == AggregateOperator.SUM);
+    return node.children().stream()
+        .filter(each -> !isTotal && each.readsSeries())
+        .findFirst()
+        .map(each -> unit(each, followed))
+        .orElse(Unit.ABSOLUTE);
+  }
+
+  private boolean reads(Expr root, String metrics) {
+    return nodes(root)
+        .anyMatch(each -> each instanceof VectorSelector read && read.metric().matches(metrics));
+  }
+
+  private boolean calls(Expr root, String functions) {
+    return nodes(root)
+        .anyMatch(each -> each instanceof Call call && call.function().name().matches(functions));
+  }
+
+  /** The nodes of an expression and of the recording rules that it reads. */
+  private Stream<Expr> nodes(Expr root) {
+    List<Expr> all = new ArrayList<>(List.of(root));
+    Set<String> followed = new HashSet<>();
+    for (int i = 0; i < all.size(); i++) {
+      all.addAll(all.get(i).children());
+      if (all.get(i) instanceof VectorSelector read && followed.add(read.metric())) {
+        all.addAll(recorded.getOrDefault(read.metric(), List.of()));
+      }
+    }
+    return all.stream();
+  }
+}

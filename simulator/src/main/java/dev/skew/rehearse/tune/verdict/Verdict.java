@@ -1,0 +1,52 @@
+package dev.skew.rehearse.tune.verdict;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.tune.trial.RuleRuns.Credit;
+import java.util.List;
+
+/**
+ * The conclusion about one alert.
+ *
+ * @param reason one line
+ * @param detected the aimed faults that it detects, starting with the one that the reason names
+ * @param credit which of its firings count in the scores
+ */
+public record Verdict(Kind kind, String reason, List<Detected> detected, Credit credit) {
+  /** The possible conclusions, in the order of a report. */
+  public enum Kind implements Keyword {
+    CANNOT_FIRE,
+    ALWAYS_FIRES,
+    MISSED,
+    NOISY,
+    DETECTS,
+    NOT_REACHED,
+    NOT_TESTED;
+
+    /** Whether the rule needs a change. */
+    public boolean isProblem() {
+      return compareTo(DETECTS) < 0;
+    }
+
+    /** Whether the runs or a proof say anything about the rule. */
+    public boolean isConclusive() {
+      return compareTo(DETECTS) <= 0;
+    }
+
+    /** For example, {@code cannot fire}. */
+    public String text() {
+      return label().replace('-', ' ');
+    }
+  }
+
+  /** A fault, and the median time from its start until the alert fires. */
+  public record Detected(String fault, double seconds) {}
+
+  /** A verdict under which no firing is a detection. */
+  public static Verdict of(Kind kind, String reason) {
+    return new Verdict(kind, reason, List.of(), Credit.NOISE_ONLY);
+  }
+
+  Verdict with(Credit other) {
+    return new Verdict(kind, reason, detected, other);
+  }
+}
