@@ -24,7 +24,8 @@ final class CounterCheck implements RuleLint.Check {
   private static final Pattern GAUGE_NAME =
       Pattern.compile(".*_(ratio|percent|celsius|volts|info|pending|active|in_flight)");
   private static final Pattern EVENT_NAME =
-      Pattern.compile(".*_(errors?|failures?|failed|requests|timeouts)_total");
+      Pattern.compile(
+          ".*_((errors?|failures?|failed|success|requests|timeouts)_total|seconds_bucket)");
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
@@ -99,11 +100,18 @@ final class CounterCheck implements RuleLint.Check {
 
   private static void checkComparison(
       Comparison comparison, boolean isSole, FindingCollector findings) {
-    Expr operand = comparison.operand();
+    boolean isQuantile =
+        ExprTrees.isCall(
+            ExprTrees.stripParens(comparison.operand()), List.of("histogram_quantile"));
+    Expr operand =
+        isQuantile
+            ? ExprTrees.stripParens(comparison.operand()).children().get(1)
+            : comparison.operand();
     List<VectorSelector> selectors = ExprTrees.walk(operand, VectorSelector.class).toList();
     boolean isRatio =
-        ExprTrees.walk(operand, Binary.class)
-            .anyMatch(each -> ExprTrees.isDivision(each) && ExprTrees.isVector(each.right()));
+        isQuantile
+            || ExprTrees.walk(operand, Binary.class)
+                .anyMatch(each -> ExprTrees.isDivision(each) && ExprTrees.isVector(each.right()));
     if (selectors.isEmpty()
         || !(isRatio || comparison.isAbove())
         || !isCumulative(operand, isRatio)) {
@@ -124,20 +132,18 @@ final class CounterCheck implements RuleLint.Check {
         selectors.get(0).metric()
             + (isProved ? " is a counter; " : " is named like a counter; ")
             + (isRatio
-                ? "the ratio covers the whole life of the process, so it hardly moves in a failure"
+                ? "the value covers the whole life of the process, so it hardly moves in a failure"
                 : "once it exceeds a threshold, it stays above it until it resets");
     String suggestion =
         findings.replacing(
             operand,
-            ExprEdits.transform(
+            ExprEdits.replaceSelectors(
                 operand,
-                each ->
-                    each instanceof VectorSelector counter
-                        ? ExprEdits.call(
-                            isRatio ? "rate" : "increase",
-                            new MatrixSelector(
-                                counter, window(counter, findings.context()), each.span()))
-                        : null));
+                counter ->
+                    ExprEdits.call(
+                        isRatio ? "rate" : "increase",
+                        new MatrixSelector(
+                            counter, window(counter, findings.context()), counter.span()))));
     // An alert on the first event may be meant to fire until someone restarts the process.
     if (isProved && (isRatio || findings.context().ranges().of(comparison.threshold()).max() > 1)) {
       Effect effect = !isRatio ? Effect.NOISY : isSole ? Effect.MISSES : Effect.NONE;
@@ -156,9 +162,9 @@ final class CounterCheck implements RuleLint.Check {
 
   private static boolean isNamedLikeCounter(VectorSelector selector, LintContext context) {
     return context.isCounter(selector)
-        || (context.known(selector.metric()).type() == KnownMetric.Type.UNKNOWN
-            && (EVENT_NAME.matcher(selector.metric()).matches()
-                || selector.metric().endsWith("_success_total")));
+        || (context.recordingRules().count(selector.metric()) == 0
+            && context.known(selector.metric()).type() == KnownMetric.Type.UNKNOWN
+            && EVENT_NAME.matcher(selector.metric()).matches());
   }
 
   /** Whether an expression only adds up and scales current values, and so grows with them. */

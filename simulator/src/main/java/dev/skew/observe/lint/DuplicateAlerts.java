@@ -26,13 +26,9 @@ final class DuplicateAlerts {
 
   void add(Rule.Alerting alert, RuleGroup group) {
     Expr shape =
-        ExprEdits.transform(
+        ExprEdits.replaceSelectors(
             alert.expression(),
-            each ->
-                each instanceof VectorSelector selector
-                    ? new VectorSelector(
-                        selector.metric(), List.of(), selector.shift(), selector.span())
-                    : null);
+            each -> new VectorSelector(each.metric(), List.of(), each.shift(), each.span()));
     List<Rule> earlier =
         byShape.computeIfAbsent(
             List.of(group.file(), alert.name(), AlertTemplate.texts(alert.labels()), shape),

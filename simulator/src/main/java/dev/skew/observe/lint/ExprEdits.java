@@ -60,8 +60,13 @@ final class ExprEdits {
     return transform(tree, each -> each == node ? replacement : null);
   }
 
+  static Expr replaceSelectors(Expr tree, Function<VectorSelector, Expr> change) {
+    return transform(
+        tree, each -> each instanceof VectorSelector selector ? change.apply(selector) : null);
+  }
+
   /** Replaces the outermost nodes for which a function does not return null. */
-  static Expr transform(Expr tree, Function<Expr, @Nullable Expr> change) {
+  private static Expr transform(Expr tree, Function<Expr, @Nullable Expr> change) {
     Expr changed = change.apply(tree);
     if (changed != null) {
       return changed;

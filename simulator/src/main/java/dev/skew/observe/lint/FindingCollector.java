@@ -46,6 +46,14 @@ final class FindingCollector {
     return PromqlEngine.format(ExprEdits.replace(expression, part, replacement));
   }
 
+  /** Whether a part is inside an operand of vector matching, so that its labels must not change. */
+  boolean isMatched(Expr part) {
+    return ExprTrees.walk(expression, Expr.Binary.class)
+        .filter(each -> each.children().stream().allMatch(ExprTrees::isVector))
+        .flatMap(each -> each.children().stream())
+        .anyMatch(operand -> ExprEdits.contains(operand, part));
+  }
+
   /** Adds a finding about a part that returns no series. */
   void add(Expr where, Flaw flaw) {
     Expr bare = Comparison.unfiltered(reader);

@@ -17,7 +17,9 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ final class MatchingCheck implements RuleLint.Check {
 
   private static final List<String> ALWAYS_PRESENT = List.of("instance", "job");
   private static final Pattern SCRAPED_NAME = Pattern.compile("[a-z]\\w*");
+  private static final String REMATCH = "select the same values, or match on other labels";
   private static final String REGROUP =
       "aggregate both operands by the same labels, or match on the labels that they share";
 
@@ -34,6 +37,11 @@ final class MatchingCheck implements RuleLint.Check {
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
     for (Binary binary : ExprTrees.walk(rule.expression(), Binary.class).toList()) {
       flaw(binary, findings.context())
+          .map(
+              flaw ->
+                  flaw.replacement() != null && findings.isMatched(binary)
+                      ? new Flaw(flaw.check(), flaw.reason(), REMATCH)
+                      : flaw)
           .ifPresentOrElse(
               flaw -> findings.add(binary, flaw), () -> checkGrouping(binary, findings));
     }
@@ -41,9 +49,10 @@ final class MatchingCheck implements RuleLint.Check {
 
   /** Rules often group by an optional label, such as cluster, so one extra label is no proof. */
   private static void checkGrouping(Binary binary, FindingCollector findings) {
+    LintContext context = findings.context();
     List<String> names =
         pairsSeries(binary)
-            ? oneSided(binary, MatchingCheck::groupedBy).stream()
+            ? oneSided(binary, MatchingCheck::groupedBy, context).stream()
                 .filter(name -> !TargetLabelCheck.COMMON_TARGET_LABELS.contains(name))
                 .toList()
             : List.of();
@@ -69,11 +78,12 @@ final class MatchingCheck implements RuleLint.Check {
                 matchers(operand, context).stream()
                     .filter(each -> !each.matches(""))
                     .map(LabelMatcher::name)
-                    .toList());
+                    .toList(),
+            context);
     if (names.isEmpty()
-        && !unmatched(binary, groupedBy(binary.left()), binary.right()).isEmpty()
-        && !unmatched(binary, groupedBy(binary.right()), binary.left()).isEmpty()) {
-      names = oneSided(binary, MatchingCheck::groupedBy);
+        && !unmatched(binary, groupedBy(binary.left()), binary.right(), context).isEmpty()
+        && !unmatched(binary, groupedBy(binary.right()), binary.left(), context).isEmpty()) {
+      names = oneSided(binary, MatchingCheck::groupedBy, context);
     }
     return names.isEmpty()
         ? conflict(binary, context)
@@ -87,19 +97,20 @@ final class MatchingCheck implements RuleLint.Check {
 
   private static Optional<Flaw> conflict(Binary binary, LintContext context) {
     List<LabelMatcher> right = matchers(binary.right(), context);
-    List<String> names =
-        matchers(binary.left(), context).stream()
-            .filter(one -> ExprTrees.matchesOn(binary, one.name()))
-            .filter(one -> right.stream().anyMatch(other -> Selectors.contradict(one, other)))
-            .map(LabelMatcher::name)
-            .distinct()
-            .toList();
-    if (names.isEmpty()) {
+    Map<String, String> conflicts = new TreeMap<>();
+    for (LabelMatcher one : matchers(binary.left(), context)) {
+      right.stream()
+          .filter(
+              other -> ExprTrees.matchesOn(binary, one.name()) && Selectors.contradict(one, other))
+          .forEach(other -> conflicts.put(one.name(), one + " with " + other));
+    }
+    if (conflicts.isEmpty()) {
       return Optional.empty();
     }
+    List<String> names = List.copyOf(conflicts.keySet());
     String reason =
-        "never returns a result: vector matching fails because the operands differ in "
-            + String.join(", ", names);
+        "never returns a result: vector matching cannot pair "
+            + String.join(", ", conflicts.values());
     Matching ignoring = new Matching(false, names, Matching.Many.NONE, List.of());
     return Optional.of(
         ExprTrees.matchesAllLabels(binary) && Collections.disjoint(names, ALWAYS_PRESENT)
@@ -113,7 +124,7 @@ final class MatchingCheck implements RuleLint.Check {
                     binary.isBool(),
                     ignoring,
                     binary.span()))
-            : new Flaw("no-partner", reason, "select the same values, or match on other labels"));
+            : new Flaw("no-partner", reason, REMATCH));
   }
 
   private static boolean pairsSeries(Binary binary) {
@@ -123,21 +134,25 @@ final class MatchingCheck implements RuleLint.Check {
   }
 
   /** The labels of either operand that take part in matching, and that the other cannot have. */
-  private static List<String> oneSided(Binary binary, Function<Expr, List<String>> labels) {
+  private static List<String> oneSided(
+      Binary binary, Function<Expr, List<String>> labels, LintContext context) {
     return Stream.concat(
-            unmatched(binary, labels.apply(binary.left()), binary.right()).stream(),
-            unmatched(binary, labels.apply(binary.right()), binary.left()).stream())
+            unmatched(binary, labels.apply(binary.left()), binary.right(), context).stream(),
+            unmatched(binary, labels.apply(binary.right()), binary.left(), context).stream())
         .distinct()
         .toList();
   }
 
-  private static List<String> unmatched(Binary binary, List<String> labels, Expr other) {
+  private static List<String> unmatched(
+      Binary binary, List<String> labels, Expr other, LintContext context) {
     if (labels.isEmpty()) {
       return labels;
     }
     LabelSet possible = LabelSet.of(other);
     return labels.stream()
-        .filter(name -> ExprTrees.matchesOn(binary, name) && !possible.mayHave(name))
+        .filter(name -> ExprTrees.matchesOn(binary, name))
+        .filter(
+            name -> !possible.mayHave(name) || SelectorCheck.lacksDimension(other, name, context))
         .toList();
   }
 

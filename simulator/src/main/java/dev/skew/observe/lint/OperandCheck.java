@@ -58,7 +58,7 @@ final class OperandCheck implements RuleLint.Check {
             .formatted(
                 labels,
                 isRatio ? "ratio is 1 as soon as one event is counted" : "difference is always 0"),
-        ExprTrees.walk(binary, Aggregate.class).findAny().isPresent()
+        ExprTrees.walk(binary, Aggregate.class).findAny().isPresent() || findings.isMatched(binary)
             ? "aggregate both operands so that they drop " + labels
             : findings.replacing(
                 binary,

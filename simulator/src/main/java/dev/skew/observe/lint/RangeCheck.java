@@ -116,7 +116,7 @@ final class RangeCheck implements RuleLint.Check {
           number, new NumberLiteral(Range.rounded(number.value() / 100), number.span()));
     }
     if (ExprTrees.ignoresValues(bare) && !ExprTrees.isCall(bare, ConditionCheck.ABSENCE)) {
-      return "use absent to detect missing series, or sum to count those that are 1";
+      return "use absent to detect missing series, or sum to add up their values";
     }
     return operand.reason().startsWith("the mean")
         ? "take the sum over that label before the mean"

@@ -32,6 +32,7 @@ final class SelectorCheck implements RuleLint.Check {
           "phase",
           "quantile",
           "reason",
+          "resource",
           "result",
           "state",
           "status",
@@ -112,6 +113,21 @@ final class SelectorCheck implements RuleLint.Check {
       }
     }
     return Optional.empty();
+  }
+
+  /** Whether an expression reads only known metrics, none of which can have a label. */
+  static boolean lacksDimension(Expr expression, String label, LintContext context) {
+    return DIMENSIONS.contains(label)
+        && !label.equals("le")
+        && !context.isTargetLabel(label)
+        && ExprTrees.walk(expression, Expr.StringLiteral.class).findAny().isEmpty()
+        && ExprTrees.walk(expression, VectorSelector.class)
+            .allMatch(
+                each ->
+                    !context.known(each.metric()).has("open")
+                        && !context.known(each.metric()).labels().containsKey(label)
+                        && context.seriesOf(each.metric()).stream()
+                            .noneMatch(series -> series.has(label)));
   }
 
   private static Optional<Flaw> contradiction(VectorSelector selector, LabelMatcher matcher) {

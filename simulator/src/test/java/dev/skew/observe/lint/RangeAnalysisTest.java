@@ -69,6 +69,7 @@ class RangeAnalysisTest {
           x > 1 and on () hour() > 23; between 0 and 23
           kube_cronjob_status_last_successful_time - time() > 3600; a time in the past
           x - x > 0; both operands are the same
+          x{a='1'} and y{a='2'}; cannot pair a="1" with a="2"
           x > x; both operands are the same
           x > 5 and x <= 5; no value satisfies both conditions
           x > 5 unless x > 3; unless removes every series

@@ -29,6 +29,8 @@ class RuleLintTest {
           100 * rate(x{a='1'}[1m]) / rate(x[1m]) < 99; own-partner CANNOT_FIRE; sum(100 * rate(x{a="1"}[1m])) / sum(rate(x[1m])) < 99
           sum by (a) (x{a='1'}) / sum by (a) (x) > 0.1; own-partner NOISY; aggregate both operands so that they drop a
           x{a='1'} / y{a='2'} > 2; no-partner CANNOT_FIRE; x{a="1"} / ignoring (a) y{a="2"} > 2
+          x{a='1'} / (x{a='1'} + x{a='2'}) > 0.5; no-partner CANNOT_FIRE; select the same values, or match on other labels
+          x{a='1'} / x > 0.1 and y > 1; own-partner NOISY; aggregate both operands so that they drop a
           x / sum(x) > 0.5; no-partner CANNOT_FIRE; aggregate both operands by the same labels, or match on the labels that they share
           x > 1 and hour() > 8; no-partner CANNOT_FIRE; aggregate both operands by the same labels, or match on the labels that they share
           sum by (a) (x{a!=''}) / sum(y) > 1; no-partner CANNOT_FIRE; aggregate both operands by the same labels, or match on the labels that they share
@@ -37,6 +39,8 @@ class RuleLintTest {
           node_vmstat_oom_kill > 0; counter-without-rate note; increase(node_vmstat_oom_kill[5m]) > 0
           x_errors_total > 5; counter-without-rate note; increase(x_errors_total[5m]) > 5
           sum(r_total{code='500'}) / sum(r_total) > 0.1; counter-without-rate MISSES; sum(rate(r_total{code="500"}[5m])) / sum(rate(r_total[5m])) > 0.1
+          histogram_quantile(0.9, sum by (le) (grpc_server_handling_seconds_bucket)) > 1; counter-without-rate MISSES; histogram_quantile(0.9, sum by (le) (rate(grpc_server_handling_seconds_bucket[5m]))) > 1
+          node_load1 > 1 and node_systemd_unit_state == 1; no-partner CANNOT_FIRE; aggregate both operands by the same labels, or match on the labels that they share
           rate(node_load1[5m]) > 1; rate-of-gauge NONE; deriv(node_load1[5m]) > 1
           increase(jobs_pending[5m]) > 1; rate-of-gauge note; delta(jobs_pending[5m]) > 1
           rate(sum by (a) (x_total)[5m:]) > 1; rate-of-sum NONE; sum by (a) (rate(x_total[5m])) > 1
@@ -90,6 +94,7 @@ class RuleLintTest {
         "kube_pod_container_status_waiting_reason{reason='CrashLoopBackOff'}",
         "sum by (job) (x > 1)",
         "x unless y",
+        "node_load1 > 1 and ignoring (name, state, type) node_systemd_unit_state == 1",
         "(a - b) / a > 1",
         "x{path='/.*'} > 1",
         "sum by (site) (up{site!=''}) == 0",
