@@ -96,6 +96,10 @@ final class RealPrometheus implements AutoCloseable {
     }
   }
 
+  String url() {
+    return address;
+  }
+
   /** Runs an instant query, and returns the full JSON response. */
   JsonNode instant(String query, long atMillis) throws IOException, InterruptedException {
     return post("query", "query=" + encoded(query) + "&time=" + seconds(atMillis));

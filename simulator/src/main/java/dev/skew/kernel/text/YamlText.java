@@ -1,5 +1,6 @@
 package dev.skew.kernel.text;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -18,6 +19,11 @@ public final class YamlText {
   /** A duration, a rate or a version, which starts like a number but is read as a string. */
   private static final Pattern QUANTITY =
       Pattern.compile("[+-]?\\d[\\d.nusmhdwy]*(/s|[smhdwy])|\\d+\\.\\d+\\.\\d+");
+
+  private static final Pattern AMOUNT_OR_PATH =
+      Pattern.compile("\\d[\\d.]*(%|[KMGT]i?B?)|/[\\w/.-]*");
+
+  private static final int COMPACT_WIDTH = 108;
 
   private YamlText() {}
 
@@ -62,7 +68,60 @@ public final class YamlText {
     return out.toString();
   }
 
-  /** The same in flow style, which is also valid JSON. */
+  /** As {@link #block}, but each collection that fits on its line is in flow style. */
+  public static String compact(Map<?, ?> map) {
+    return compact(map, COMPACT_WIDTH);
+  }
+
+  /** The same for the items of a list. */
+  public static String compactItems(List<?> items) {
+    return compact(items, COMPACT_WIDTH);
+  }
+
+  private static String compact(Object collection, int width) {
+    StringBuilder out = new StringBuilder();
+    if (collection instanceof Map<?, ?> map) {
+      map.forEach(
+          (key, each) -> {
+            String start = flow(key.toString()) + ":";
+            out.append(start)
+                .append(
+                    fits(each, width - start.length())
+                        ? " " + flow(each) + "\n"
+                        : "\n" + compact(each, width - 2).indent(2));
+          });
+    } else {
+      for (Object each : (List<?>) collection) {
+        out.append(
+            fits(each, width)
+                ? "- " + flow(each) + "\n"
+                : "-" + compact(each, width - 2).indent(2).substring(1));
+      }
+    }
+    return out.toString();
+  }
+
+  private static boolean fits(Object value, int width) {
+    return !(value instanceof Map || value instanceof List)
+        || flow(value).length() <= Math.max(2, width);
+  }
+
+  private static String flow(Object value) {
+    if (value instanceof Map<?, ?> map && !map.isEmpty()) {
+      return map.entrySet().stream()
+          .map(entry -> flow(entry.getKey()) + ": " + flow(entry.getValue()))
+          .collect(Collectors.joining(", ", "{ ", " }"));
+    }
+    if (value instanceof List<?> list) {
+      return list.stream().map(YamlText::flow).collect(Collectors.joining(", ", "[", "]"));
+    }
+    if (value instanceof String text) {
+      return AMOUNT_OR_PATH.matcher(text).matches() ? text : YamlFlow.flowScalar(text);
+    }
+    return value instanceof BigDecimal number ? number.toPlainString() : json(value);
+  }
+
+  /** As {@link #block} in flow style, which is also valid JSON. */
   public static String json(Object value) {
     if (value instanceof Map<?, ?> map) {
       return map.entrySet().stream()

@@ -111,6 +111,11 @@ public final class YamlValue {
     return collect(false, (value, message) -> {});
   }
 
+  /** Whether it has an explicit tag, such as {@code !reset}. */
+  public boolean hasTag(String tag) {
+    return node.getTag().getValue().equals(tag);
+  }
+
   public boolean isMap() {
     return node instanceof MappingNode;
   }

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Recognizes Helm templates that were not rendered. */
-final class HelmTemplate {
+public final class HelmTemplate {
   static final String RENDER_HINT =
       "this is an unrendered Helm template; run helm template CHART > rules.yaml and use that file";
 
@@ -16,7 +16,7 @@ final class HelmTemplate {
 
   private HelmTemplate() {}
 
-  static boolean isIn(String text) {
+  public static boolean isIn(String text) {
     return ACTION.matcher(text).find();
   }
 

@@ -98,13 +98,35 @@ final class OpenMetricsScanner {
 
   /** Reads {@code a{b="c"}} or {@code {"a.b","c.d"="e"}} as alternating names and values. */
   List<String> series() throws SyntaxException {
+    return series(false);
+  }
+
+  /** The same with the spaces that the text format allows, and with {@code __name__} as a label. */
+  List<String> looseSeries() throws SyntaxException {
+    return series(true);
+  }
+
+  void skipSpaces() {
+    while (line.startsWith(" ", position)) {
+      position++;
+    }
+  }
+
+  private boolean skip(String text, boolean isLoose) {
+    if (isLoose) {
+      skipSpaces();
+    }
+    return skip(text);
+  }
+
+  private List<String> series(boolean isLoose) throws SyntaxException {
     List<String> labels = new ArrayList<>();
     boolean isNamed = !line.startsWith("{", position);
     if (isNamed) {
       labels.addAll(List.of(Labels.NAME, name("a metric name", true)));
     }
-    boolean hasBraces = skip("{");
-    while (hasBraces && !skip("}")) {
+    boolean hasBraces = skip("{", isLoose);
+    while (hasBraces && !skip("}", isLoose)) {
       boolean isQuoted = skip("\"");
       String name = isQuoted ? quotedName() : name("a label name or '}'", false);
       if (isQuoted && !isNamed && !line.startsWith("=", position)) {
@@ -113,8 +135,9 @@ final class OpenMetricsScanner {
       } else {
         expect("=\"", "=\" and a label value");
         labels.addAll(List.of(name, quoted("label value")));
+        isNamed |= isLoose && name.equals(Labels.NAME);
       }
-      if (!skip(",") && !line.startsWith("}", position)) {
+      if (!skip(",", isLoose) && !line.startsWith("}", position)) {
         throw error("expected ',' or '}' after a label, got " + describeNext());
       }
     }

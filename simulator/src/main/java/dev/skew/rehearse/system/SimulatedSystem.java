@@ -6,6 +6,7 @@ import dev.skew.observe.table.TableSource;
 import dev.skew.rehearse.catalog.CatalogSource;
 import dev.skew.rehearse.incident.draft.VocabularySource;
 import dev.skew.rehearse.incident.metrics.DetectionSupport;
+import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.scene.SceneSource;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.simulation.SystemFactory;
@@ -30,4 +31,5 @@ public interface SimulatedSystem
         DetectionSupport,
         ToolProvider,
         VocabularySource,
+        InitSupport,
         TuningSupport {}

@@ -104,6 +104,21 @@ final class ApiResponse {
     return data.path(name).asText();
   }
 
+  /** The data, if it is a list of texts. */
+  List<String> values() {
+    List<String> values = new ArrayList<>();
+    envelope.path("data").forEach(each -> values.add(each.asText()));
+    return values;
+  }
+
+  /** The type of each metric in a response with metadata. */
+  Map<String, String> types() {
+    Map<String, String> types = new TreeMap<>();
+    data.properties()
+        .forEach(each -> types.put(each.getKey(), each.getValue().path(0).path("type").asText()));
+    return types;
+  }
+
   Map<Labels, Samples> series() {
     return series;
   }

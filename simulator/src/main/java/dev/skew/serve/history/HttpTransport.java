@@ -94,16 +94,26 @@ public final class HttpTransport {
   Reply send(String path, String parameters) throws IOException {
     boolean isPost = parameters.length() > MAX_GET_CHARACTERS;
     URI uri = endpoint.uri(path, isPost ? "" : parameters);
+    return send(uri, "application/json", isPost ? parameters : "");
+  }
+
+  /** Gets the URL itself, as a scrape does. */
+  Reply page() throws IOException {
+    return send(endpoint.page(), "text/plain;version=0.0.4,*/*;q=0.1", "");
+  }
+
+  private Reply send(URI first, String accepted, String form) throws IOException {
+    URI uri = first;
     for (int i = 0; i <= MAX_REDIRECTS; i++) {
       HttpRequest.Builder request =
           HttpRequest.newBuilder(uri)
-              .header("Accept", "application/json")
+              .header("Accept", accepted)
               .header("Accept-Encoding", "gzip")
               .header("User-Agent", "skew");
-      if (isPost) {
+      if (!form.isEmpty()) {
         request
             .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(parameters));
+            .POST(HttpRequest.BodyPublishers.ofString(form));
       }
       endpoint.headers().forEach(request::setHeader);
       Reply reply = exchange(request.build());

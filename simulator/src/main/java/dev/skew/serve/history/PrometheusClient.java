@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -68,6 +70,31 @@ public final class PrometheusClient {
       return ApiResponse.parse(call("status/" + name, "").body()).filter(ApiResponse::isSuccess);
     } catch (HistoryException e) {
       return Optional.empty();
+    }
+  }
+
+  /** What the URL itself serves; empty if that fails, as it may where only the API is offered. */
+  Optional<HttpTransport.Reply> page() {
+    try {
+      return Optional.of(transport.page());
+    } catch (IOException | HistoryException e) {
+      return Optional.empty();
+    }
+  }
+
+  List<String> metricNames(TimeRange range) {
+    String times = "start=" + seconds(range.fromMillis()) + "&end=" + seconds(range.toMillis());
+    return require(call("label/__name__/values", times)).values();
+  }
+
+  /** The type of each metric family, if the server keeps metadata. */
+  Map<String, String> types() {
+    try {
+      return ApiResponse.parse(call("metadata", "").body())
+          .map(ApiResponse::types)
+          .orElse(Map.of());
+    } catch (HistoryException e) {
+      return Map.of();
     }
   }
 

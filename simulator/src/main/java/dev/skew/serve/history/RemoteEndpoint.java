@@ -124,6 +124,15 @@ public final class RemoteEndpoint {
     return URI.create(base + "/api/v1/" + path + (all.isEmpty() ? "" : "?" + all));
   }
 
+  /** The URL itself, instead of one of its API. */
+  URI page() {
+    return URI.create(base + (query.isEmpty() ? "" : "?" + query));
+  }
+
+  String host() {
+    return base.getHost();
+  }
+
   boolean isSameOrigin(URI other) {
     return base.getScheme().equalsIgnoreCase(other.getScheme())
         && base.getRawAuthority().equalsIgnoreCase(other.getRawAuthority());

@@ -22,8 +22,7 @@ public record ServerSettings(
   /** Checks access to the server and reads its settings. */
   public static ServerSettings read(PrometheusClient client) {
     client.checkAccess();
-    Map<?, ?> global =
-        client.status("config").map(config -> global(config.field("yaml"))).orElse(Map.of());
+    Map<?, ?> global = global(client);
     Map<String, String> labels = new TreeMap<>();
     if (global.get("external_labels") instanceof Map<?, ?> external) {
       external.forEach((name, value) -> labels.put(String.valueOf(name), String.valueOf(value)));
@@ -41,6 +40,14 @@ public record ServerSettings(
     return build.field("application").isEmpty() && version.matches("[2-9]\\..*")
         ? Optional.of(version.startsWith("2") ? Mode.V2 : Mode.V3)
         : Optional.empty();
+  }
+
+  static Optional<Long> scrapeIntervalMillis(PrometheusClient client) {
+    return duration(String.valueOf(global(client).get("scrape_interval")));
+  }
+
+  private static Map<?, ?> global(PrometheusClient client) {
+    return client.status("config").map(config -> global(config.field("yaml"))).orElse(Map.of());
   }
 
   private static Map<?, ?> global(String yaml) {

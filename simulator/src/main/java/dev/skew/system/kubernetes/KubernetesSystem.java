@@ -4,6 +4,7 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.init.Platform;
 import dev.skew.rehearse.monitor.TargetSource;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Placed;
@@ -25,6 +26,7 @@ import dev.skew.system.kubernetes.cluster.KubernetesTable;
 import dev.skew.system.kubernetes.fault.ActionEquivalents;
 import dev.skew.system.kubernetes.fault.KubeActions;
 import dev.skew.system.kubernetes.fault.KubeFaults;
+import dev.skew.system.kubernetes.init.ManifestPlatform;
 import dev.skew.system.kubernetes.metrics.ClusterFootprint;
 import dev.skew.system.kubernetes.metrics.ExampleSeries;
 import dev.skew.system.kubernetes.metrics.KubernetesTargets;
@@ -85,6 +87,11 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   @Override
   public Optional<String> explainAbsence(Labels wanted) {
     return ExampleSeries.explainAbsence(wanted);
+  }
+
+  @Override
+  public Optional<Platform> platform() {
+    return Optional.of(new ManifestPlatform());
   }
 
   @Override

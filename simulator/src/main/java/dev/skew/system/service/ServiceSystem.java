@@ -24,6 +24,8 @@ import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.ServiceFault;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.service.EdgeName;
 import dev.skew.world.service.EdgeSettings;
@@ -52,6 +54,17 @@ public final class ServiceSystem
   @Override
   public String knownMetrics() {
     return BundledText.read(ServiceSystem.class, "known-metrics.txt");
+  }
+
+  @Override
+  public Optional<String> failure(String service) {
+    return Optional.of(
+        ChaosLine.chaos(ServiceFault.Fail.class).with("service", service).toString());
+  }
+
+  @Override
+  public boolean readsVariable(String name) {
+    return ServiceEnvironment.isSettingName(name);
   }
 
   @Override

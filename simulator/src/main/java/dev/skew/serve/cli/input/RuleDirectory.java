@@ -31,12 +31,14 @@ public final class RuleDirectory {
       List.of("groups", "expr", "Rule", "datasourceUid", "receivers", "Alertmanager", "Secret");
 
   private final Path root;
+  private final Pattern candidate;
   private final Set<Path> visited = new HashSet<>();
   private final List<Path> files = new ArrayList<>();
   private int entries;
   private long bytes;
 
-  private RuleDirectory(Path root) {
+  private RuleDirectory(Path root, Pattern candidate) {
+    this.candidate = candidate;
     this.root = root;
   }
 
@@ -45,7 +47,12 @@ public final class RuleDirectory {
    * ConfigMap holds each file again in {@code ..data} and in a directory named by a timestamp.
    */
   public static List<Path> files(Path root) {
-    RuleDirectory directory = new RuleDirectory(root);
+    return files(root, CANDIDATE);
+  }
+
+  /** The same for the files in whose path a pattern is found. */
+  public static List<Path> files(Path root, Pattern candidate) {
+    RuleDirectory directory = new RuleDirectory(root, candidate);
     directory.visit(root, 0);
     return directory.files;
   }
@@ -84,7 +91,7 @@ public final class RuleDirectory {
             visit(child, depth + 1);
           }
         }
-      } else if (CANDIDATE.matcher(path.toString()).find()) {
+      } else if (candidate.matcher(path.toString()).find()) {
         if (!Files.exists(path)) {
           throw new BadInputException(path + ": broken symbolic link; repair or remove it");
         }
@@ -106,7 +113,7 @@ public final class RuleDirectory {
     try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
       for (Path child : stream) {
         requireAtMost(++entries, MAX_ENTRIES, "entries");
-        if (!String.valueOf(child.getFileName()).startsWith(".")) {
+        if (!String.valueOf(child.getFileName()).matches("(?s)\\..*|node_modules")) {
           children.add(child);
         }
       }

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.observe.telemetry.LabelMatcher;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.backtest.MemoryLimit;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.incident.fit.Fit;
@@ -17,6 +16,7 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.HistoryConnection;
 import dev.skew.serve.cli.input.HistoryTime;
 import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.MatchOption;
 import dev.skew.serve.history.MetricsDownload;
 import java.io.IOException;
 import java.io.InputStream;
@@ -114,7 +114,7 @@ final class MetricsOptions {
    * @param last the time of its last row
    */
   Analysis analyze(@Nullable Instant first, @Nullable Instant last, Console console) {
-    List<LabelMatcher> matchers = matchers();
+    List<LabelMatcher> matchers = MatchOption.parse(matches);
     try {
       console.live("reading metrics");
       RecordedMetrics metrics =
@@ -149,24 +149,6 @@ final class MetricsOptions {
   }
 
   /** Each matcher also accepts a series without the label. */
-  private List<LabelMatcher> matchers() {
-    List<LabelMatcher> matchers = new ArrayList<>();
-    for (String each : matches) {
-      String[] parts = each.split("=~?", 2);
-      if (parts.length < 2 || !Labels.isLegacyName(parts[0])) {
-        throw new BadInputException(
-            "--match: expected LABEL=REGEX, such as cluster=prod, got " + each);
-      }
-      try {
-        String regex = parts[1].replaceFirst("^\"(.*)\"$", "$1");
-        matchers.add(LabelMatcher.of(LabelMatcher.Kind.MATCH, parts[0], regex + "|"));
-      } catch (IllegalArgumentException e) {
-        throw new BadInputException("--match: invalid regular expression in " + each);
-      }
-    }
-    return matchers;
-  }
-
   static RecordedMetrics load(List<Path> dumps) {
     MemoryLimit memory = MemoryLimit.ofHeap();
     MetricsDump dump = new MetricsDump(used -> memory.require(used, "--metrics"));

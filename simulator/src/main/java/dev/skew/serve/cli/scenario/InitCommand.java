@@ -1,27 +1,42 @@
 package dev.skew.serve.cli.scenario;
 
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.draft.Starter;
+import dev.skew.rehearse.init.metrics.Measurements;
+import dev.skew.rehearse.init.read.Inputs;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
+import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.input.HistoryConnection;
+import dev.skew.serve.cli.input.MatchOption;
 import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes the files of a starter project. */
+/** Writes the files of a starter project, or drafts them from a team's own files. */
 @Command(
     name = "init",
     description = {
-      "Create a starter scenario, alert rules and a CI workflow.",
+      "Create a starter project, or a scenario of your own system.",
       "",
-      "Writes scenario.yaml, rules.yml and .github/workflows/skew.yml. If any of them exists,"
-          + " nothing is written."
+      "Writes scenario.yaml, rules.yml and .github/workflows/skew.yml. With --from, drafts"
+          + " scenario.yaml and profile.yml from your files, and lists what it assumed or could not"
+          + " model. It runs nothing from them and copies no secret. If any of the files to write"
+          + " exists, nothing is written."
     })
 public final class InitCommand extends CliCommand {
   private static final List<String> FILES =
@@ -33,9 +48,97 @@ public final class InitCommand extends CliCommand {
       description = "Directory to write to, created if necessary (default: the working directory).")
   private Path directory = Path.of("");
 
+  @Option(
+      names = "--from",
+      paramLabel = "PATH_OR_URL",
+      arity = "1..*",
+      description =
+          "Files or directories with manifests, rendered Helm output, Compose files, rules, Grafana"
+              + " dashboards, /metrics pages or OpenMetrics dumps; or the URL of a /metrics page or"
+              + " a Prometheus server.")
+  private List<String> sources = new ArrayList<>();
+
+  @Option(
+      names = "--match",
+      paramLabel = "LABEL=REGEX",
+      description = "Ignore series that have this label with another value. Repeatable.")
+  private List<String> matches = new ArrayList<>();
+
+  @Mixin private HistoryConnection connection = new HistoryConnection();
+
   @Override
-  public Integer call() {
-    List<Path> targets = FILES.stream().map(directory::resolve).toList();
+  public Integer call() throws BadFileException {
+    if (connection.isGiven() && sources.stream().noneMatch(InitSources::isUrl)) {
+      throw new BadInputException("the options for a connection require --from with a URL");
+    }
+    if (!sources.isEmpty()) {
+      draft();
+    } else if (matches.isEmpty()) {
+      copyStarter();
+    } else {
+      throw new BadInputException("--match requires --from with metrics");
+    }
+    return ExitCode.MET;
+  }
+
+  private void copyStarter() {
+    List<Path> targets = freeTargets(FILES);
+    write(
+        targets,
+        targets.stream()
+            .map(file -> BundledText.read(InitCommand.class, "/starter/" + file.getFileName()))
+            .toList());
+    console.printf(
+        "%nNext steps%n  %1$s run %2$s --rules %3$s%n  %1$s tune %3$s --scenario %2$s%n",
+        services.program(), quoted(targets.get(0)), quoted(targets.get(1)));
+  }
+
+  private void draft() throws BadFileException {
+    List<Path> targets = freeTargets(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
+    Notes notes = new Notes();
+    Inputs inputs = new Inputs(notes);
+    Measurements measurements = new Measurements(MatchOption.parse(matches));
+    InitSources opened =
+        new InitSources(
+            inputs, measurements, notes, url -> connection.client(url, System.getenv(), console));
+    Starter starter;
+    try {
+      for (String source : sources) {
+        opened.add(source);
+      }
+      starter = Starter.draft(inputs, measurements, notes);
+    } catch (InitException e) {
+      throw new BadInputException(e.problems());
+    }
+    console.println("read " + inputs.summary());
+    write(targets, List.of(starter.scenario(), starter.profile()));
+    list("Calls", starter.calls());
+    notes.sections().forEach(this::list);
+
+    String run = quoted(targets.get(0)) + " --profile " + quoted(targets.get(1));
+    List<String> files = inputs.ruleFiles();
+    String rules = files.size() == 1 ? quoted(Path.of(files.get(0))) : "RULES";
+    list(
+        "Next steps",
+        List.of(
+            "%s run %s --alerts%s"
+                .formatted(services.program(), run, files.size() == 1 ? " --rules " + rules : ""),
+            "%s tune %s --scenario %s".formatted(services.program(), rules, run)));
+  }
+
+  private void list(String heading, List<String> lines) {
+    if (!lines.isEmpty()) {
+      console.paragraph(heading);
+      lines.forEach(line -> console.println("  " + Console.printable(line)));
+    }
+  }
+
+  private static String quoted(Path file) {
+    return DisplayText.quoted(file.toString());
+  }
+
+  private List<Path> freeTargets(List<String> names) {
+    List<Path> targets = names.stream().map(directory::resolve).toList();
     List<String> conflicts =
         targets.stream()
             .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
@@ -44,26 +147,17 @@ public final class InitCommand extends CliCommand {
     if (!conflicts.isEmpty()) {
       throw new BadInputException(conflicts);
     }
-    write(targets);
-    targets.forEach(file -> console.println("created " + file));
-    String scenario = DisplayText.quoted(targets.get(0).toString());
-    String rules = DisplayText.quoted(targets.get(1).toString());
-    console.printf(
-        "%nNext steps%n  %1$s run %2$s --rules %3$s%n  %1$s tune %3$s --scenario %2$s%n",
-        services.program(), scenario, rules);
-    return ExitCode.MET;
+    return targets;
   }
 
-  private static void write(List<Path> targets) {
+  private void write(List<Path> targets, List<String> texts) {
     try {
       for (Path file : targets) {
         Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
       }
-      for (Path file : targets) {
-        try (InputStream template =
-            InitCommand.class.getResourceAsStream("/starter/" + file.getFileName())) {
-          Files.copy(Objects.requireNonNull(template), file);
-        }
+      for (int i = 0; i < targets.size(); i++) {
+        Files.writeString(targets.get(i), texts.get(i), StandardOpenOption.CREATE_NEW);
+        console.println("created " + targets.get(i));
       }
     } catch (IOException e) {
       throw new BadInputException(

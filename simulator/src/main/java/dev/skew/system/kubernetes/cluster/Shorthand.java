@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a scenario may leave out of its manifests. */
-final class Shorthand {
+public final class Shorthand {
   private static final String REGISTRY = "registry.example/";
   private static final String TAG = "v2.1.0";
 
   private Shorthand() {}
 
   /** Gives a workload a selector, labels, a container and an image, all named after it. */
-  static Object expand(Object data) {
+  public static Object expand(Object data) {
     ObjectKind kind =
         ObjectKind.titled(String.valueOf(Trees.get(data, "kind"))).orElse(ObjectKind.NAMESPACE);
     List<String> template = kind.templatePath();
@@ -55,7 +55,12 @@ final class Shorthand {
 
   private static Object container(Object given, String workload) {
     Object named = orElse(given, List.of("name"), workload);
-    return orElse(named, List.of("image"), REGISTRY + Trees.get(named, "name") + ":" + TAG);
+    return orElse(named, List.of("image"), imageOf(String.valueOf(Trees.get(named, "name"))));
+  }
+
+  /** The image of a program, unless a manifest names another. */
+  public static String imageOf(String program) {
+    return REGISTRY + program + ":" + TAG;
   }
 
   private static List<String> path(List<String> start, String... more) {

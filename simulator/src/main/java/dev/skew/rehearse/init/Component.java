@@ -1,0 +1,76 @@
+package dev.skew.rehearse.init;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A program that the inputs deploy.
+ *
+ * @param namespace empty if the inputs name none
+ * @param image empty if it is built from source
+ * @param dependsOn the components that start before it
+ * @param container empty unless a {@link Platform} runs it
+ */
+public record Component(
+    String name,
+    String namespace,
+    String image,
+    int replicas,
+    Listener listener,
+    List<Setting> settings,
+    List<String> dependsOn,
+    Optional<Container> container) {
+
+  /**
+   * How it is reached.
+   *
+   * @param hosts its names in its namespace, in lower case
+   * @param isExposed whether it can be reached from outside
+   */
+  public record Listener(List<String> hosts, List<Integer> ports, boolean isExposed) {}
+
+  /**
+   * What its platform expects of an instance.
+   *
+   * @param cores the CPUs that it can use before it is throttled or scaled
+   * @param probePaths the paths of its health checks
+   */
+  public record Container(double cores, List<String> probePaths) {}
+
+  /** A component of which only the name is known. */
+  public static Component named(String name, int replicas) {
+    return plain(name, "", replicas);
+  }
+
+  /** The servers of a product, whose title stands for their image. */
+  public static Component running(Product product, int replicas) {
+    String name = product.title().toLowerCase(Locale.ROOT);
+    return plain(name, name, replicas);
+  }
+
+  private static Component plain(String name, String image, int replicas) {
+    Listener listener = new Listener(List.of(name), List.of(), false);
+    return new Component(
+        name, "", image, replicas, listener, List.of(), List.of(), Optional.empty());
+  }
+
+  /** Adds the host names and dependencies from another description of the same program. */
+  Component with(Component other) {
+    return new Component(
+        name,
+        namespace,
+        image,
+        replicas,
+        new Listener(
+            both(listener.hosts, other.listener.hosts), listener.ports, listener.isExposed),
+        both(settings, other.settings),
+        both(dependsOn, other.dependsOn),
+        container);
+  }
+
+  private static <T> List<T> both(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  }
+}

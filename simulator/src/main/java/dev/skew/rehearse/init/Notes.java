@@ -1,0 +1,68 @@
+package dev.skew.rehearse.init;
+
+import dev.skew.kernel.text.YamlWriter;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What a draft assumes and what it leaves out. Items with the same topic share a line. */
+public final class Notes {
+
+  private static final int MAX_LINE_LENGTH = 700;
+  private static final int MAX_ITEM_LENGTH = 200;
+
+  private final Map<String, Set<String>> assumed = new LinkedHashMap<>();
+  private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
+
+  public void assume(String topic, String... items) {
+    add(assumed, topic, items);
+  }
+
+  public void omit(String topic, String... items) {
+    add(omitted, topic, items);
+  }
+
+  /** The lines under each heading that has any. */
+  public Map<String, List<String>> sections() {
+    Map<String, List<String>> sections = new LinkedHashMap<>();
+    sections.put("Assumed", lines(assumed));
+    sections.put("Not modeled", lines(omitted));
+    sections.values().removeIf(List::isEmpty);
+    return sections;
+  }
+
+  /** Writes the sections as comments. */
+  public void writeTo(YamlWriter yaml) {
+    sections()
+        .forEach(
+            (heading, lines) -> {
+              yaml.comment("").comment(heading + ":");
+              lines.forEach(line -> yaml.comment("- " + line));
+            });
+  }
+
+  private static void add(Map<String, Set<String>> notes, String topic, String... items) {
+    Set<String> all =
+        notes.computeIfAbsent(YamlWriter.oneLine(topic, 400), key -> new LinkedHashSet<>());
+    Stream.of(items).forEach(item -> all.add(YamlWriter.oneLine(item, MAX_ITEM_LENGTH)));
+  }
+
+  private static List<String> lines(Map<String, Set<String>> notes) {
+    return notes.entrySet().stream().map(each -> line(each.getKey(), each.getValue())).toList();
+  }
+
+  private static String line(String topic, Set<String> items) {
+    StringBuilder line = new StringBuilder(topic);
+    int shown = 0;
+    for (String item : items) {
+      if (line.length() > MAX_LINE_LENGTH) {
+        return line + " and " + (items.size() - shown) + " more";
+      }
+      line.append(shown++ == 0 ? ": " : ", ").append(item);
+    }
+    return line.toString();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.skew.rehearse.init.draft;
+
+import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.metrics.Traffic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Writes the section {@code services}. */
+final class GraphText {
+
+  private static final int DEFAULT_WORKERS = 200;
+  private static final int MAX_WORKERS = 100_000;
+  private static final int MIN_POOL = 10;
+  private static final int MAX_PARTITIONS = 256;
+
+  /** Workers, pools and partitions get this multiple of their mean use. */
+  private static final int HEADROOM = 4;
+
+  private final List<Node> order;
+  private final Load load;
+  private final Notes notes;
+
+  GraphText(List<Node> order, Load load, Notes notes) {
+    this.order = order;
+    this.load = load;
+    this.notes = notes;
+  }
+
+  /** Long enough for the slowest request, in whole seconds. */
+  int timeoutSeconds() {
+    double slowest =
+        order.stream()
+            .flatMap(each -> load.work(each).stream())
+            .mapToDouble(Traffic.Latency::p99Seconds)
+            .sum();
+    return (int) Math.min(1_000, Math.max(3, Math.ceil(HEADROOM * slowest)));
+  }
+
+  void write(YamlWriter yaml) {
+    notes.assume(
+        "A request makes each call of its service once, with a timeout of %ds and no retry"
+            .formatted(timeoutSeconds()));
+    yaml.begin("services");
+    yaml.comment("Without work, a service takes 2ms for a request, besides its calls.");
+    Object defaults =
+        Entries.of("timeout", timeoutSeconds() + "s", "retry", Entries.of("attempts", 0));
+    yaml.source(YamlText.compact(Entries.of("defaultEdge", defaults)));
+    yaml.comment("A service can call only those after it.").begin("graph");
+    for (Node node : order) {
+      if (node.role != Node.Role.SYSTEM) {
+        yaml.source(YamlText.compactItems(List.of(service(node))));
+        if (node.role == Node.Role.STAND_IN) {
+          yaml.remark("stands in for " + node.product.orElseThrow().title());
+        }
+      }
+    }
+    yaml.end();
+    List<Node> callers =
+        order.stream()
+            .filter(each -> each.role == Node.Role.APPLICATION && !each.calls.isEmpty())
+            .toList();
+    if (!callers.isEmpty()) {
+      yaml.comment(
+          "Each remark names the evidence. Add optional: true where a failure is tolerated.");
+      yaml.begin("edges");
+      for (Node caller : callers) {
+        for (Node.Call call : caller.calls) {
+          yaml.source(YamlText.compactItems(List.of(edge(caller, call))));
+          yaml.remark(YamlWriter.oneLine(call.evidence, 80));
+        }
+      }
+      yaml.end();
+    }
+    yaml.end();
+  }
+
+  private Map<String, Object> service(Node node) {
+    double busy = load.rate(node) * load.seconds(node) / node.instances();
+    int workers = size(busy, DEFAULT_WORKERS, MAX_WORKERS);
+    List<String> callees = node.calls.stream().map(each -> each.to.name).toList();
+    Map<String, Object> service =
+        Entries.of(
+            "name",
+            node.name,
+            "work",
+            load.work(node).map(GraphText::distribution).orElse(null),
+            "errors",
+            load.errors(node) < 1e-5 ? null : Units.percent(load.errors(node)),
+            "concurrency",
+            workers == DEFAULT_WORKERS ? null : workers);
+    switch (node.role) {
+      case INGRESS -> service.put("ingress", ingress(node));
+      case CACHE -> service.put("cache", Entries.of("hitRatio", "90%"));
+      case EXTERNAL -> service.put("external", Map.of());
+      case QUEUE -> {
+        Node consumer = node.calls.get(0).to;
+        int partitions = size(load.rate(node) * load.seconds(consumer), 1, MAX_PARTITIONS);
+        service.put(
+            "messageQueue", Entries.of("consumer", consumer.name, "partitions", partitions));
+      }
+      case APPLICATION -> service.putAll(Entries.of("endpoints", endpoints(node, callees)));
+      case STAND_IN, SYSTEM -> {}
+    }
+    if (node.isBackground) {
+      String every = Units.duration(Load.BACKGROUND_SECONDS);
+      Object job = Entries.of("name", "poll", "every", every, "work", "10ms", "calls", callees);
+      service.put("jobs", List.of(job));
+    }
+    return service;
+  }
+
+  private static int size(double meanUse, int least, int most) {
+    return (int) Math.min(most, Math.max(least, Math.ceil(HEADROOM * meanUse)));
+  }
+
+  private static Object distribution(Traffic.Latency work) {
+    String median = Units.duration(work.p50Seconds());
+    String tail = Units.duration(work.p99Seconds());
+    return median.equals(tail)
+        ? median
+        : Entries.of("percentiles", Entries.of("p50", median, "p99", tail));
+  }
+
+  /** The first takes the share that the others leave. */
+  private List<Object> endpoints(Node node, List<String> callees) {
+    List<Object> endpoints = new ArrayList<>();
+    load.endpoints(node)
+        .forEach(
+            (name, share) ->
+                endpoints.add(
+                    Entries.of(
+                        "name", name,
+                        "share", endpoints.isEmpty() ? null : Units.percent(share),
+                        "calls", callees)));
+    return endpoints;
+  }
+
+  private Object ingress(Node node) {
+    List<Object> routes = new ArrayList<>();
+    for (Node.Call call : node.calls) {
+      String share = routes.isEmpty() ? null : Units.percent(call.share);
+      routes.add(Entries.of("path", call.path, "to", call.to.name, "share", share));
+    }
+    if (node.hasTls) {
+      notes.assume("Certificates expire in 90 days");
+    }
+    return Entries.of(
+        "host", node.host, "certificateExpiresIn", node.hasTls ? "90d" : null, "routes", routes);
+  }
+
+  private Map<String, Object> edge(Node caller, Node.Call call) {
+    Integer pool = null;
+    if (call.to.isDatabase()) {
+      double busy = load.rate(caller) * call.share * load.seconds(call.to) / caller.instances();
+      pool = size(busy, MIN_POOL, MAX_WORKERS);
+      notes.assume("The sizes of the connection pools");
+    }
+    return Entries.of(
+        "from",
+        caller.name,
+        "to",
+        call.to.name,
+        "share",
+        call.share > 0.999 ? null : Units.percent(call.share),
+        "optional",
+        call.isOptional() ? true : null,
+        "cachedIn",
+        call.cache == null ? null : call.cache.name,
+        "pool",
+        pool);
+  }
+}

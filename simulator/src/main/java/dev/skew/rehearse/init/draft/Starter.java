@@ -1,0 +1,207 @@
+package dev.skew.rehearse.init.draft;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.AlertGroup;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Platform;
+import dev.skew.rehearse.init.metrics.Measurements;
+import dev.skew.rehearse.init.metrics.Program;
+import dev.skew.rehearse.init.metrics.Traffic;
+import dev.skew.rehearse.init.read.Inputs;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The files that {@code skew init --from} writes. Both have been read back.
+ *
+ * @param calls a line for each service that has dependencies
+ */
+public record Starter(String scenario, String profile, List<String> calls) {
+
+  public static final String SCENARIO_FILE = "scenario.yaml";
+  public static final String PROFILE_FILE = "profile.yml";
+
+  private static final int MAX_LISTED_PREFIXES = 12;
+
+  /**
+   * Drafts the files, and adds to the notes what they assume and leave out.
+   *
+   * @throws InitException if the inputs are invalid or describe nothing
+   */
+  public static Starter draft(Inputs inputs, Measurements measurements, Notes notes) {
+    Inventory inventory = inputs.inventory();
+    if (inventory.components().isEmpty()) {
+      MeasuredServices.describe(measurements, inventory, notes);
+    }
+    if (inventory.components().isEmpty() && measurements.isEmpty() && inputs.rules().isEmpty()) {
+      throw new InitException(
+          "the inputs have no workloads, rules or metrics; add the files that deploy your services");
+    }
+    Optional<Starter> planned =
+        inventory.components().isEmpty() ? fromRules(inputs.rules(), notes) : Optional.empty();
+    Starter bare = planned.orElseGet(() -> fromInventory(inventory, inputs, measurements, notes));
+    measurements.unknownPrefixes().stream()
+        .limit(MAX_LISTED_PREFIXES)
+        .forEach(each -> notes.omit("Metrics without a signal, among them some or all of", each));
+    YamlWriter head =
+        new YamlWriter().comment("Drafted by skew init from " + inputs.summary() + ".");
+    String profile =
+        head + YamlText.comment("What the metrics of " + SCENARIO_FILE + " are called.") + "\n";
+    notes.writeTo(head);
+    return new Starter(head.blankLine() + bare.scenario, profile + bare.profile, bare.calls)
+        .verified();
+  }
+
+  private static Optional<Starter> fromRules(List<RuleGroup> rules, Notes notes) {
+    if (rules.isEmpty()) {
+      return Optional.empty();
+    }
+    Adoption adoption = Adoption.of(rules, MonitoringProfile.DEFAULT);
+    return adoption.groups().stream()
+        .findFirst()
+        .flatMap(
+            group ->
+                PlanDraft.scenario(rules, group, notes)
+                    .map(
+                        scenario -> {
+                          if (!group.name().isEmpty()) {
+                            notes.assume(
+                                "The profile has the names of the largest group of rules",
+                                group.name());
+                          }
+                          explain(adoption, List.of(group.name()), notes);
+                          String profile = group.profileText();
+                          return new Starter(
+                              scenario, profile.isBlank() ? "metrics: []\n" : profile, List.of());
+                        }));
+  }
+
+  private static Starter fromInventory(
+      Inventory inventory, Inputs inputs, Measurements measurements, Notes notes) {
+    Nodes nodes = new Nodes();
+    Dependencies stated = new Dependencies(inventory, nodes, notes);
+    List<Node> ingresses = FrontEnds.find(inventory, stated, nodes, notes);
+    List<Node> order = CallTree.build(ingresses, nodes, notes);
+    Node main = ingresses.get(0).calls.get(0).to;
+    Map<Node, Program> programs =
+        MeasuredServices.match(measurements, nodes.with(Node.Role.APPLICATION), main, notes);
+    Map<Node, Traffic> traffic = new HashMap<>(); // never iterated
+    programs.forEach((node, program) -> traffic.put(node, program.traffic().orElseThrow()));
+    Load load = new Load(order, traffic, notes);
+
+    ProfileFile profile = new ProfileFile(notes);
+    profile.add(measurements, programs);
+    List<AlertGroup> groups =
+        inputs.rules().isEmpty()
+            ? List.of()
+            : groupsOf(Adoption.of(inputs.rules(), profile.metricsOnly()), order, notes);
+    List<Platform.Hosted> hosted =
+        order.stream()
+            .filter(Node::isHosted)
+            .map(
+                each ->
+                    new Platform.Hosted(
+                        each.component, each.name, each.addresses, load.busyCores(each)))
+            .toList();
+    String namespace =
+        Stream.concat(
+                programs.values().stream().flatMap(each -> each.namespaces().stream()),
+                groups.stream().filter(Starter::isNamespace).map(AlertGroup::name))
+            .findFirst()
+            .orElse("");
+    Optional<Platform.Layout> layout =
+        inputs
+            .platform()
+            .filter(each -> !hosted.isEmpty())
+            .map(each -> each.layOut(hosted, namespace, notes));
+    inputs.throwIfInvalid();
+    layout.ifPresent(each -> profile.extend(each.profile()));
+    for (AlertGroup group : groups) {
+      Node named =
+          order.stream().filter(each -> each.name.equals(group.name())).findFirst().orElse(main);
+      profile.adopt(group.profileText(), order, named);
+    }
+    return new Starter(
+        ScenarioText.of(order, load, layout, notes), profile.text(), describe(order));
+  }
+
+  private static boolean isNamespace(AlertGroup group) {
+    return group.names().stream()
+        .anyMatch(each -> each.endsWith("namespace=\"" + group.name() + "\""));
+  }
+
+  /** The groups that are named after a service or its namespace, or else the largest. */
+  private static List<AlertGroup> groupsOf(Adoption adoption, List<Node> order, Notes notes) {
+    List<String> names =
+        order.stream()
+            .flatMap(each -> Stream.of(each.name, each.component.namespace()))
+            .filter(name -> !name.isEmpty())
+            .toList();
+    List<AlertGroup> all = adoption.groups();
+    List<AlertGroup> own = all.stream().filter(each -> names.contains(each.name())).toList();
+    List<AlertGroup> chosen = own.isEmpty() ? all.stream().limit(1).toList() : own;
+    explain(adoption, chosen.stream().map(AlertGroup::name).toList(), notes);
+    return chosen;
+  }
+
+  private static void explain(Adoption adoption, List<String> chosen, Notes notes) {
+    for (AlertGroup group : adoption.groups()) {
+      if (group.name().isEmpty() || chosen.contains(group.name())) {
+        group.alerts().stream()
+            .flatMap(each -> each.assumed().stream())
+            .forEach(
+                each ->
+                    notes.assume(
+                        "Bindings that only a name and its use support; review them, and remove assumed",
+                        "%s (%s)".formatted(each.metric(), each.reason())));
+      } else {
+        notes.omit("The names that other groups of rules select", group.name());
+      }
+    }
+    long untested =
+        adoption.alerts().stream().filter(each -> !each.coverage().isTestable()).count();
+    if (untested > 0) {
+      notes.omit(
+          "The series of %d of the %d alerts and queries; skew check explains why"
+              .formatted(untested, adoption.alerts().size()));
+    }
+  }
+
+  private static List<String> describe(List<Node> order) {
+    return order.stream()
+        .filter(each -> !each.calls.isEmpty())
+        .map(
+            each ->
+                each.calls.stream()
+                    .map(call -> call.to.name + (call.cache == null ? "" : ", " + call.cache.name))
+                    .collect(Collectors.joining(", ", each.name + " -> ", "")))
+        .toList();
+  }
+
+  private Starter verified() {
+    try {
+      ScenarioReader.read(SCENARIO_FILE, scenario);
+      MonitoringProfile.read(PROFILE_FILE, profile);
+      return this;
+    } catch (ScenarioException | BadFileException e) {
+      throw new InitException(
+          Stream.concat(
+                  Stream.of("the draft would be invalid; correct the inputs, or name fewer:"),
+                  String.valueOf(e.getMessage()).lines().limit(10))
+              .toList());
+    }
+  }
+}

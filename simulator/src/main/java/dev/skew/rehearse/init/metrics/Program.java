@@ -1,0 +1,68 @@
+package dev.skew.rehearse.init.metrics;
+
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.init.Product;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** What the targets of one job, or one page, export. */
+public final class Program {
+
+  private final String name;
+  private final String job;
+  private final Map<String, String> types;
+  final Map<String, Map<Labels, Double>> samples = new TreeMap<>();
+  final Set<String> instances = new TreeSet<>();
+  final Set<String> namespaces = new TreeSet<>();
+
+  /** The scrape jobs of Skew whose metrics it has. */
+  final Set<String> exporters = new TreeSet<>();
+
+  final Set<Product> products = new LinkedHashSet<>();
+  boolean hasRates = true;
+
+  Program(String name, String job, Map<String, String> types) {
+    this.name = name;
+    this.job = job;
+    this.types = types;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /** Empty for a page. */
+  public String job() {
+    return job;
+  }
+
+  public int instances() {
+    return Math.max(1, instances.size());
+  }
+
+  public List<String> namespaces() {
+    return List.copyOf(namespaces);
+  }
+
+  public List<String> exporters() {
+    return List.copyOf(exporters);
+  }
+
+  public List<Product> products() {
+    return List.copyOf(products);
+  }
+
+  /** Empty unless it is a service: a simulated server has its own request metrics. */
+  public Optional<Traffic> traffic() {
+    return exporters.isEmpty() ? Traffic.of(families(), hasRates) : Optional.empty();
+  }
+
+  List<Family> families() {
+    return Family.of(samples, types);
+  }
+}

@@ -1,0 +1,175 @@
+package dev.skew.rehearse.init.metrics;
+
+import dev.skew.observe.binding.Binding;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.adopt.MetricGuess;
+import dev.skew.world.meter.Signal;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The requests of a service, without health checks and scrapes.
+ *
+ * @param perSecond empty if the metrics cover an unknown time
+ * @param errors the fraction that fails
+ * @param endpoints the fractions of the most frequent methods and routes
+ */
+public record Traffic(
+    OptionalDouble perSecond,
+    double errors,
+    Optional<Latency> latency,
+    Map<String, Double> endpoints) {
+
+  private static final int MAX_ENDPOINTS = 5;
+  private static final double MIN_ENDPOINT_SHARE = 0.01;
+  private static final Pattern CHECK =
+      Pattern.compile(
+          "(?i)(.*/)?_?(health(z|check|y)?|metrics|ready[z]?|readiness|livez?|liveness|ping)"
+              + "|/actuator.*|grpc\\.health\\..*");
+  private static final Pattern FAILURE =
+      Pattern.compile("(?i)5(\\d\\d|xx)|(server_)?error|fail(ed|ure)|Internal|Unavailable");
+
+  /** Words, versions and placeholders. Any other segment may be an identifier or a token. */
+  private static final Pattern ROUTE =
+      Pattern.compile("/|(/([a-z][a-z_.-]{0,19}|v\\d|\\{\\w{1,30}}|:\\w{1,30})){1,6}/?");
+
+  /** The median and the 99th percentile of a duration. */
+  public record Latency(double p50Seconds, double p99Seconds) {
+
+    /** The 99th percentile of the standard normal distribution. */
+    private static final double Z99 = 2.326;
+
+    /** If the duration is log-normal. */
+    public double meanSeconds() {
+      double sigma = StrictMath.log(p99Seconds / p50Seconds) / Z99;
+      return p50Seconds * StrictMath.exp(sigma * sigma / 2);
+    }
+
+    public Latency times(double factor) {
+      return new Latency(p50Seconds * factor, p99Seconds * factor);
+    }
+  }
+
+  /** Empty if no metric counts the requests that the program answers. */
+  static Optional<Traffic> of(List<Family> families, boolean hasRates) {
+    List<Family> requests =
+        families.stream()
+            .filter(
+                family ->
+                    family
+                        .meaning()
+                        .filter(each -> each.signal() == Signal.REQUEST_DURATION)
+                        .filter(each -> each.where().isEmpty())
+                        .isPresent())
+            .sorted(Comparator.comparing(family -> label(family, "status").isEmpty()))
+            .toList();
+    if (requests.isEmpty()) {
+      return Optional.empty();
+    }
+    Family counted = requests.get(0);
+    String status = label(counted, "status");
+    double total = sum(counted.counts(), each -> true);
+    double failed = sum(counted.counts(), each -> FAILURE.matcher(each.get(status)).matches());
+    return Optional.of(
+        new Traffic(
+            hasRates && total > 0 ? OptionalDouble.of(total) : OptionalDouble.empty(),
+            total > 0 ? failed / total : 0,
+            requests.stream().flatMap(each -> latency(each).stream()).findFirst(),
+            endpoints(counted, total)));
+  }
+
+  /** The label that stands for an attribute; empty if there is none. */
+  private static String label(Family family, String attribute) {
+    MetricGuess meaning = family.meaning().orElseThrow();
+    return family.labelNames().stream()
+        .filter(
+            name ->
+                meaning.attributeOf(name).equals(Optional.of(attribute))
+                    || (attribute.equals("status") && name.equals("grpc_code")))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static double sum(Map<Labels, Double> series, Predicate<Labels> filter) {
+    return series.entrySet().stream()
+        .filter(each -> !isCheck(each.getKey()) && filter.test(each.getKey()))
+        .mapToDouble(Map.Entry::getValue)
+        .sum();
+  }
+
+  private static boolean isCheck(Labels series) {
+    return series.toMap().values().stream()
+        .anyMatch(value -> value.matches("(/|grpc).*") && CHECK.matcher(value).matches());
+  }
+
+  /** A summary has only a mean. */
+  private static Optional<Latency> latency(Family family) {
+    double unit = family.meaning().orElseThrow().unit() == Binding.Unit.SECONDS ? 1 : 1e-3;
+    double count = sum(family.part("_count"), each -> true);
+    double mean = sum(family.part("_sum"), each -> true) / count;
+    List<Double> bounds = family.bounds();
+    Latency latency =
+        bounds.isEmpty()
+            ? new Latency(mean, mean)
+            : new Latency(quantile(family, 0.5 * count), quantile(family, 0.99 * count));
+    if (!bounds.isEmpty() && latency.p50Seconds < bounds.get(0) && mean < latency.meanSeconds()) {
+      latency = latency.times(mean / latency.meanSeconds()); // the first bucket is too wide
+    }
+    return Optional.of(latency.times(unit)).filter(each -> count > 0 && each.p50Seconds > 0);
+  }
+
+  /** Interpolates within a bucket, as {@code histogram_quantile} does. */
+  private static double quantile(Family family, double rank) {
+    Map<Double, Double> counts = new TreeMap<>();
+    family
+        .part("_bucket")
+        .forEach(
+            (series, value) ->
+                counts.merge(
+                    Family.bound(series.get("le")), isCheck(series) ? 0 : value, Double::sum));
+    double lower = 0;
+    double below = 0;
+    for (double bound : family.bounds()) {
+      double count = counts.getOrDefault(bound, 0.0);
+      if (count >= rank && count > below) {
+        return lower + (bound - lower) * (rank - below) / (count - below);
+      }
+      lower = bound;
+      below = count;
+    }
+    return lower;
+  }
+
+  private static Map<String, Double> endpoints(Family family, double total) {
+    String method = label(family, "method");
+    String route = label(family, "route");
+    Map<String, Double> shares = new TreeMap<>();
+    family
+        .counts()
+        .forEach(
+            (series, value) -> {
+              String verb = method.isEmpty() ? "GET" : series.get(method).toUpperCase(Locale.ROOT);
+              String path = route.isEmpty() && !method.isEmpty() ? "/" : series.get(route);
+              if (verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE")
+                  && ROUTE.matcher(path).matches()
+                  && !isCheck(series)) {
+                shares.merge(verb + " " + path, value / total, Double::sum);
+              }
+            });
+    Map<String, Double> top = new LinkedHashMap<>();
+    shares.entrySet().stream()
+        .filter(each -> each.getValue() >= MIN_ENDPOINT_SHARE)
+        .sorted(Comparator.comparing(each -> -each.getValue()))
+        .limit(MAX_ENDPOINTS)
+        .forEach(each -> top.put(each.getKey(), each.getValue()));
+    return top;
+  }
+}

@@ -1,0 +1,184 @@
+package dev.skew.rehearse.init.read;
+
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compose files, merged in order as {@code docker compose -f A -f B} does. */
+public final class ComposeProject {
+
+  private static final int MAX_DEPTH = 10;
+  private static final int MAX_SERVICES = 1_000;
+  private static final List<String> SERVICE_KEYS =
+      List.of(
+          "image",
+          "build",
+          "extends",
+          "environment",
+          "env_file",
+          "depends_on",
+          "ports",
+          "command",
+          "volumes",
+          "deploy",
+          "profiles",
+          "networks",
+          "restart");
+
+  private final Documents documents;
+  private final Notes notes;
+  private final Map<String, ComposeService> services = new LinkedHashMap<>();
+  private final Set<String> loaded = new HashSet<>();
+
+  private ComposeProject(Documents documents, Notes notes) {
+    this.documents = documents;
+    this.notes = notes;
+  }
+
+  /** Whether a document is a Compose file, or a part of one. */
+  public static boolean isCompose(YamlValue document) {
+    return definitions(document).values().stream()
+            .anyMatch(each -> SERVICE_KEYS.stream().anyMatch(key -> each.at(key) != null))
+        || (!document.itemsAt("include").isEmpty()
+            && document.peekEntries().keySet().stream()
+                .allMatch(key -> key.matches("include|name|version|networks|volumes|x-.*")));
+  }
+
+  /** The first version of the format has its services at the top level. */
+  private static Map<String, YamlValue> definitions(YamlValue document) {
+    YamlValue section = document.at("services");
+    if (section != null) {
+      return section.peekEntries();
+    }
+    Map<String, YamlValue> entries = document.peekEntries();
+    return entries.values().stream()
+            .allMatch(each -> !each.textAt("image").isEmpty() || !each.textAt("build").isEmpty())
+        ? entries
+        : Map.of();
+  }
+
+  /** Adds the services that the files start. The first file locates {@code .env}. */
+  public static void describe(
+      List<SourceFile> files, Documents documents, Inventory inventory, Notes notes) {
+    ComposeProject project = new ComposeProject(documents, notes);
+    project.load(files, new Variables(notes), files.get(0).sibling(".env").stream().toList());
+    project.services.forEach((name, service) -> project.describe(name, service, inventory));
+  }
+
+  private void describe(String name, ComposeService service, Inventory inventory) {
+    if (service.hasProfile()) {
+      notes.omit("Services that only a Compose profile starts", name);
+    } else if (services.values().stream().anyMatch(each -> each.awaitsCompletionOf(name))) {
+      notes.omit("Tasks that run once", name);
+    } else {
+      inventory.merge(service.component());
+      service.routes().forEach(inventory::add);
+      if (service.hasLimitsOrChecks()) {
+        notes.omit("Resource limits and health checks in Compose files");
+      }
+    }
+  }
+
+  private void load(List<SourceFile> files, Variables outer, List<SourceFile> environment) {
+    Variables variables = outer.over(environment);
+    for (SourceFile file : files) {
+      if (!loaded.add(file.name())) {
+        continue;
+      }
+      if (loaded.size() > MAX_SERVICES) {
+        throw new InitException(file.name() + ": more than 1000 Compose files; name fewer");
+      }
+      for (YamlValue document : documents.of(file)) {
+        document.itemsAt("include").forEach(each -> include(each, file, variables));
+        definitions(document)
+            .forEach(
+                (name, value) ->
+                    define(name, new ComposeService.Definition(value, files.get(0), variables)));
+      }
+    }
+  }
+
+  private void include(YamlValue entry, SourceFile from, Variables variables) {
+    List<SourceFile> files = files(entry.isMap() ? entry.at("path") : entry, from, variables);
+    if (!files.isEmpty()) {
+      List<SourceFile> environment =
+          entry.at("env_file") == null
+              ? files.get(0).sibling(".env").stream().toList()
+              : files(entry.at("env_file"), from, variables);
+      load(files, variables, environment);
+    }
+  }
+
+  private List<SourceFile> files(@Nullable YamlValue paths, SourceFile from, Variables variables) {
+    List<SourceFile> found = new ArrayList<>();
+    for (YamlValue each : paths == null ? List.<YamlValue>of() : ComposeService.oneOrMore(paths)) {
+      String path = variables.expand(each.text());
+      if (path.contains("://") || path.contains("@")) {
+        notes.omit("Remote Compose files, which are not downloaded");
+      } else {
+        from.sibling(path)
+            .ifPresentOrElse(
+                found::add, () -> notes.omit("Missing files, whose addresses are unknown", path));
+      }
+    }
+    return found;
+  }
+
+  private void define(String name, ComposeService.Definition definition) {
+    if (definition.value().hasTag("!reset") || definition.value().hasTag("!override")) {
+      services.remove(name);
+    }
+    if (!definition.value().hasTag("!reset") && !definition.value().isEmpty()) {
+      apply(services.computeIfAbsent(name, key -> new ComposeService(key, notes)), definition, 0);
+    }
+    if (services.size() > MAX_SERVICES) {
+      throw new InitException(
+          definition.base().name() + ": more than " + MAX_SERVICES + " services; name fewer files");
+    }
+  }
+
+  /** Applies what a definition extends, and then the definition. */
+  private void apply(ComposeService service, ComposeService.Definition definition, int depth) {
+    YamlValue parent = definition.value().at("extends");
+    if (parent != null && depth == MAX_DEPTH) {
+      parent.reject("extends itself, or more than " + MAX_DEPTH + " services; remove the cycle");
+    } else if (parent != null) {
+      extended(parent, definition).ifPresent(each -> apply(service, each, depth + 1));
+    }
+    service.apply(definition);
+  }
+
+  private Optional<ComposeService.Definition> extended(
+      YamlValue parent, ComposeService.Definition child) {
+    String name = parent.isMap() ? parent.textAt("service") : parent.text();
+    SourceFile base = child.base();
+    YamlValue found = child.value().parent().at(name);
+    if (parent.at("file") != null) {
+      List<SourceFile> files = files(parent.at("file"), base, child.variables());
+      if (files.isEmpty()) {
+        return Optional.empty();
+      }
+      base = files.get(0);
+      found =
+          documents.of(base).stream()
+              .flatMap(each -> Stream.ofNullable(definitions(each).get(name)))
+              .findFirst()
+              .orElse(null);
+    }
+    if (found == null) {
+      parent.reject("extends an unknown service; define it, or correct the name");
+      return Optional.empty();
+    }
+    return Optional.of(new ComposeService.Definition(found, base, child.variables()));
+  }
+}

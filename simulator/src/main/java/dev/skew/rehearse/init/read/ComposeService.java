@@ -1,0 +1,226 @@
+package dev.skew.rehearse.init.read;
+
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Setting;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One service of a Compose project, to which each of its definitions is applied in turn. */
+final class ComposeService {
+
+  private static final int MAX_REPLICAS = 500;
+  private static final Pattern PORT = Pattern.compile("(\\d{1,5})(?:-\\d+)?(?:/\\w+)?$");
+  private static final Pattern ROUTER =
+      Pattern.compile("traefik\\.(http\\.routers\\..+|frontend)\\.rule");
+  private static final Pattern HOST = Pattern.compile("Host(?:\\(.|:)([\\w.-]+)");
+  private static final Pattern PATH = Pattern.compile("Path(?:Prefix)?(?:\\(.|:)(/[\\w./-]*)");
+
+  /**
+   * A definition of a service.
+   *
+   * @param base the file to which its paths are relative
+   */
+  record Definition(YamlValue value, SourceFile base, Variables variables) {}
+
+  private final String name;
+  private final Notes notes;
+
+  /** The merged entries of each attribute, whether it is a map, a list or a single value. */
+  private final Map<String, Map<String, String>> attributes = new HashMap<>(); // never iterated
+
+  ComposeService(String name, Notes notes) {
+    this.name = name.toLowerCase(Locale.ROOT);
+    this.notes = notes;
+  }
+
+  void apply(Definition definition) {
+    definition
+        .value()
+        .entries()
+        .forEach(
+            (key, value) -> {
+              if (value.hasTag("!reset") || value.hasTag("!override")) {
+                attributes.remove(key);
+              }
+              if (!value.hasTag("!reset") && !value.isEmpty()) {
+                apply(key, value, definition);
+              }
+            });
+  }
+
+  private void apply(String key, YamlValue value, Definition definition) {
+    Variables variables = definition.variables();
+    Map<String, String> entries = attribute(key);
+    switch (key) {
+      case "image", "container_name", "hostname", "command", "entrypoint" ->
+          entries.put("", String.join(" ", texts(value, variables)));
+      case "environment", "labels" -> pairs(value, variables, entries);
+      case "env_file" -> oneOrMore(value).forEach(each -> readFile(each, definition));
+      case "profiles", "links", "expose" ->
+          texts(value, variables).forEach(each -> entries.put(each, ""));
+      case "ports" -> value.items().forEach(each -> entries.put(port(each, variables), ""));
+      case "depends_on" -> {
+        value.peekEntries().forEach((to, each) -> entries.put(to, each.textAt("condition")));
+        value.itemsAt().forEach(each -> entries.putIfAbsent(variables.expand(each.text()), ""));
+      }
+      case "networks" ->
+          value.peekEntries().values().stream()
+              .flatMap(each -> each.itemsAt("aliases").stream())
+              .forEach(each -> entries.put(variables.expand(each.text()), ""));
+      case "scale" -> setReplicas(value, variables);
+      case "deploy" -> {
+        Optional.ofNullable(value.at("replicas")).ifPresent(each -> setReplicas(each, variables));
+        Optional.ofNullable(value.at("labels"))
+            .ifPresent(each -> pairs(each, variables, attribute("labels")));
+        Optional.ofNullable(value.at("resources")).ifPresent(each -> entries.put("resources", ""));
+      }
+      default -> entries.put("", "");
+    }
+  }
+
+  private Map<String, String> attribute(String key) {
+    return attributes.computeIfAbsent(key, absent -> new LinkedHashMap<>());
+  }
+
+  private String text(String key) {
+    return attribute(key).getOrDefault("", "");
+  }
+
+  static List<YamlValue> oneOrMore(YamlValue value) {
+    return value.isList() ? value.items() : List.of(value);
+  }
+
+  private static List<String> texts(YamlValue value, Variables variables) {
+    return oneOrMore(value).stream().map(each -> variables.expand(each.text())).toList();
+  }
+
+  /** A name without a value takes that of the project's variable. */
+  private static void pairs(YamlValue value, Variables variables, Map<String, String> into) {
+    if (value.isList()) {
+      for (String item : texts(value, variables)) {
+        String[] pair = item.split("=", 2);
+        into.put(pair[0], pair.length > 1 ? pair[1] : variables.get(pair[0]).orElse(""));
+      }
+      return;
+    }
+    value
+        .entries()
+        .forEach(
+            (key, each) -> {
+              if (each.hasTag("!reset")) {
+                into.remove(key);
+              } else if (each.isEmpty()) {
+                into.put(key, variables.get(key).orElse(""));
+              } else {
+                into.put(key, variables.expand(each.text()));
+              }
+            });
+  }
+
+  private void readFile(YamlValue entry, Definition definition) {
+    String path =
+        definition.variables().expand(entry.isMap() ? entry.textAt("path") : entry.text());
+    definition
+        .base()
+        .sibling(path)
+        .ifPresentOrElse(
+            file -> attribute("env_file").putAll(definition.variables().read(file)),
+            () -> notes.omit("Missing files, whose addresses are unknown", path));
+  }
+
+  /** In the short syntax, which has a colon if the port is published under a fixed number. */
+  private static String port(YamlValue port, Variables variables) {
+    String published = port.textAt("published");
+    return variables.expand(
+        port.isMap()
+            ? (published.isEmpty() ? "" : published + ":") + port.textAt("target")
+            : port.text());
+  }
+
+  private void setReplicas(YamlValue value, Variables variables) {
+    String count = variables.expand(value.text());
+    if (count.matches("\\d{1,4}") && Integer.parseInt(count) <= MAX_REPLICAS) {
+      attribute("scale").put("", count);
+    } else if (!count.isEmpty()) {
+      value.reject("must be a number of replicas from 0 to " + MAX_REPLICAS);
+    }
+  }
+
+  boolean hasProfile() {
+    return !attribute("profiles").isEmpty();
+  }
+
+  /** Whether it waits until another service has exited. */
+  boolean awaitsCompletionOf(String other) {
+    return "service_completed_successfully".equals(attribute("depends_on").get(other));
+  }
+
+  boolean hasLimitsOrChecks() {
+    return Stream.of("deploy", "mem_limit", "cpus", "healthcheck")
+        .anyMatch(key -> !attribute(key).isEmpty());
+  }
+
+  Component component() {
+    Map<String, String> environment = new LinkedHashMap<>(attribute("env_file"));
+    environment.putAll(attribute("environment"));
+    List<Setting> settings = new ArrayList<>();
+    environment.forEach(
+        (key, value) ->
+            settings.add(
+                new Setting(
+                    key,
+                    value,
+                    value.isEmpty() ? Setting.Origin.MISSING : Setting.Origin.VARIABLE,
+                    attribute("environment").containsKey(key) ? "" : "env_file")));
+    String command = text("entrypoint") + " " + text("command");
+    settings.add(new Setting("command", command, Setting.Origin.ARGUMENTS));
+    List<String> dependsOn =
+        keys("depends_on", "links")
+            .map(each -> each.split(":", -1)[0].toLowerCase(Locale.ROOT))
+            .toList();
+    int replicas = text("scale").isEmpty() ? 1 : Integer.parseInt(text("scale"));
+    return new Component(
+        name, "", text("image"), replicas, listener(), settings, dependsOn, Optional.empty());
+  }
+
+  private Component.Listener listener() {
+    return new Component.Listener(
+        Stream.concat(Stream.of(name, text("container_name"), text("hostname")), keys("networks"))
+            .filter(host -> !host.isEmpty())
+            .map(host -> host.toLowerCase(Locale.ROOT))
+            .distinct()
+            .toList(),
+        keys("ports", "expose")
+            .flatMap(port -> PORT.matcher(port).results())
+            .map(port -> Integer.valueOf(port.group(1)))
+            .toList(),
+        keys("ports").anyMatch(port -> port.contains(":")));
+  }
+
+  private Stream<String> keys(String... names) {
+    return Stream.of(names).flatMap(each -> attribute(each).keySet().stream());
+  }
+
+  /** The routes that its labels ask Traefik for. */
+  List<Inventory.Route> routes() {
+    return attribute("labels").entrySet().stream()
+        .filter(label -> ROUTER.matcher(label.getKey()).matches())
+        .map(Map.Entry::getValue)
+        .map(rule -> new Inventory.Route(first(HOST, rule), first(PATH, rule), name, "", false))
+        .toList();
+  }
+
+  private static String first(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(each -> each.group(1)).findFirst().orElse("");
+  }
+}

@@ -1,0 +1,15 @@
+package dev.skew.rehearse.init.read;
+
+import java.util.Optional;
+
+/** An input file, through which a reader reaches the files that it refers to. */
+public interface SourceFile {
+
+  /** The name to show. It is the same however the file was reached. */
+  String name();
+
+  String text();
+
+  /** The regular file at a path that is relative to this file's directory, if there is one. */
+  Optional<SourceFile> sibling(String path);
+}

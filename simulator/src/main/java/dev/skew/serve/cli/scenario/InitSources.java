@@ -1,0 +1,279 @@
+package dev.skew.serve.cli.scenario;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.observe.exposition.OpenMetricsException;
+import dev.skew.observe.exposition.PageReader;
+import dev.skew.rehearse.backtest.HistoryException;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.metrics.Measurements;
+import dev.skew.rehearse.init.metrics.PageSummary;
+import dev.skew.rehearse.init.read.Inputs;
+import dev.skew.rehearse.init.read.SourceFile;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.RuleDirectory;
+import dev.skew.serve.history.MetricsSurvey;
+import dev.skew.serve.history.PrometheusClient;
+import java.io.BufferedReader;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+
+/** Opens the files, directories and URLs of {@code skew init --from}. */
+final class InitSources {
+
+  private static final Pattern URL = Pattern.compile("(?is)[a-z][a-z0-9+.-]+://.*");
+  private static final Pattern CANDIDATE =
+      Pattern.compile("(?i)(\\.(ya?ml|json|rules?|alerts?|prom|om|txt)|metrics)(\\.gz)?$");
+  private static final int PEEK_BYTES = 1 << 16;
+  private static final long MAX_DUMP_BYTES = 1L << 30;
+
+  private final Inputs inputs;
+  private final Measurements measurements;
+  private final Notes notes;
+  private final Function<String, PrometheusClient> clients;
+  private final Map<Path, SourceFile> texts = new HashMap<>(); // never iterated
+  private final Set<Path> added = new HashSet<>();
+  private long characters;
+
+  private final class Text implements SourceFile {
+    private final Path path;
+    private final String text;
+
+    Text(Path path, String text) {
+      this.path = path;
+      this.text = text;
+    }
+
+    @Override
+    public String name() {
+      return path.toString();
+    }
+
+    @Override
+    public String text() {
+      return text;
+    }
+
+    @Override
+    public Optional<SourceFile> sibling(String other) {
+      try {
+        Path file = path.resolveSibling(other).normalize();
+        return Files.isRegularFile(file) ? open(file, false) : Optional.empty();
+      } catch (InvalidPathException e) {
+        return Optional.empty();
+      }
+    }
+  }
+
+  InitSources(
+      Inputs inputs,
+      Measurements measurements,
+      Notes notes,
+      Function<String, PrometheusClient> clients) {
+    this.inputs = inputs;
+    this.measurements = measurements;
+    this.notes = notes;
+    this.clients = clients;
+  }
+
+  static boolean isUrl(String argument) {
+    return URL.matcher(argument).matches();
+  }
+
+  void add(String argument) throws BadFileException {
+    if (isUrl(argument)) {
+      addUrl(argument);
+      return;
+    }
+    Path path = Path.of(argument);
+    if (Files.isDirectory(path)) {
+      addDirectory(path);
+    } else if (Files.notExists(path)) {
+      throw new BadInputException(
+          argument.replaceFirst("(?s).*@", "")
+              + ": no such file; a URL begins with http:// or https://, and the directory to write"
+              + " to comes before --from");
+    } else if (added.add(key(path))) {
+      Optional<SourceFile> text = open(path, true);
+      if (text.isPresent()) {
+        inputs.add(text.get());
+      }
+    }
+  }
+
+  private void addDirectory(Path directory) {
+    List<SourceFile> files = new ArrayList<>();
+    boolean isAnyKnown = false;
+    for (Path file : RuleDirectory.files(directory, CANDIDATE)) {
+      try {
+        Optional<SourceFile> text = added.add(key(file)) ? tryOpen(file, true) : Optional.empty();
+        text.filter(Inputs::mayBeKnown).ifPresent(each -> files.add(keep(file, each)));
+        isAnyKnown |= text.isEmpty();
+      } catch (IOException e) {
+        notes.omit("Files that cannot be read", String.valueOf(e.getMessage()));
+      }
+    }
+    if (!inputs.addAll(files) && !isAnyKnown) {
+      List<String> problems = new ArrayList<>();
+      problems.add(
+          directory
+              + ": no manifests, Compose files, rules, dashboards or metrics; the directory to write"
+              + " to comes before --from");
+      notes.sections().values().forEach(problems::addAll);
+      throw new BadInputException(problems);
+    }
+  }
+
+  private static Path key(Path file) {
+    return file.toAbsolutePath().normalize();
+  }
+
+  /** The text of a file; empty if it has metrics, which are summarized as they are read. */
+  private Optional<SourceFile> open(Path file, boolean canHaveMetrics) {
+    try {
+      SourceFile known = texts.get(key(file));
+      return known != null
+          ? Optional.of(known)
+          : tryOpen(file, canHaveMetrics).map(text -> keep(file, text));
+    } catch (IOException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private SourceFile keep(Path file, SourceFile text) {
+    characters += text.text().length();
+    if (characters > InputFiles.MAX_TOTAL_CHARACTERS) {
+      throw new BadInputException(
+          "%s: the files exceed %d characters in total; name fewer files"
+              .formatted(file, InputFiles.MAX_TOTAL_CHARACTERS));
+    }
+    texts.put(key(file), text);
+    return text;
+  }
+
+  private Optional<SourceFile> tryOpen(Path file, boolean canHaveMetrics) throws IOException {
+
+    try (InputStream bytes = Files.newInputStream(file);
+        BufferedReader reader = decode(bytes)) {
+      reader.mark(PEEK_BYTES + 1);
+      String start = read(reader, PEEK_BYTES);
+      reader.reset();
+      if (canHaveMetrics && PageReader.isPage(start)) {
+        addPage(file, reader);
+        return Optional.empty();
+      }
+      String text = read(reader, YamlTree.MAX_STREAM_CHARACTERS + 1);
+      if (text.length() > YamlTree.MAX_STREAM_CHARACTERS) {
+        throw new IOException("larger than 8 MiB; split the file");
+      }
+      return Optional.of(new Text(file, text));
+    } catch (OpenMetricsException e) {
+      throw new IOException(e.problems().get(0), e);
+    } catch (CharacterCodingException e) {
+      throw new IOException(file + ": not UTF-8 text; save the file as UTF-8", e);
+    } catch (IOException e) {
+      throw new IOException(file + ": " + InputFiles.reason(file, e), e);
+    }
+  }
+
+  /** Accepts gzip, and the UTF-16 in which PowerShell saves the output of a command. */
+  private static BufferedReader decode(InputStream bytes) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(bytes, 2);
+    byte[] start = in.readNBytes(2);
+    in.unread(start);
+    int magic = start.length < 2 ? 0 : (start[0] & 0xFF) << 8 | (start[1] & 0xFF);
+    Charset charset =
+        magic == 0xFFFE || magic == 0xFEFF ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    InputStream plain = magic == 0x1F8B ? new GZIPInputStream(in) : in;
+    return new BufferedReader(new InputStreamReader(new Limited(plain), charset.newDecoder()));
+  }
+
+  private static String read(BufferedReader reader, int limit) throws IOException {
+    StringBuilder text = new StringBuilder();
+    char[] buffer = new char[1 << 13];
+    int count = 0;
+    while (count >= 0 && text.length() < limit) {
+      count = reader.read(buffer, 0, Math.min(buffer.length, limit - text.length()));
+      text.append(buffer, 0, Math.max(0, count));
+    }
+    return text.toString();
+  }
+
+  private void addPage(Path file, BufferedReader reader) throws IOException, OpenMetricsException {
+    if (Files.isRegularFile(file) && Files.size(file) > MAX_DUMP_BYTES) {
+      throw new IOException(Limited.PROBLEM);
+    }
+    String name =
+        String.valueOf(file.getFileName())
+            .replaceFirst("\\..*", "")
+            .replaceAll("[-_]?metrics[-_]?", "");
+    PageSummary summary =
+        new PageSummary(
+            measurements, name.matches("|\\d+|stdin") ? "web" : name, OptionalDouble.empty());
+    PageReader.read(file.toString(), reader, summary);
+    summary.finish();
+    inputs.count("metrics file");
+  }
+
+  private void addUrl(String url) {
+    try {
+      MetricsSurvey survey = new MetricsSurvey(clients.apply(url), measurements, notes);
+      if (survey.readPage()) {
+        inputs.count("metrics page");
+      } else {
+        survey.readServer();
+        inputs.count("Prometheus server");
+      }
+    } catch (HistoryException | OpenMetricsException | IOException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()).replace("--prometheus", "--from"));
+    }
+  }
+
+  /** Ends a stream that is too long, such as a compressed file or a pipe. */
+  private static final class Limited extends FilterInputStream {
+    static final String PROBLEM = "larger than 1 GiB; export a shorter time";
+
+    private long total;
+
+    Limited(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+      int count = super.read(buffer, offset, length);
+      total += count;
+      if (total > MAX_DUMP_BYTES) {
+        throw new IOException(PROBLEM);
+      }
+      return count;
+    }
+
+    /** The stream of a pipe fails when it is asked. */
+    @Override
+    public int available() {
+      return 0;
+    }
+  }
+}
