@@ -4,6 +4,7 @@ import dev.skew.kernel.text.Problem;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.adopt.ProfileProposal;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
@@ -103,15 +104,16 @@ public final class TuneSections {
 
   /** The faults of a plan and the length of its runs. */
   public static TuneSection plan(TuningPlan plan) {
-    TuneSection section = TuneSection.of("Plan", "fault", "description");
+    TuneSection section = TuneSection.of("Plan", "fault", "lasts", "description");
     for (PlannedScenario each : plan.scenarios()) {
-      each.faults().forEach(fault -> section.row(fault.name(), fault.description()));
+      for (PlannedFault fault : each.faults()) {
+        section.row(fault.name(), Durations.format(each.millisOf(fault)), fault.description());
+      }
+      String start = Durations.format(each.timing().warmUpMillis());
       section.addParagraph(
-          "%s: faults start after %s and last %s."
-              .formatted(
-                  each.name(),
-                  Durations.format(each.timing().warmUpMillis()),
-                  Durations.format(each.timing().faultMillis())));
+          "%s: faults start after %s. %s"
+              .formatted(each.name(), start, each.description())
+              .strip());
     }
     if (plan.scenarios().isEmpty()) {
       section.addParagraph(
@@ -356,8 +358,11 @@ public final class TuneSections {
     addByText(section, rulesByNote, MAX_LISTED);
     tuning.notes().forEach(section::addParagraph);
     if (report.plan().isPresent() && !evaluated.isEmpty()) {
+      report.plan().get().scenarios().stream()
+          .filter(each -> !each.description().isEmpty())
+          .forEach(each -> section.addParagraph(each.name() + ": " + each.description()));
       section.addParagraph(
-          "Planned clusters are small and serve a few requests per second. To test thresholds that depend on size or traffic, edit the files from --save-plan.");
+          "Planned clusters are small. To test thresholds that depend on size or traffic, edit the files from --save-plan.");
     }
     if (tuning.abortedRuns() > 0) {
       section.addParagraph(

@@ -1,8 +1,10 @@
 package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.advice.Tuning.Addition;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
@@ -16,10 +18,12 @@ import dev.skew.rehearse.tune.trial.Score;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Suggests built-in rules, in a team's own terms, for faults that its rules miss. */
 final class BuiltInRuleAdvisor {
@@ -40,7 +44,6 @@ final class BuiltInRuleAdvisor {
 
   private final RuleSet builtIn;
   private final RuleSet userRules;
-  private final RuleInputs.Resolver inputs;
   private final Map<String, PlannedFault> planned = new HashMap<>();
   private final List<Option> options;
 
@@ -54,13 +57,41 @@ final class BuiltInRuleAdvisor {
       RuleSet builtIn, List<RuleRuns> rules, RuleSet userRules, List<PlannedFault> faults) {
     this.builtIn = builtIn;
     this.userRules = userRules;
-    this.inputs = new RuleInputs.Resolver(userRules.groups());
     faults.forEach(each -> planned.put(each.name(), each));
     this.options =
         rules.stream()
             .filter(RuleRuns::isSimulated)
             .flatMap(each -> option(each).stream())
             .toList();
+  }
+
+  /** The built-in rules that could be suggested to a team. Runs need not evaluate any others. */
+  static List<RuleGroup> suggestible(List<RuleGroup> builtIn, RuleSet userRules) {
+    TeamConventions conventions = conventionsOf(userRules);
+    Set<Rule> kept = new HashSet<>(); // never iterated
+    for (Rule.Alerting alert : AlertingConfig.of(builtIn).alerts()) {
+      List<Rule.Recording> reads = recordings(builtIn, alert.expression());
+      if (conventions.adapt(alert, missingIn(userRules, reads), true).isPresent()) {
+        kept.add(alert);
+        kept.addAll(reads);
+      }
+    }
+    return builtIn.stream()
+        .map(group -> group.with(group.rules().stream().filter(kept::contains).toList()))
+        .filter(group -> !group.rules().isEmpty())
+        .toList();
+  }
+
+  private static TeamConventions conventionsOf(RuleSet rules) {
+    RuleInputs.Resolver inputs = new RuleInputs.Resolver(rules.groups());
+    List<Rule.Alerting> alerts =
+        rules.alerts().stream().filter(each -> !ExpressionTraits.isHeartbeat(each)).toList();
+    return new TeamConventions(
+        alerts, alerts.stream().flatMap(each -> inputs.of(each).selectors().stream()).toList());
+  }
+
+  private static List<Rule.Recording> missingIn(RuleSet rules, List<Rule.Recording> recordings) {
+    return recordings.stream().filter(each -> !RuleSet.contains(rules.groups(), each)).toList();
   }
 
   /**
@@ -70,9 +101,7 @@ final class BuiltInRuleAdvisor {
     List<NamedFault> faults = undetected.stream().filter(each -> !isAddressed(each, team)).toList();
     List<Rule.Alerting> alerts =
         team.stream().filter(each -> !each.isHeartbeat()).map(RuleTuning::rule).toList();
-    TeamConventions conventions =
-        new TeamConventions(
-            alerts, alerts.stream().flatMap(each -> inputs.of(each).selectors().stream()).toList());
+    TeamConventions conventions = conventionsOf(userRules);
     List<Option> adapted =
         options.stream()
             .filter(each -> faults.stream().anyMatch(each::detects))
@@ -149,8 +178,8 @@ final class BuiltInRuleAdvisor {
 
   /** A built-in rule, with a longer {@code for} if routine events require one. */
   private Optional<Option> option(RuleRuns rule) {
-    List<Rule.Recording> reads = new ArrayList<>(recordings(rule.rule().expression()));
-    reads.removeIf(read -> RuleSet.contains(userRules.groups(), read));
+    List<Rule.Recording> reads =
+        missingIn(userRules, recordings(builtIn.groups(), rule.rule().expression()));
     boolean overwrites =
         userRules.groups().stream()
             .flatMap(each -> each.rules().stream())
@@ -167,15 +196,15 @@ final class BuiltInRuleAdvisor {
                 new Option(
                     rule.candidates().group().file(),
                     rule.candidates().variant(setting).rule(),
-                    List.copyOf(reads),
+                    reads,
                     rule.half(false).score(setting),
                     rule.half(true).score(setting)));
   }
 
   /** The built-in recording rules that an expression depends on, transitively. */
-  private List<Rule.Recording> recordings(Expr expression) {
-    List<Rule> read = new SelectorCoverage(builtIn.groups(), List.of()).dependencies(expression);
-    return builtIn.groups().stream()
+  private static List<Rule.Recording> recordings(List<RuleGroup> builtIn, Expr expression) {
+    List<Rule> read = new SelectorCoverage(builtIn, List.of()).dependencies(expression);
+    return builtIn.stream()
         .flatMap(group -> group.rules().stream())
         .filter(each -> each instanceof Rule.Recording && read.contains(each))
         .map(Rule.Recording.class::cast)

@@ -158,6 +158,12 @@ final class Planner {
     return Optional.ofNullable(untested.get(rule));
   }
 
+  boolean isPlacedElsewhere(Rule.Alerting rule, String scenario) {
+    Placement placement = placed.get(rule);
+    return placement != null
+        && placement.possible.stream().noneMatch(each -> each.label().equals(scenario));
+  }
+
   /** The names of the faults that are aimed at a rule, whether they run or not. */
   List<String> aimedAt(Rule.Alerting rule) {
     return aimed.getOrDefault(rule, List.of()).stream().map(PlannedFault::name).toList();

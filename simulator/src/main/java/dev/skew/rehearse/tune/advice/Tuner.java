@@ -139,7 +139,8 @@ public final class Tuner {
     List<RuleGroup> builtIn =
         setup.experiments.isEmpty()
             ? List.of()
-            : setup.experiments.get(0).scenario().builtInRules();
+            : BuiltInRuleAdvisor.suggestible(
+                setup.experiments.get(0).scenario().builtInRules(), setup.ruleSet);
     evaluators.add(evaluator(setup.ruleSet, true, setup.untested, setup.adopted()));
     evaluators.add(
         evaluator(
@@ -149,7 +150,7 @@ public final class Tuner {
             Optional.empty()));
     setup.old.ifPresent(
         old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted())));
-    this.runner = new TrialRunner(simulation, List.copyOf(evaluators));
+    this.runner = new TrialRunner(simulation, List.copyOf(evaluators), this::isForeign);
     Seeds seeds = setup.seeds;
     for (Experiment each : filled.experiments()) {
       faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
@@ -176,6 +177,15 @@ public final class Tuner {
         adopted
             .map(each -> each.views(rules.alerts()))
             .orElseGet(() -> List.of(RuleView.of(rules.groups()))));
+  }
+
+  /** The routine events of a planned system say nothing about the rules for another one. */
+  private boolean isForeign(Rule.Alerting rule, TuningTrial trial) {
+    return trial.event().isPresent()
+        && setup
+            .plan
+            .filter(plan -> plan.isPlacedElsewhere(rule, trial.scenario().name()))
+            .isPresent();
   }
 
   private void validate() {

@@ -126,6 +126,11 @@ public final class TuningPlan {
         .planned(this);
   }
 
+  /** Whether a rule was planned for, but not in this scenario. */
+  boolean isPlacedElsewhere(Rule.Alerting rule, String scenario) {
+    return planner.isPlacedElsewhere(rule, scenario);
+  }
+
   Optional<UntestedRule> untested(Rule.Alerting rule) {
     return planner.untested(rule, scenarios);
   }

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Evaluates a rule set and its candidate thresholds on a finished run. Thread-safe.
@@ -96,10 +97,10 @@ public record RuleEvaluator(
    *
    * @param inputs gives the run as a view sees it
    */
-  RuleSetResult evaluate(Function<RuleView, Input> inputs) {
+  RuleSetResult evaluate(Predicate<Rule.Alerting> isLeftOut, Function<RuleView, Input> inputs) {
     Set<Rule> excluded = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < untested.size(); i++) {
-      if (untested.get(i).isPresent()) {
+      if (untested.get(i).isPresent() || isLeftOut.test(ruleSet.alerts().get(i))) {
         excluded.add(ruleSet.alerts().get(i));
       }
     }

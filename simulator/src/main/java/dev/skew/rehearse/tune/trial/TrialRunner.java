@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.trial;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.HiddenFault;
@@ -21,15 +22,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates a trial and evaluates rule sets on its telemetry. Thread-safe. */
-public record TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluators) {
+/**
+ * Simulates a trial and evaluates rule sets on its telemetry. Thread-safe.
+ *
+ * @param isLeftOut whether an alert is not evaluated in a trial
+ */
+public record TrialRunner(
+    SimulationRunner runner,
+    List<RuleEvaluator> evaluators,
+    BiPredicate<Rule.Alerting, TuningTrial> isLeftOut) {
 
   /** The most by which a routine run is extended for an alert that is still pending. */
   private static final long MAX_EXTENSION_MILLIS = 65 * 60_000;
 
   private static final long MINUTE_NANOS = 60 * SimTime.SECOND;
+
+  public TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluators) {
+    this(runner, evaluators, (rule, trial) -> false);
+  }
 
   /** A routine run that ends with a pending alert is repeated until that alert could have fired. */
   public TrialOutcome run(TuningTrial trial) {
@@ -72,6 +85,7 @@ public record TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluator
     for (RuleEvaluator each : evaluators) {
       results.add(
           each.evaluate(
+              rule -> isLeftOut.test(rule, trial),
               view ->
                   new RuleEvaluator.Input(
                       monitoring.hindsight(
