@@ -11,6 +11,7 @@ import dev.skew.rehearse.tune.report.TuningFormat;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.Score.Detection;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -62,7 +63,10 @@ final class TuneRecommendations {
 
   private static List<String> fixes(TuneReport report) {
     List<String> fixes = new ArrayList<>();
-    for (RuleTuning rule : report.tuning().rules()) {
+    for (RuleTuning rule :
+        report.tuning().rules().stream()
+            .sorted(Comparator.comparing(each -> each.verdict().kind()))
+            .toList()) {
       String name = rule.name() + " (" + place(rule) + "): ";
       if (rule.verdict().kind().isProblem()) {
         rule.facts().proof().ifPresent(each -> fixes.add(name + each.suggestion()));

@@ -157,28 +157,42 @@ public final class TuneSections {
     if (matrices().isEmpty()) {
       return section;
     }
-    Map<String, String> descriptions = new HashMap<>();
+    Map<String, PlannedFault> planned = new HashMap<>();
     report.plan().stream()
         .flatMap(plan -> plan.scenarios().stream())
         .flatMap(each -> each.faults().stream())
-        .forEach(
-            fault ->
-                descriptions.put(
-                    fault.name(),
-                    fault.description() + (fault.hurtsUsers() ? " (hurts users)" : "")));
-    for (FaultResponse row :
-        report.matrix().stream()
-            .sorted(Comparator.comparing(FaultResponse::level).reversed())
-            .toList()) {
-      String name = row.fault().label();
-      gap(row)
-          .ifPresent(
-              gap ->
-                  section.row(
-                      TuneVerdicts.inGroup(name, row.group()),
-                      gap,
-                      descriptions.getOrDefault(name, "")));
+        .forEach(fault -> planned.put(fault.name(), fault));
+    Function<FaultResponse, Optional<PlannedFault>> faultOf =
+        row -> Optional.ofNullable(planned.get(row.fault().label()));
+    // Of the faults of one family with the same result, the largest stands for the others.
+    Map<List<String>, FaultResponse> shown = new LinkedHashMap<>();
+    for (FaultResponse row : matrices().values().stream().flatMap(List::stream).toList()) {
+      String family =
+          faultOf
+              .apply(row)
+              .filter(each -> !isDetailed)
+              .map(PlannedFault::family)
+              .orElse(row.fault().label());
+      gap(row).ifPresent(gap -> shown.put(List.of(row.group(), family, gap), row));
     }
+    shown.values().stream()
+        .sorted(
+            Comparator.comparing(FaultResponse::level)
+                .thenComparing(
+                    row -> faultOf.apply(row).filter(PlannedFault::hurtsUsers).isPresent())
+                .reversed())
+        .forEach(
+            row ->
+                section.row(
+                    TuneVerdicts.inGroup(row.fault().label(), row.group()),
+                    gap(row).orElseThrow(),
+                    faultOf
+                        .apply(row)
+                        .map(
+                            each ->
+                                each.description() + (each.hurtsUsers() ? " (hurts users)" : ""))
+                        .orElse("")));
+    verdicts.cut(section);
     if (!report.untested().isEmpty()
         && report.matrix().stream().anyMatch(row -> row.level() == Level.MISSED)) {
       section.addParagraph("Rules that were not tested might catch more.");
@@ -282,8 +296,13 @@ public final class TuneSections {
     TuneSection section = TuneSection.of("Rules not tested");
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     Map<String, List<String>> byPrefix = new TreeMap<>();
+    Set<String> judged =
+        tuning.rules().stream()
+            .filter(each -> each.verdict().kind().isProblem())
+            .map(RuleTuning::name)
+            .collect(Collectors.toSet());
     for (UntestedRule each : report.untested()) {
-      if (verdicts.listsAll()
+      if ((verdicts.listsAll() || judged.contains(each.rule()))
           && each.cause() != UntestedRule.Cause.PARTIAL
           && each.cause() != UntestedRule.Cause.SKIPPED) {
         continue;

@@ -61,9 +61,19 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
     return section;
   }
 
-  /** The name of an alert, with its group if there are several. */
+  /** The name of an alert. Among several groups, its group tells it apart if that is enough. */
   String name(RuleTuning rule) {
-    return inGroup(rule.name(), report.tuning().groups().size() > 1 ? rule.facts().group() : "");
+    String group = report.tuning().groups().size() > 1 ? rule.facts().group() : "";
+    boolean isUnique =
+        !group.isEmpty()
+            && report.tuning().rules().stream()
+                    .filter(
+                        each ->
+                            each.facts().group().equals(group)
+                                && each.rule().name().equals(rule.rule().name()))
+                    .count()
+                == 1;
+    return inGroup(isUnique ? rule.rule().name() : rule.name(), group);
   }
 
   static String inGroup(String name, String group) {

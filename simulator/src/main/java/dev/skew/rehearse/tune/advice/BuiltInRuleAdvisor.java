@@ -44,6 +44,7 @@ final class BuiltInRuleAdvisor {
 
   private final RuleSet builtIn;
   private final RuleSet userRules;
+  private final RuleInputs.Resolver inputs;
   private final Map<String, PlannedFault> planned = new HashMap<>();
   private final List<Option> options;
 
@@ -57,6 +58,7 @@ final class BuiltInRuleAdvisor {
       RuleSet builtIn, List<RuleRuns> rules, RuleSet userRules, List<PlannedFault> faults) {
     this.builtIn = builtIn;
     this.userRules = userRules;
+    this.inputs = new RuleInputs.Resolver(userRules.groups());
     faults.forEach(each -> planned.put(each.name(), each));
     this.options =
         rules.stream()
@@ -67,7 +69,8 @@ final class BuiltInRuleAdvisor {
 
   /** The built-in rules that could be suggested to a team. Runs need not evaluate any others. */
   static List<RuleGroup> suggestible(List<RuleGroup> builtIn, RuleSet userRules) {
-    TeamConventions conventions = conventionsOf(userRules);
+    TeamConventions conventions =
+        conventionsOf(userRules.alerts(), new RuleInputs.Resolver(userRules.groups()));
     Set<Rule> kept = new HashSet<>(); // never iterated
     for (Rule.Alerting alert : AlertingConfig.of(builtIn).alerts()) {
       List<Rule.Recording> reads = recordings(builtIn, alert.expression());
@@ -82,10 +85,10 @@ final class BuiltInRuleAdvisor {
         .toList();
   }
 
-  private static TeamConventions conventionsOf(RuleSet rules) {
-    RuleInputs.Resolver inputs = new RuleInputs.Resolver(rules.groups());
+  private static TeamConventions conventionsOf(
+      List<Rule.Alerting> team, RuleInputs.Resolver inputs) {
     List<Rule.Alerting> alerts =
-        rules.alerts().stream().filter(each -> !ExpressionTraits.isHeartbeat(each)).toList();
+        team.stream().filter(each -> !ExpressionTraits.isHeartbeat(each)).toList();
     return new TeamConventions(
         alerts, alerts.stream().flatMap(each -> inputs.of(each).selectors().stream()).toList());
   }
@@ -99,9 +102,8 @@ final class BuiltInRuleAdvisor {
    */
   List<Addition> additionsFor(List<NamedFault> undetected, List<RuleTuning> team) {
     List<NamedFault> faults = undetected.stream().filter(each -> !isAddressed(each, team)).toList();
-    List<Rule.Alerting> alerts =
-        team.stream().filter(each -> !each.isHeartbeat()).map(RuleTuning::rule).toList();
-    TeamConventions conventions = conventionsOf(userRules);
+    List<Rule.Alerting> alerts = team.stream().map(RuleTuning::rule).toList();
+    TeamConventions conventions = conventionsOf(alerts, inputs);
     List<Option> adapted =
         options.stream()
             .filter(each -> faults.stream().anyMatch(each::detects))

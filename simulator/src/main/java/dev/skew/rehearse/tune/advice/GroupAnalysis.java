@@ -1,11 +1,11 @@
 package dev.skew.rehearse.tune.advice;
 
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.advice.Tuning.GroupResult;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.Tuning.Scores;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
-import dev.skew.rehearse.tune.verdict.AlertFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +26,7 @@ record GroupAnalysis(
     Optional<JudgedRules> old,
     List<RuleTuning> results,
     List<TrialOutcome> outcomes,
+    Optional<TuningPlan> plan,
     BuiltInRuleAdvisor advisor) {
 
   List<GroupResult> groups() {
@@ -43,24 +44,22 @@ record GroupAnalysis(
     return names.stream().map(name -> group(name, relevantTo(name), false)).toList();
   }
 
-  /** The runs without a fault, and those of the scenarios that have a fault aimed at the group. */
+  /** The runs without a fault, and those of the faults that the group's own rules call for. */
   private List<TrialOutcome> relevantTo(String group) {
-    List<AlertFacts> own =
+    Set<String> aimed =
         Stream.concat(Stream.of(rules), old.stream())
             .flatMap(each -> each.facts().stream())
             .filter(each -> each.group().equals(group))
-            .toList();
-    Set<String> scenarios =
-        outcomes.stream()
-            .filter(
-                run ->
-                    run.fault()
-                        .filter(f -> own.stream().anyMatch(each -> each.isAimed(f)))
-                        .isPresent())
-            .map(TrialOutcome::scenario)
+            .flatMap(each -> each.aimed().stream())
+            .map(PlannedFault::name)
             .collect(Collectors.toSet());
+    Optional<Set<String>> faults = plan.map(each -> each.relevantTo(aimed));
     return outcomes.stream()
-        .filter(each -> each.fault().isEmpty() || scenarios.contains(each.scenario()))
+        .filter(
+            run ->
+                run.fault()
+                    .flatMap(fault -> faults.map(each -> each.contains(fault.label())))
+                    .orElse(true))
         .toList();
   }
 

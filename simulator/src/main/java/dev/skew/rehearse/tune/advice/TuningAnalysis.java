@@ -93,7 +93,7 @@ final class TuningAnalysis {
             ruleSet,
             planned);
     List<Tuning.GroupResult> groups =
-        new GroupAnalysis(judged, old, results, outcomes, advisor).groups();
+        new GroupAnalysis(judged, old, results, outcomes, setup.plan(), advisor).groups();
     List<Addition> additions = groups.stream().flatMap(each -> each.additions().stream()).toList();
     List<String> notes = new ArrayList<>(setupNotes);
     notes.addAll(notes(overall));

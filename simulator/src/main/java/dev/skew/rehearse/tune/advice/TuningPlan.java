@@ -11,6 +11,8 @@ import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The scenarios that exercise a set of rules, chosen from the metrics that the rules read. */
@@ -22,11 +24,13 @@ public final class TuningPlan {
   private final Planner planner;
   private final Adoption adoption;
   private final List<PlannedScenario> scenarios;
+  private final List<String> named;
 
-  private TuningPlan(Planner planner, Adoption adoption, List<PlannedScenario> scenarios) {
+  private TuningPlan(Planner planner, Adoption adoption, List<String> named) {
     this.planner = planner;
     this.adoption = adoption;
-    this.scenarios = scenarios;
+    this.scenarios = planner.scenarios(named);
+    this.named = named;
   }
 
   /**
@@ -55,7 +59,7 @@ public final class TuningPlan {
             ruleSet.groups(), against.map(RuleSet::groups).orElse(List.of()), profile, adopts);
     Planner planner =
         new Planner(adoption, model, Stream.concat(against.stream(), Stream.of(ruleSet)).toList());
-    return new TuningPlan(planner, adoption, planner.scenarios(List.of()));
+    return new TuningPlan(planner, adoption, List.of());
   }
 
   /** The names under which the rules are tested. */
@@ -83,13 +87,30 @@ public final class TuningPlan {
                 .formatted(fault, planned.isEmpty() ? "none" : String.join(", ", planned)));
       }
     }
-    return faults.isEmpty() ? this : new TuningPlan(planner, adoption, planner.scenarios(faults));
+    return faults.isEmpty() ? this : new TuningPlan(planner, adoption, List.copyOf(faults));
   }
 
   /** The planned faults that move what an alert reads, in the order of the plan. */
   public List<PlannedFault> aimedAt(Rule.Alerting alert) {
     List<String> names = planner.aimedAt(alert);
     return faults().filter(each -> names.contains(each.name())).toList();
+  }
+
+  /** The faults that would run for a group of alerts alone, given those that are aimed at it. */
+  Set<String> relevantTo(Set<String> aimed) {
+    return scenarios.stream()
+        .filter(each -> each.faults().stream().anyMatch(fault -> aimed.contains(fault.name())))
+        .flatMap(each -> each.faults().stream())
+        .filter(
+            fault ->
+                aimed.contains(fault.name())
+                    || named.contains(fault.name())
+                    || fault
+                        .use()
+                        .map(use -> use.isAlways() || aimed.contains(use.blindSpotOf()))
+                        .orElse(true))
+        .map(PlannedFault::name)
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Checks requirements, and that they are not met vacuously.
@@ -120,7 +121,17 @@ public record Gate(
     if (!requirement.isPerFault()) {
       return List.of(requirement.evaluate(score));
     }
-    boolean isIncomplete = !allowsUntested && !untested.isEmpty();
+    Set<String> open =
+        group.rules().stream()
+            .filter(each -> !each.verdict().kind().isProblem())
+            .map(RuleTuning::name)
+            .collect(Collectors.toSet());
+    boolean isIncomplete =
+        !allowsUntested
+            && untested.stream()
+                .anyMatch(
+                    each ->
+                        open.contains(each.rule()) || each.cause() == UntestedRule.Cause.SKIPPED);
     Score counted =
         requirement.measure() == Requirement.Measure.PAGE_RECALL ? scores.paged() : score;
     return counted.detections().entrySet().stream()

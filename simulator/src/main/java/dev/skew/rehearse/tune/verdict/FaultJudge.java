@@ -278,7 +278,9 @@ final class FaultJudge {
   private Verdict pending(FaultRuns longest) {
     Optional<FaultRuns> cutShort = aimed.stream().filter(FaultRuns::isCutShort).findFirst();
     FaultRuns fault = cutShort.orElse(longest);
-    String held = Durations.format(fault.longestMillis() / 1000 * 1000);
+    String held =
+        Durations.format(
+            (fault.longestMillis() - rule.candidates().group().intervalMillis()) / 1000 * 1000);
     String required = Durations.format(rule.rule().forMillis());
     if (cutShort.isPresent()) {
       return Verdict.of(
@@ -287,7 +289,7 @@ final class FaultJudge {
     }
     return Verdict.of(
         shape.testsState() && !shape.dependsOnCalendar() ? Kind.MISSED : Kind.NOT_REACHED,
-        "%s kept its condition true for at most %s at a time (for: %s)"
+        "%s kept its condition true for only %s at a time (for: %s)"
             .formatted(fault.name(), held, required));
   }
 

@@ -3,7 +3,9 @@ package dev.skew.rehearse.tune.verdict;
 import static dev.skew.rehearse.tune.verdict.SilenceDiagnosis.number;
 
 import dev.skew.observe.lint.Finding;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.trial.Episode;
 import dev.skew.rehearse.tune.trial.Noise;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.RuleRuns.Credit;
@@ -14,6 +16,7 @@ import dev.skew.rehearse.tune.verdict.Verdict.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides the verdict of an alert. A proof comes first, then its behavior without a fault, and then
@@ -49,7 +52,7 @@ public final class Judge {
   }
 
   private Verdict proven(Finding proof) {
-    String reason = proof.problem().message();
+    String reason = proof.problem().message().replaceFirst("^cannot fire: ", "");
     String missed = faults.missedFault().map(each -> "; it missed " + each).orElse("");
     return switch (proof.effect()) {
       case CANNOT_FIRE ->
@@ -90,7 +93,9 @@ public final class Judge {
     }
     if (score.isAlwaysFiring()) {
       return Optional.of(
-          Verdict.of(Kind.ALWAYS_FIRES, "fires on a healthy system" + value + hint(moved)));
+          Verdict.of(
+              Kind.ALWAYS_FIRES,
+              "fires on a healthy system" + example(moved).orElse(value) + hint(moved)));
     }
     Verdict response = withFaults();
     String reason = "fires without a fault, on " + String.join(", ", sources);
@@ -102,6 +107,29 @@ public final class Judge {
                 : reason,
             response.detected(),
             response.credit()));
+  }
+
+  /** Names a series if only some fire, because the user's system may have none like it. */
+  private Optional<String> example(Optional<Movement> moved) {
+    boolean isPartial =
+        shape.testsState()
+            && moved.filter(each -> each.healthy().best() != each.healthy().worst()).isPresent();
+    return rule.outcomes().stream()
+        .filter(each -> isPartial && each.isIdle())
+        .flatMap(each -> rule.episodes(each, rule.candidates().own()).stream())
+        .filter(Episode::isUnfinished)
+        .map(
+            each ->
+                each.labels().toMap().entrySet().stream()
+                    .filter(
+                        label ->
+                            !label.getKey().matches("alertname|job|instance|uid")
+                                && !rule.rule().labels().containsKey(label.getKey()))
+                    .map(label -> LabelMatcher.equal(label.getKey(), label.getValue()).toString())
+                    .collect(Collectors.joining(", ")))
+        .filter(each -> !each.isEmpty())
+        .findFirst()
+        .map(each -> ", for series such as {" + each + "}");
   }
 
   /** A rate starts from zero with the simulated system. */
