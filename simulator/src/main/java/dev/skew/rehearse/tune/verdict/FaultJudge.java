@@ -11,7 +11,6 @@ import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.verdict.RuleShape.Unit;
 import dev.skew.rehearse.tune.verdict.Verdict.Detected;
 import dev.skew.rehearse.tune.verdict.Verdict.Kind;
-import dev.skew.world.meter.Signal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -61,34 +60,12 @@ final class FaultJudge {
   }
 
   Verdict verdict() {
-    return movement()
-        .flatMap(this::vacuous)
-        .or(this::inverted)
-        .or(this::rawCounter)
+    List<FaultRuns> firing = aimed.stream().filter(FaultRuns::usuallyFires).toList();
+    return inverted()
+        .or(() -> movement().flatMap(moved -> new Accidents(facts, shape, moved, firing).first()))
         .or(this::detection)
         .or(this::unreliable)
         .orElseGet(this::silent);
-  }
-
-  /** A series of failures may not exist on a healthy system, which hides that any value fires. */
-  private Optional<Verdict> vacuous(Movement moved) {
-    Threshold limit = moved.threshold();
-    if (!moved.appears() || !limit.isUpper() || !shape.isPlainRate() || shape.isBand()) {
-      return Optional.empty();
-    }
-    boolean isAnyValue = limit.value() < 0 || (limit.value() == 0 && limit.symbol().equals(">="));
-    boolean isSwapped =
-        shape.isUnscaledRatio()
-            && limit.value() < 1
-            && moved.faulty().best() > FULL
-            && moved.faulty().worst() > 2;
-    String reason =
-        isAnyValue
-            ? "a rate is always " + moved.condition()
-            : "the ratio is never below 1, so its operands are swapped";
-    return isAnyValue || isSwapped
-        ? Optional.of(Verdict.of(Kind.NOISY, reason + "; it fires from the first failure on"))
-        : Optional.empty();
   }
 
   /** A rate that exists only during a fault counts failures, so a lower limit on it is wrong. */
@@ -134,29 +111,6 @@ final class FaultJudge {
         Kind.MISSED,
         "fires for %s, but not through the larger %s"
             .formatted(smallestDetected(family).name(), family.get(family.size() - 1).name()));
-  }
-
-  private Optional<Verdict> rawCounter() {
-    List<FaultRuns> firing = aimed.stream().filter(FaultRuns::usuallyFires).toList();
-    return shape
-        .rawCounter()
-        .filter(name -> !firing.isEmpty() && isCounter(name, firing))
-        .map(
-            name ->
-                Verdict.of(
-                    Kind.NOISY,
-                    "keeps firing until the process restarts, because it compares the counter %s without rate() or increase()"
-                        .formatted(name)));
-  }
-
-  /** Some gauges are named like counters, and a recovery that restarts a process resets both. */
-  private boolean isCounter(String metric, List<FaultRuns> firing) {
-    Signal signal = facts.signals().get(metric);
-    return signal != null
-        ? signal.type() != Signal.Type.GAUGE
-        : firing.stream().anyMatch(FaultRuns::neverResolves)
-            || facts.findings().stream()
-                .anyMatch(each -> each.check().equals("counter-without-rate"));
   }
 
   private boolean detects(FaultRuns fault) {

@@ -26,6 +26,9 @@ public final class Judge {
   /** A healthy ratio or latency within this factor of a threshold could be on either side of it. */
   private static final double PLAUSIBLE_FACTOR = 10;
 
+  /** No difference in traffic or size explains a healthy value this far beyond its threshold. */
+  private static final double ABSURD_FACTOR = 1e5;
+
   private static final Set<String> LOAD_EVENTS = Set.of(Noise.IDLE, "traffic-swing", "scale-up");
 
   private final RuleRuns rule;
@@ -163,8 +166,11 @@ public final class Judge {
     double healthy = moved.healthy().worst();
     double factor = healthy / moved.threshold().value();
     boolean isPerfect = shape.unit() == Unit.RATIO && (healthy == 1 || healthy == 100);
-    return shape.unit() == Unit.ABSOLUTE
-        || (!isPerfect && factor < PLAUSIBLE_FACTOR && factor > 1 / PLAUSIBLE_FACTOR);
+    if (shape.unit() == Unit.ABSOLUTE) {
+      return factor < ABSURD_FACTOR;
+    }
+    boolean isFraction = shape.isPercentage() && moved.threshold().value() < 1;
+    return !isPerfect && !isFraction && factor < PLAUSIBLE_FACTOR && factor > 1 / PLAUSIBLE_FACTOR;
   }
 
   private Verdict withFaults() {

@@ -10,6 +10,7 @@ import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.Parens;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ public final class RuleShape {
       Pattern.compile("(^|[_:])(ratio|percent|utili[sz]ation)|(^|_)(up|success|cpu_usage)$");
   private static final Pattern DURATION =
       Pattern.compile("(duration|latency|rq_time|response_time)");
-  private static final Pattern COUNTER = Pattern.compile("_(total|sum|count|bucket)$");
+
   private static final Set<String> TARGETS = Set.of("instance", "node", "pod");
   private static final String RATES = "i?rate|increase";
   private static final String CHANGES = RATES + "|changes|resets|i?delta|deriv|predict_linear";
@@ -119,6 +120,66 @@ public final class RuleShape {
                         == total.grouping().labels().stream().anyMatch(TARGETS::contains));
   }
 
+  /** Whether it is a ratio that is multiplied by 100. */
+  boolean isPercentage() {
+    return unit == Unit.RATIO
+        && nodes(measured)
+            .anyMatch(each -> each instanceof Expr.NumberLiteral number && number.value() == 100);
+  }
+
+  /** Whether it is the share of some events among others, for which a small threshold is usual. */
+  boolean isShareOfEvents() {
+    return isRate() && nodes(measured).anyMatch(RuleShape::isRatio);
+  }
+
+  private static boolean isRatio(Expr node) {
+    return node instanceof Binary binary
+        && binary.operator() == BinaryOperator.DIVIDE
+        && binary.left().readsSeries()
+        && binary.right().readsSeries();
+  }
+
+  /** The 1 or 100 that a used share is subtracted from, if the value is such a remainder. */
+  Optional<Double> whole() {
+    return nodes(measured)
+        .filter(each -> isSubtraction(each) && !looksBack())
+        .map(each -> each.children().get(0))
+        .flatMap(
+            each ->
+                each instanceof Expr.NumberLiteral number
+                    ? Stream.of(number.value())
+                    : Stream.empty())
+        .filter(each -> each == 1 || each == 100)
+        .findFirst();
+  }
+
+  /** Whether it divides a counter by itself, per second on one side only. */
+  boolean mixesUnits() {
+    return isUnscaledRatio()
+        && nodes(measured)
+            .filter(RuleShape::isRatio)
+            .map(Expr::children)
+            .filter(
+                sides ->
+                    ExpressionTraits.metrics(sides.get(0))
+                        .equals(ExpressionTraits.metrics(sides.get(1))))
+            .anyMatch(
+                sides ->
+                    calls(sides.get(0), "i?rate") != calls(sides.get(1), "i?rate")
+                        && !countsSeries(sides.get(1)));
+  }
+
+  /** Whether the value is the number of series, whatever their values. */
+  boolean countsSeries() {
+    return countsSeries(measured);
+  }
+
+  private boolean countsSeries(Expr node) {
+    return node instanceof Aggregate count
+        && count.operator() == AggregateOperator.COUNT
+        && nodes(count).noneMatch(Binary.class::isInstance);
+  }
+
   boolean isUnscaledRatio() {
     return unit == Unit.RATIO && nodes(measured).noneMatch(Expr.NumberLiteral.class::isInstance);
   }
@@ -139,13 +200,14 @@ public final class RuleShape {
   boolean reportsEvents() {
     boolean isRecency =
         calls(expression, "time") && !threshold.map(Threshold::isUpper).orElse(false);
-    boolean looksBack =
-        nodes(expression)
-            .anyMatch(
-                each -> each instanceof VectorSelector read && read.shift().offsetMillis() > 0);
     boolean counts = unit == Unit.ABSOLUTE && calls(expression, CHANGES);
     return !isEquality()
-        && (counts || looksBack || isRecency || calls(expression, "predict_linear"));
+        && (counts || looksBack() || isRecency || calls(expression, "predict_linear"));
+  }
+
+  private boolean looksBack() {
+    return nodes(expression)
+        .anyMatch(each -> each instanceof VectorSelector read && read.shift().offsetMillis() > 0);
   }
 
   /** Whether it limits one value from both sides, as the lower of two severity tiers can. */
@@ -178,21 +240,21 @@ public final class RuleShape {
     }
   }
 
-  /** A metric with the name of a counter whose value since the start of its process is compared. */
-  Optional<String> rawCounter() {
+  /** The metrics whose current values are compared, not their rates, differences or number. */
+  Stream<String> rawMetrics() {
     boolean isDifference = nodes(measured).anyMatch(RuleShape::isSubtraction);
-    return threshold.isEmpty() || isDifference || calls(measured, CHANGES + "|count_over_time")
-        ? Optional.empty()
-        : counters(measured).findFirst();
+    return isDifference || calls(measured, CHANGES + "|count_over_time|absent.*")
+        ? Stream.empty()
+        : rawMetrics(measured);
   }
 
-  private Stream<String> counters(Expr node) {
+  private Stream<String> rawMetrics(Expr node) {
     if (node instanceof Aggregate aggregate && aggregate.operator() == AggregateOperator.COUNT) {
       return Stream.empty();
     }
     return node instanceof VectorSelector read
-        ? Stream.of(read.metric()).filter(name -> COUNTER.matcher(name).find())
-        : node.children().stream().flatMap(this::counters);
+        ? Stream.of(read.metric())
+        : node.children().stream().flatMap(this::rawMetrics);
   }
 
   private Unit unit(Expr node, Set<String> followed) {
@@ -205,11 +267,8 @@ public final class RuleShape {
           ? Unit.RATIO
           : DURATION.matcher(read.metric()).find() ? Unit.LATENCY : Unit.ABSOLUTE;
     }
-    if (node instanceof Binary binary
-        && binary.operator() == BinaryOperator.DIVIDE
-        && binary.left().readsSeries()
-        && binary.right().readsSeries()) {
-      return reads(binary.left(), ".*_sum") ? Unit.LATENCY : Unit.RATIO;
+    if (isRatio(node)) {
+      return reads(node.children().get(0), ".*_sum") ? Unit.LATENCY : Unit.RATIO;
     }
     if (node instanceof Call call && call.function().name().equals("histogram_quantile")) {
       return Unit.LATENCY;

@@ -76,6 +76,9 @@ class JudgeTest {
         always-fires, noisy     | 1m | ERRORS / ALL >= 0
         cannot-fire, missed     | 1m | ERRORS / ALL > 1
         noisy                   | 1m | sum(FAILED) > 5
+        noisy                   | 1m | count(rate(FAILED[2m])) > 0
+        noisy                   | 1m | ERRORS != 1
+        noisy                   | 1m | sum(increase(FAILED[2m])) / ALL > 0.02
         noisy                   | 1m | sum(FAILED) > 0
         missed                  | 1m | sum(FAILED) / sum(REQUESTS) > 0.02
         noisy                   | 0s | rate(FAILED[2m]) / rate(REQUESTS[2m]) > 0.02
@@ -112,6 +115,31 @@ class JudgeTest {
             .replace("P95", "histogram_quantile(0.95, sum by (le) (rate(H_bucket[2m])))")
             .replace("MEAN", "sum(rate(H_sum[2m])) / sum(rate(H_count[2m]))")
             .replace("H_", "http_server_request_duration_seconds_"));
+  }
+
+  @TestFactory
+  @Tag("soak")
+  Stream<DynamicTest> rulesOnResources() {
+    return verdicts(
+        "host-cpu-busy,host-cpu-saturated,host-disk-very-high,host-disk-filling,host-oom-loop",
+        """
+        detects                 | 1m | FREE < 0.1
+        detects                 | 1m | node_filesystem_avail_bytes < 1e9
+        detects                 | 1m | 100 - avg by (instance) (IDLE) * 100 > 80
+        detects                 | 0s | increase(node_vmstat_oom_kill[2m]) > 0
+        always-fires            | 1m | FREE > 0.1
+        always-fires            | 1m | node_filesystem_avail_bytes > 80
+        missed                  | 1m | FREE > 0.95
+        missed                  | 1m | 100 * FREE < 0.1
+        missed                  | 1m | node_filesystem_avail_bytes < 10
+        missed                  | 1m | 100 - sum by (instance) (IDLE) * 100 > 80
+        noisy, always-fires     | 1m | 100 - avg by (instance) (IDLE) * 100 > 0.8
+        noisy                   | 0s | node_vmstat_oom_kill > 0
+        not-reached             | 1m | 1 - avg(IDLE) > 0.8
+        not-tested              | 1m | node_filesystem_avail_bytes < 500e9
+        """
+            .replace("FREE", "node_filesystem_avail_bytes / node_filesystem_size_bytes")
+            .replace("IDLE", "rate(node_cpu_seconds_total{mode=\"idle\"}[2m])"));
   }
 
   private static Stream<DynamicTest> verdicts(String faults, String table) {
