@@ -9,7 +9,8 @@ import java.util.List;
  * @param choice of the families that share this name, only the first one that fits is aimed at a
  *     rule; empty for no such limit
  * @param isAlways whether it runs whenever its plan does, to show a gap
- * @param blindSpotOf it also runs if this fault is aimed at a rule, which is unlikely to notice it
+ * @param blindSpotOf it also runs if this fault is aimed at a rule, unless one of its own aims fits
+ *     a rule
  * @param buildUpMillis the time that it takes to reach its size
  */
 public record FaultUse(

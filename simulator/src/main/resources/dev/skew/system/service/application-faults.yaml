@@ -230,6 +230,7 @@
   aims:
     - { signal: job_running }
     - { signal: job_runs, when: falls }
+    - { signal: job_last_success, growsPerSecond: 1, fallback: true }
 - name: app-job-slow
   description: a scheduled job takes 10m instead of 5s
   command: chaos service release --service web --version v2.2.0 --slow 120 --endpoint export

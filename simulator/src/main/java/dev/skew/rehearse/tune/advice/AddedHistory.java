@@ -22,9 +22,10 @@ record AddedHistory(List<Experiment> experiments, List<String> notes) {
   static AddedHistory to(Tuner.Setup setup) {
     List<Experiment> experiments = new ArrayList<>();
     List<String> notes = new ArrayList<>();
-    Predicate<Rule.Alerting> isTested = rule -> setup.untested().apply(rule).isEmpty();
     for (Experiment each : setup.experiments()) {
       Scenario scenario = each.scenario();
+      Predicate<Rule.Alerting> isTested =
+          rule -> setup.untested().apply(rule).isEmpty() && !setup.isLeftOut(rule, scenario, false);
       List<Lookback> unfilled =
           Stream.concat(Stream.of(setup.ruleSet()), setup.old().stream())
               .flatMap(rules -> Lookback.unfilled(rules.groups(), isTested, scenario).stream())

@@ -120,6 +120,11 @@ final class Aiming {
     return hits.isEmpty() ? hits(system, true) : hits;
   }
 
+  /** The faults of a system that the alert may notice, whether they are aimed at it or not. */
+  List<PlannedFault> noticed(PlannedSystem system) {
+    return hits(system, true).stream().map(Hit::fault).toList();
+  }
+
   /** Whether only the fallback aims of a system, if any, fit the alert. */
   boolean needsFallback(PlannedSystem system) {
     return hits(system, false).isEmpty();
@@ -180,6 +185,11 @@ final class Aiming {
         && (aim.part() == Aim.Part.ANY || aim.part() == target.part())
         && target.selects(aim.selects())
         && (aim.rejects().isEmpty() || !target.selects(aim.rejects()));
+  }
+
+  /** Whether the alert fires below some request rate. */
+  boolean needsTraffic() {
+    return rateLimits().stream().anyMatch(each -> each.trend() == Trend.FALLS);
   }
 
   /** The absolute numbers of requests or errors with which the alert compares. */

@@ -10,9 +10,11 @@ import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The faults of one system that run, each for as long as the rules that it is aimed at need. */
 final class FaultSelection {
@@ -24,6 +26,7 @@ final class FaultSelection {
   private final int rate;
   private final List<RuleInputs> evaluated = new ArrayList<>();
   private final Map<String, Long> aimedMillis = new HashMap<>(); // never iterated
+  private final Set<String> noticed = new HashSet<>(); // never iterated
   private boolean isMonitored;
 
   /**
@@ -49,6 +52,11 @@ final class FaultSelection {
     }
     isMonitored |= hits.isEmpty() || !fitting.isEmpty();
     return fitting.stream().map(Aiming.Hit::fault).toList();
+  }
+
+  /** Adds faults that are no blind spots, because a rule may notice them. */
+  void notice(List<PlannedFault> faults) {
+    faults.forEach(each -> noticed.add(each.name()));
   }
 
   /** Why a fault cannot last long enough for a rule. */
@@ -89,7 +97,10 @@ final class FaultSelection {
   private boolean isAdded(PlannedFault fault, boolean showsGaps) {
     return fault
         .use()
-        .map(use -> (showsGaps && use.isAlways()) || isAimed(use.blindSpotOf()))
+        .map(
+            use ->
+                (showsGaps && use.isAlways())
+                    || (isAimed(use.blindSpotOf()) && !noticed.contains(fault.name())))
         .orElse(true);
   }
 

@@ -131,6 +131,7 @@ final class Planner {
       FaultSelection selection = selection(system);
       List<Aiming.Hit> hits = rule.aiming.hits(system);
       faults.addAll(selection.aim(rule.inputs, hits));
+      selection.notice(rule.aiming.noticed(system));
       hits.forEach(each -> selection.excess(rule.inputs, each).ifPresent(excesses::add));
     }
     if (faults.isEmpty() && !excesses.isEmpty()) {
@@ -158,10 +159,18 @@ final class Planner {
     return Optional.ofNullable(untested.get(rule));
   }
 
-  boolean isPlacedElsewhere(Rule.Alerting rule, String scenario) {
+  /**
+   * A rule can notice the faults of a system for which it was not planned, but the routine events
+   * and the traffic of that system say nothing about it. Nor do the faults of the application,
+   * which runs on machines.
+   */
+  boolean isLeftOut(Rule.Alerting rule, String scenario, boolean isRoutine) {
     Placement placement = placed.get(rule);
     return placement != null
-        && placement.possible.stream().noneMatch(each -> each.label().equals(scenario));
+        && placement.possible.stream().noneMatch(each -> each.label().equals(scenario))
+        && (isRoutine
+            || placement.aiming.needsTraffic()
+            || scenario.equals(SystemChoice.APPLICATION.label()));
   }
 
   /** The names of the faults that are aimed at a rule, whether they run or not. */

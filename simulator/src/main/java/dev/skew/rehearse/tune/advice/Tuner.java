@@ -6,6 +6,7 @@ import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.advice.Tuning.Seeds;
 import dev.skew.rehearse.tune.rule.Candidates;
@@ -72,6 +73,10 @@ public final class Tuner {
 
     private Optional<Adoption> adopted() {
       return plan.map(TuningPlan::adoption);
+    }
+
+    boolean isLeftOut(Rule.Alerting rule, Scenario scenario, boolean isRoutine) {
+      return plan.filter(each -> each.isLeftOut(rule, scenario.name(), isRoutine)).isPresent();
     }
 
     Setup planned(TuningPlan source) {
@@ -150,7 +155,11 @@ public final class Tuner {
             Optional.empty()));
     setup.old.ifPresent(
         old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted())));
-    this.runner = new TrialRunner(simulation, List.copyOf(evaluators), this::isForeign);
+    this.runner =
+        new TrialRunner(
+            simulation,
+            List.copyOf(evaluators),
+            (rule, trial) -> setup.isLeftOut(rule, trial.scenario(), trial.event().isPresent()));
     Seeds seeds = setup.seeds;
     for (Experiment each : filled.experiments()) {
       faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
@@ -177,15 +186,6 @@ public final class Tuner {
         adopted
             .map(each -> each.views(rules.alerts()))
             .orElseGet(() -> List.of(RuleView.of(rules.groups()))));
-  }
-
-  /** The routine events of a planned system say nothing about the rules for another one. */
-  private boolean isForeign(Rule.Alerting rule, TuningTrial trial) {
-    return trial.event().isPresent()
-        && setup
-            .plan
-            .filter(plan -> plan.isPlacedElsewhere(rule, trial.scenario().name()))
-            .isPresent();
   }
 
   private void validate() {

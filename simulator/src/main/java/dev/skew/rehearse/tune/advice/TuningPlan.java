@@ -147,9 +147,9 @@ public final class TuningPlan {
         .planned(this);
   }
 
-  /** Whether a rule was planned for, but not in this scenario. */
-  boolean isPlacedElsewhere(Rule.Alerting rule, String scenario) {
-    return planner.isPlacedElsewhere(rule, scenario);
+  /** Whether the routine runs, or else the other runs, of a scenario do not evaluate a rule. */
+  boolean isLeftOut(Rule.Alerting rule, String scenario, boolean isRoutine) {
+    return planner.isLeftOut(rule, scenario, isRoutine);
   }
 
   Optional<UntestedRule> untested(Rule.Alerting rule) {

@@ -88,6 +88,25 @@ class TuningPlanTest {
     return faults.map(PlannedFault::name).collect(Collectors.joining(" "));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "rate(nginx_ingress_controller_requests{status=\"500\"}[5m]) > 1; kubernetes; false; true",
+        "rate(nginx_ingress_controller_requests[5m]) < 2; kubernetes; true; true",
+        "kube_deployment_spec_replicas < 3; application; true; true",
+        "up == 0; etcd; false; false"
+      })
+  void aRuleIsNotHeldToTheSizeOrRoutineOfAnotherSystem(
+      String expression, String scenario, boolean inFaults, boolean inRoutine)
+      throws BadFileException {
+    RuleSet rules = ruleSet(expression, "1m");
+    TuningPlan plan = plan(rules);
+
+    assertThat(plan.isLeftOut(rules.alerts().get(0), scenario, false)).isEqualTo(inFaults);
+    assertThat(plan.isLeftOut(rules.alerts().get(0), scenario, true)).isEqualTo(inRoutine);
+  }
+
   @Test
   void anyKnownFaultCanBeNamed() throws BadFileException {
     RuleSet rules = ruleSet("node_load5 > 4", "1m");
@@ -108,8 +127,7 @@ class TuningPlanTest {
 
     assertThat(saved.trials(1, 1, false))
         .extracting(each -> each.label() + " " + each.scenario().duration().toMinutes())
-        .containsExactlyInAnyOrder(
-            "app-outage 15", "app-job-failing 133", "app-job-hanging 15", "quiet 133");
+        .containsExactlyInAnyOrder("app-outage 15", "app-job-failing 133", "quiet 133");
   }
 
   @ParameterizedTest

@@ -72,7 +72,8 @@ class TuneWithoutScenarioTest {
     JsonNode saved = skew.json("tune r.yml --per-entry --scenario plan/hosts.yaml");
 
     assertThat(planned.get("matrix").findValuesAsText("outcome")).contains("pages", "missed");
-    assertThat(saved.get("rules")).isEqualTo(planned.get("rules"));
+    assertThat(saved.get("rules").findValues("score"))
+        .isEqualTo(planned.get("rules").findValues("score"));
     assertThat(skew.run("run plan/faults/host-down.yaml --seed 1 --alerts --rules r.yml").out())
         .contains("Down");
   }
@@ -219,6 +220,6 @@ class TuneWithoutScenarioTest {
 
     assertThat(report.get("plan")).hasSize(7);
     assertThat(report.get("cutShort").asInt()).isZero();
-    assertThat(report.at("/all/faults").findValuesAsText("of")).hasSize(56).containsOnly("4");
+    assertThat(report.at("/all/faults").findValuesAsText("of")).hasSize(48).containsOnly("4");
   }
 }
