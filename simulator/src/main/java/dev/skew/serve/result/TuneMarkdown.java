@@ -33,7 +33,7 @@ final class TuneMarkdown {
     summary.stream()
         .skip(1)
         .forEach(line -> page.text.append("- ").append(escaped(line)).append('\n'));
-    content.answer().forEach(each -> page.add("\n### %s\n", each, ""));
+    content.answer(true).forEach(each -> page.add("\n### %s\n", each, ""));
     content
         .brief()
         .forEach(each -> page.add("\n<details><summary>%s</summary>\n", each, "\n</details>\n"));

@@ -1,5 +1,6 @@
 package dev.skew.serve.result;
 
+
 import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.RuleGroup;
@@ -68,8 +69,8 @@ final class TuneRecommendations {
             .sorted(Comparator.comparing(each -> each.verdict().kind()))
             .toList()) {
       String name = rule.name() + " (" + place(rule) + "): ";
-      if (rule.verdict().kind().isProblem()) {
-        rule.facts().proof().ifPresent(each -> fixes.add(name + each.suggestion()));
+      if (rule.verdict().kind().isProblem() && rule.advice().isEmpty()) {
+        fixes.add(name + remedy(rule));
       }
       for (String other : rule.delivery().duplicated()) {
         fixes.add(
@@ -79,6 +80,15 @@ final class TuneRecommendations {
       }
     }
     return fixes;
+  }
+
+  /** What the linter suggests, why no setting helps, or else the defect itself. */
+  private static String remedy(RuleTuning rule) {
+    return rule.facts()
+        .proof()
+        .map(each -> "suggestion: " + each.suggestion())
+        .or(() -> rule.notes().stream().filter(each -> each.startsWith("not loosened")).findFirst())
+        .orElse("change it by hand; " + rule.verdict().reason());
   }
 
   private static String place(RuleTuning rule) {

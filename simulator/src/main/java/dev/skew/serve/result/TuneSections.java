@@ -60,11 +60,15 @@ public final class TuneSections {
 
   /** The sections before the matrix: the verdicts, and what to do about them. */
   public List<TuneSection> answer() {
+    return answer(false);
+  }
+
+  List<TuneSection> answer(boolean isBrief) {
     return filled(
         List.of(
             verdicts.differences(),
             verdicts.verdicts(),
-            verdicts.requirements(),
+            verdicts.requirements(isBrief),
             TuneRecommendations.of(report, showsAllChanges),
             verdicts.bindings()));
   }

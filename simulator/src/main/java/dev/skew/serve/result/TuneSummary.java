@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 public final class TuneSummary {
   private TuneSummary() {}
 
-  /** The verdict on the rules as a whole comes first. */
+  /** The verdict on the rules as a whole comes first, unless a requirement is not met. */
   public static List<String> of(TuneReport report) {
     Tuning tuning = report.tuning();
     List<String> lines = new ArrayList<>(List.of(alerts(tuning)));
     if (!report.gateResults().isEmpty()) {
-      lines.add(requirements(report.gateResults()));
+      lines.add(report.isMet() ? 1 : 0, requirements(report.gateResults()));
     }
     if (tuning.against().isPresent()) {
       lines.add(differences(Difference.in(tuning)));

@@ -86,10 +86,11 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
         : rule.facts().basis().label();
   }
 
-  TuneSection requirements() {
+  /** Lists the checks that passed only if they are few and the report is not brief. */
+  TuneSection requirements(boolean isBrief) {
     TuneSection section = TuneSection.of("Requirements");
     List<RequirementResult> all = report.gateResults();
-    boolean isShort = isDetailed || all.size() <= 2 * MAX_UNMET;
+    boolean isShort = isDetailed || all.size() <= (isBrief ? 0 : 2 * MAX_UNMET);
     List<RequirementResult> unmet =
         all.stream()
             .filter(each -> !each.isMet())

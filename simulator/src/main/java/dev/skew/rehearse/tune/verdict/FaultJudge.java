@@ -284,6 +284,12 @@ final class FaultJudge {
               .formatted(largest, number(all.faulty().best()), all.condition()));
     }
     String value = number(all.faulty().worst());
+    if (shape.isEquality() && !isRatio) {
+      return Verdict.of(
+          Kind.NOT_REACHED,
+          "the value ranged from %s to %s, and was never %s"
+              .formatted(value, number(all.faulty().best()), all.condition()));
+    }
     if (!all.isToward()) {
       return Verdict.of(
           Kind.NOT_REACHED,

@@ -11,6 +11,7 @@ import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.RuleRuns.Credit;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.ThresholdProximity;
+import dev.skew.rehearse.tune.trial.TrialOutcome;
 import dev.skew.rehearse.tune.verdict.RuleShape.Unit;
 import dev.skew.rehearse.tune.verdict.Verdict.Kind;
 import java.util.List;
@@ -28,6 +29,9 @@ public final class Judge {
 
   /** No difference in traffic or size explains a healthy value this far beyond its threshold. */
   private static final double ABSURD_FACTOR = 1e5;
+
+  /** A condition that is true by then has been since the simulated system started. */
+  private static final long START_MILLIS = 150_000;
 
   private static final Set<String> LOAD_EVENTS = Set.of(Noise.IDLE, "traffic-swing", "scale-up");
 
@@ -94,11 +98,16 @@ public final class Judge {
       String reason = "fires at the assumed traffic and sizes, which may not be yours" + value;
       return Optional.of(Verdict.of(Kind.NOT_TESTED, reason).with(Credit.NONE));
     }
+    Optional<String> transients =
+        moved.filter(each -> isSimulatedOnly).flatMap(this::shortLivedSeries);
+    if (score.isAlwaysFiring() && transients.isPresent()) {
+      String reason =
+          "fires for short-lived series that your system may lack, such as " + transients.get();
+      return Optional.of(Verdict.of(Kind.NOT_TESTED, reason).with(Credit.NONE));
+    }
     if (score.isAlwaysFiring()) {
       return Optional.of(
-          Verdict.of(
-              Kind.ALWAYS_FIRES,
-              "fires on a healthy system" + example(moved).orElse(value) + hint(moved)));
+          Verdict.of(Kind.ALWAYS_FIRES, "fires on a healthy system" + value + hint(moved)));
     }
     Verdict response = withFaults();
     String reason = "fires without a fault, on " + String.join(", ", sources);
@@ -112,27 +121,29 @@ public final class Judge {
             response.credit()));
   }
 
-  /** Names a series if only some fire, because the user's system may have none like it. */
-  private Optional<String> example(Optional<Movement> moved) {
-    boolean isPartial =
-        shape.testsState()
-            && moved.filter(each -> each.healthy().best() != each.healthy().worst()).isPresent();
-    return rule.outcomes().stream()
-        .filter(each -> isPartial && each.isIdle())
-        .flatMap(each -> rule.episodes(each, rule.candidates().own()).stream())
-        .filter(Episode::isUnfinished)
-        .map(
-            each ->
-                each.labels().toMap().entrySet().stream()
-                    .filter(
-                        label ->
-                            !label.getKey().matches("alertname|job|instance|uid")
-                                && !rule.rule().labels().containsKey(label.getKey()))
-                    .map(label -> LabelMatcher.equal(label.getKey(), label.getValue()).toString())
-                    .collect(Collectors.joining(", ")))
-        .filter(each -> !each.isEmpty())
-        .findFirst()
-        .map(each -> ", for series such as {" + each + "}");
+  /** An example, if only objects that come and go in a plan fire it, as finished pods can. */
+  private Optional<String> shortLivedSeries(Movement moved) {
+    List<Episode> episodes =
+        rule.outcomes().stream()
+            .filter(TrialOutcome::isIdle)
+            .flatMap(each -> rule.episodes(each, rule.candidates().own()).stream())
+            .filter(Episode::isUnfinished)
+            .toList();
+    boolean isShortLived =
+        facts.isPlanned()
+            && shape.testsState()
+            && moved.healthy().best() != moved.healthy().worst()
+            && !isInverted(moved)
+            && episodes.stream().allMatch(each -> each.fromMillis() > START_MILLIS);
+    return episodes.stream().filter(each -> isShortLived).findFirst().map(this::series);
+  }
+
+  private String series(Episode episode) {
+    return episode.labels().toMap().entrySet().stream()
+        .filter(label -> !label.getKey().matches("alertname|job|instance|uid"))
+        .filter(label -> !rule.rule().labels().containsKey(label.getKey()))
+        .map(label -> LabelMatcher.equal(label.getKey(), label.getValue()).toString())
+        .collect(Collectors.joining(", ", "{", "}"));
   }
 
   /** A rate starts from zero with the simulated system. */

@@ -142,6 +142,22 @@ class JudgeTest {
             .replace("IDLE", "rate(node_cpu_seconds_total{mode=\"idle\"}[2m])"));
   }
 
+  @TestFactory
+  @Tag("soak")
+  Stream<DynamicTest> rulesOnPods() {
+    return verdicts(
+        "pod-crash-loop,pod-wrong-image",
+        """
+        detects                 | 1m | increase(kube_pod_container_status_restarts_total[10m]) > 2
+        detects                 | 5m | kube_pod_status_phase{phase="Pending"} == 1
+        always-fires            | 5m | kube_pod_status_phase == 1
+        always-fires            | 5m | count by (pod) (kube_pod_status_phase{phase="Pending"}) > 0
+        noisy                   | 1m | kube_pod_container_status_restarts_total > 0
+        not-reached             | 0s | increase(kube_pod_container_status_restarts_total[10m]) == 1
+        not-tested              | 5m | kube_pod_status_ready{condition="true"} == 0
+        """);
+  }
+
   private static Stream<DynamicTest> verdicts(String faults, String table) {
     List<String[]> rows = table.lines().map(line -> line.split(" *\\| *", 3)).toList();
     RuleSet rules =
