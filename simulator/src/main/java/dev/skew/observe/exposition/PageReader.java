@@ -64,10 +64,10 @@ public final class PageReader {
     try {
       for (int count = text.read(buffer); count >= 0; count = text.read(buffer)) {
         for (int i = 0; i < count; i++) {
-          if (buffer[i] == '\n') {
+          if (buffer[i] == '\n' || buffer[i] == '\r') {
             read(line.toString(), sink);
             line.setLength(0);
-            number++;
+            number += buffer[i] == '\n' ? 1 : 0;
           } else if (line.append(buffer[i]).length() > MAX_LINE_LENGTH) {
             throw new SyntaxException(MAX_LINE_LENGTH, "too long");
           }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Makes a node of each component that serves requests, with the calls that the inputs state. */
@@ -22,6 +23,10 @@ final class Dependencies {
 
   private static final int MAX_ADDRESSES = 20_000;
   private static final int MAX_CHARACTERS = 32 << 20;
+
+  /** Variables in which a program is told its own public name. */
+  private static final Pattern OWN_ADDRESS =
+      Pattern.compile("(?i)((app|server|site|web|frontend|.*external)_?)?(host|hostname|url)");
 
   /** An address in a setting, and the components behind it. */
   private record Reference(Setting setting, Address address, List<Component> targets) {}
@@ -236,6 +241,7 @@ final class Dependencies {
     boolean isInFile = reference.setting.origin() == Setting.Origin.FILE;
     if (!address.isCertain()
         || isTelemetry(product)
+        || (product.isEmpty() && OWN_ADDRESS.matcher(key).matches())
         || (isInFile && Products.byScheme(address.scheme()).isEmpty())
         || inventory.routes().stream().anyMatch(route -> route.host().equals(host))) {
       return Optional.empty();

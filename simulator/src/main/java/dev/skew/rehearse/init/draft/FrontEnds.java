@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /** Finds the services that users call, and puts an ingress before them. */
 final class FrontEnds {
 
-  private static final Pattern FRONT = Pattern.compile("front|(^|-)(web|www|webapp|gateway)$");
+  private static final Pattern FRONT = Pattern.compile("front|(^|-)(web|www|webapp|ui|gateway)$");
   private static final Pattern WORKER =
       Pattern.compile("worker|consumer|cron|scheduler|sidekiq|celery|queue|processor|operator");
   private static final Pattern HOST = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
@@ -178,7 +178,9 @@ final class FrontEnds {
       return;
     }
     for (Node each : nodes.with(Node.Role.APPLICATION)) {
-      if (isServer(each) && !fronts.contains(each) && nodes.callersOf(each).isEmpty()) {
+      if (isServer(each)
+          && !fronts.contains(each)
+          && nodes.callersOf(each).stream().noneMatch(FrontEnds::isServer)) {
         main.call(each, Node.Basis.ASSUMED, "assumed");
       }
     }

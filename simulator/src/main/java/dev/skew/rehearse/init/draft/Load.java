@@ -181,7 +181,9 @@ final class Load {
       own = own.times(limit / own.meanSeconds());
     }
     if (isLimited && latency.isPresent()) {
-      notes.assume("Work in a pod is CPU time, so it is shortened to fit the CPU of", node.name);
+      notes.omit(
+          "The measured latency, because work in a pod is CPU time and must fit its CPU",
+          "%s (median %s)".formatted(node.name, Units.duration(latency.get().p50Seconds())));
     }
     if (isLimited || latency.isPresent()) {
       work.put(node, own);

@@ -87,7 +87,8 @@ final class ProfileFile {
       for (ObservedBindings.Entry entry : ObservedBindings.of(program, notes)) {
         ObservedBindings.Entry first = entries.computeIfAbsent(entry.key(), key -> entry);
         if (!first.fields().equals(entry.fields())) {
-          notes.assume("The same labels and buckets in all services", entry.key());
+          notes.assume("The labels of one service, and the buckets of all", entry.key());
+          first.addBucketsOf(entry);
         }
         if (entry.isOwn() && service != null && matched.size() <= MAX_SERVICES / 2) {
           exporting.computeIfAbsent(entry.key(), key -> new ArrayList<>()).add(service);
@@ -139,7 +140,12 @@ final class ProfileFile {
     Optional.ofNullable(given.get("promql_mode"))
         .ifPresent(mode -> settings.putIfAbsent("promql_mode", mode));
     map(given.get("jobs"))
-        .forEach((job, fields) -> adopt(map(fields), section(jobs, job), hasHosted));
+        .forEach(
+            (job, fields) -> {
+              Map<String, Object> kept = map(fields);
+              kept.keySet().removeIf(key -> hasHosted && key.equals("metric_relabel_configs"));
+              adopt(kept, section(jobs, job), hasHosted);
+            });
     Map<String, Object> planned = map(given.get("services"));
     adopt(planned.get(ExampleSignals.SERVER), main, order);
     adopt(planned.get(ExampleSignals.componentOf(Signal.INGRESS_DURATION)), order.get(0), order);

@@ -23,6 +23,9 @@ record Family(String name, Binding.Form form, Map<String, Map<Labels, Double>> s
 
   private static final Pattern SUFFIX = Pattern.compile("_(bucket|sum|count)$");
 
+  private static final Pattern BOUND =
+      Pattern.compile("\\d{0,20}\\.?\\d{1,20}([eE][-+]?\\d{1,2})?");
+
   /** The metrics of a program. A declared type wins over the one that a name suggests. */
   static List<Family> of(Map<String, Map<Labels, Double>> samples, Map<String, String> types) {
     Map<String, Map<String, Map<Labels, Double>>> grouped = new TreeMap<>();
@@ -136,8 +139,6 @@ record Family(String name, Binding.Form form, Map<String, Map<Labels, Double>> s
   }
 
   static double bound(String text) {
-    return text.matches("\\d*\\.?\\d+([eE][-+]?\\d{1,2})?")
-        ? Double.parseDouble(text)
-        : Double.POSITIVE_INFINITY;
+    return BOUND.matcher(text).matches() ? Double.parseDouble(text) : Double.POSITIVE_INFINITY;
   }
 }

@@ -38,7 +38,22 @@ public final class ObservedBindings {
    * @param key the name of its preset or metric
    * @param isOwn whether only the program exports it, as opposed to an ingress or a queue
    */
-  public record Entry(String key, Map<String, Object> fields, boolean isOwn) {}
+  public record Entry(String key, Map<String, Object> fields, boolean isOwn) {
+
+    /** Adds the bounds that another program has for the same histogram. */
+    public void addBucketsOf(Entry other) {
+      if (fields.get("buckets") instanceof List<?> own
+          && other.fields.get("buckets") instanceof List<?> more) {
+        fields.put(
+            "buckets",
+            Stream.concat(own.stream(), more.stream())
+                .map(BigDecimal.class::cast)
+                .distinct()
+                .sorted()
+                .toList());
+      }
+    }
+  }
 
   private final Notes notes;
   private final Map<String, Entry> entries = new LinkedHashMap<>();

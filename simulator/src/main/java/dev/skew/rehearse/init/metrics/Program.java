@@ -25,6 +25,8 @@ public final class Program {
 
   final Set<Product> products = new LinkedHashSet<>();
   boolean hasRates = true;
+  private boolean isAnalyzed;
+  private Optional<Traffic> traffic = Optional.empty();
 
   Program(String name, String job, Map<String, String> types) {
     this.name = name;
@@ -57,9 +59,13 @@ public final class Program {
     return List.copyOf(products);
   }
 
-  /** Empty unless it is a service: a simulated server has its own request metrics. */
+  /** Empty unless it is a service. It is computed once, so all series must have been added. */
   public Optional<Traffic> traffic() {
-    return exporters.isEmpty() ? Traffic.of(families(), hasRates) : Optional.empty();
+    if (!isAnalyzed && exporters.isEmpty()) { // a simulated server has its own request metrics
+      traffic = Traffic.of(families(), hasRates);
+    }
+    isAnalyzed = true;
+    return traffic;
   }
 
   List<Family> families() {

@@ -107,7 +107,10 @@ public record Traffic(
 
   private static boolean isCheck(Labels series) {
     return series.toMap().values().stream()
-        .anyMatch(value -> value.matches("(/|grpc).*") && CHECK.matcher(value).matches());
+        .anyMatch(
+            value ->
+                (value.startsWith("/") || value.startsWith("grpc"))
+                    && CHECK.matcher(value).matches());
   }
 
   /** A summary has only a mean. */

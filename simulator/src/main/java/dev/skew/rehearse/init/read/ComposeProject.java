@@ -54,6 +54,11 @@ public final class ComposeProject {
                 .allMatch(key -> key.matches("include|name|version|networks|volumes|x-.*")));
   }
 
+  /** The number of services and included projects in a document. */
+  static int size(YamlValue document) {
+    return definitions(document).size() + document.itemsAt("include").size();
+  }
+
   /** The first version of the format has its services at the top level. */
   private static Map<String, YamlValue> definitions(YamlValue document) {
     YamlValue section = document.at("services");

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,6 +40,8 @@ public final class Dashboards {
 
   private final Map<String, String> values = new HashMap<>(); // never iterated
   private final Set<String> queries = new LinkedHashSet<>();
+
+  private final Set<String> open = new TreeSet<>();
 
   private Dashboards() {}
 
@@ -82,6 +86,11 @@ public final class Dashboards {
         notes.omit("Queries that are not PromQL once their variables are replaced, in", file);
       }
     }
+    reader.open.forEach(
+        label ->
+            notes.assume(
+                "Any value for labels that a dashboard variable without a single value selects",
+                label));
     return new RuleGroup(file, file, Duration.ofMinutes(1).toMillis(), 0, 0, rules);
   }
 
@@ -96,19 +105,20 @@ public final class Dashboards {
     panel.itemsAt("panels").forEach(this::collect);
   }
 
-  /** A matcher on a variable without a single value matches any series. */
   private String interpolate(String query) {
     String matched =
-        MATCHER
-            .matcher(query)
-            .replaceAll(
-                matcher ->
-                    Matcher.quoteReplacement(
-                        VARIABLE.matcher(replace(matcher.group(3))).find()
-                            ? matcher.group(1) + "=~\".*\""
-                            : replace(matcher.group())));
+        MATCHER.matcher(query).replaceAll(each -> Matcher.quoteReplacement(resolve(each)));
     return replace(RANGE.matcher(matched).replaceAll("5m"))
         .replaceAll("\\$\\{?__\\w+_m?s\\b}?", "300");
+  }
+
+  /** A matcher on a variable without a single value matches any series. */
+  private String resolve(MatchResult matcher) {
+    if (!VARIABLE.matcher(replace(matcher.group(3))).find()) {
+      return replace(matcher.group());
+    }
+    open.add(matcher.group(1));
+    return matcher.group(1) + "=~\".*\"";
   }
 
   private String replace(String text) {

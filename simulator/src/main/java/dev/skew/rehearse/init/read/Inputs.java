@@ -109,8 +109,9 @@ public final class Inputs {
             .sorted(
                 Comparator.comparing(
                         (SourceFile each) -> !COMPOSE_NAME.matcher(each.name()).matches())
-                    .thenComparing(each -> directory(each).length())
-                    .thenComparing(each -> !each.name().matches(".*compose\\.ya?ml")))
+                    .thenComparing(each -> each.name().split("[/\\\\]", -1).length)
+                    .thenComparing(each -> !each.name().matches(".*compose\\.ya?ml"))
+                    .thenComparing(each -> -mostServices(each)))
             .toList();
     List<SourceFile> project = new ArrayList<>();
     for (SourceFile file : sorted) {
@@ -127,6 +128,13 @@ public final class Inputs {
           each -> notes.assume("One Compose project, merged in this order", each.name()));
     }
     return project;
+  }
+
+  /** Of several projects, the one with the most services is the whole system. */
+  private int mostServices(SourceFile file) {
+    return file.name().matches(".*compose\\.ya?ml")
+        ? documents.of(file).stream().mapToInt(ComposeProject::size).sum()
+        : 0;
   }
 
   private static String directory(SourceFile file) {
@@ -158,13 +166,14 @@ public final class Inputs {
         queries.add(Dashboards.read(file.name(), dashboard, notes));
         kinds.add("dashboard");
       }
-      if (!RuleDocument.in(document).isEmpty()) {
+      boolean hasRules = !RuleDocument.in(document).isEmpty();
+      if (hasRules) {
         kinds.add("rule file");
       }
       for (Platform each : platforms) {
         if ((platform == null || platform == each) && each.accept(document)) {
           platform = each;
-          kinds.add("manifest file");
+          kinds.add(hasRules ? "rule file" : "manifest file");
         }
       }
     }

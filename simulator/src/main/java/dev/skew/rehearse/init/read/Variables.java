@@ -74,6 +74,7 @@ final class Variables {
   }
 
   private String expand(String text, int depth) {
+    requireLimit(depth <= MAX_DEPTH);
     StringBuilder out = new StringBuilder();
     Matcher name = NAME.matcher(text);
     int i = 0;
@@ -93,13 +94,17 @@ final class Variables {
       } else {
         out.append(c);
       }
-      if (out.length() > text.length() + MAX_LENGTH || depth > MAX_DEPTH) {
-        throw new InitException(
-            "a Compose variable expands to more than %d characters or %d levels; shorten it"
-                .formatted(MAX_LENGTH, MAX_DEPTH));
-      }
+      requireLimit(out.length() <= text.length() + MAX_LENGTH);
     }
     return out.toString();
+  }
+
+  private static void requireLimit(boolean isWithin) {
+    if (!isWithin) {
+      throw new InitException(
+          "a Compose variable expands to more than %d characters or %d levels; shorten it"
+              .formatted(MAX_LENGTH, MAX_DEPTH));
+    }
   }
 
   private static int closingBrace(String text, int open) {

@@ -45,5 +45,6 @@ class VariablesTest {
   void refusesVariablesThatGrowWithoutBound() {
     assertThatThrownBy(() -> of("A=0123456789\n" + "A=$A$A$A$A\n".repeat(30)))
         .hasMessageContaining("expands to more than");
+    assertThatThrownBy(() -> of("").expand("${A:-".repeat(10_000))).hasMessageContaining("levels");
   }
 }

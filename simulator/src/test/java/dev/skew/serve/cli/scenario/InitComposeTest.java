@@ -29,6 +29,7 @@ class InitComposeTest {
           environment:
             DATABASE_URL: postgres://ann:hunter2@${DB_HOST}/shop
             REDIS_URL: redis://cache
+            FRONTEND_URL: https://shop.example
             ORDERS_ADDR:
             OTEL_EXPORTER_OTLP_ENDPOINT: http://collector:4317
         orders:

@@ -93,8 +93,18 @@ class InitMetricsTest {
   }
 
   @Test
+  void aHistogramOfSeveralServicesHasTheBucketsOfAll() throws IOException {
+    project.init(
+        project.write("a.prom", PAGE), project.write("b.prom", PAGE.replace("\"60", "\"90")));
+
+    assertThat(project.profile()).contains("buckets: [20, 60, 90]", "services: [a, b]");
+  }
+
+  @Test
   void realMetricsConfirmWhatRulesOnlySuggest() throws IOException {
-    String out = project.init(project.write("rules.yml", RULES), project.write("metrics", PAGE));
+    String out =
+        project.init(
+            project.write("rules.yml", RULES), project.write("metrics", PAGE.replace('\n', '\r')));
 
     assertThat(project.profile())
         .containsOnlyOnce("shop_requests_total")
@@ -126,7 +136,7 @@ class InitMetricsTest {
     String compose = project.write("compose.yml", "services: { api: { build: . } }");
 
     assertThat(project.init(project.write("board.json", dashboard), compose))
-        .contains("Queries that are not PromQL");
+        .contains("Queries that are not PromQL", "without a single value selects: pod");
     assertThat(project.profile()).contains("grpc", "shop_requests_total", "namespace: shop");
   }
 
