@@ -29,8 +29,8 @@ public final class ExampleSignals {
   private static final List<String> FAILURES = List.of("200", "500", "503", "504");
   private static final List<String> STATUSES =
       List.of(
-          "200", "302", "400", "401", "403", "404", "405", "408", "409", "413", "422", "423", "429",
-          "500", "501", "502", "503", "504");
+          "200", "302", "400", "401", "403", "404", "405", "406", "408", "409", "413", "422", "423",
+          "429", "500", "501", "502", "503", "504");
   private static final String VERSION = "v2.1.0";
   private static final Set<String> NAMED = Set.of("route", "pool", "cache", "queue", "name");
 

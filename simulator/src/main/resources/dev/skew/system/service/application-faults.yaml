@@ -22,7 +22,7 @@
     [
       { status: 503 }, { status: 502 }, { status: 504 }, { status: 501 }, { status: 404, class: 4 }, { status: 400 },
       { status: 401 }, { status: 403 }, { status: 429 }, { status: 405 }, { status: 408 }, { status: 409 },
-      { status: 413 }, { status: 422 }, { status: 423 },
+      { status: 406 }, { status: 413 }, { status: 422 }, { status: 423 },
     ]
   sizes:
     - { name: "app-some-${status}", what: 20% of the, share: 20% }

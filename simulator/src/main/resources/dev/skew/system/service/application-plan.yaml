@@ -28,7 +28,7 @@ services:
       endpoints:
         - name: GET /
           # No healthy request has one of these statuses, but a fault can cause each.
-          statuses: { 400: 0%, 401: 0%, 403: 0%, 404: 0%, 405: 0%, 408: 0%, 409: 0%, 413: 0%, 422: 0%, 423: 0%, 429: 0%, 501: 0%, 502: 0% }
+          statuses: { 400: 0%, 401: 0%, 403: 0%, 404: 0%, 405: 0%, 406: 0%, 408: 0%, 409: 0%, 413: 0%, 422: 0%, 423: 0%, 429: 0%, 501: 0%, 502: 0% }
           calls: [{ to: mysql, cachedIn: pages }]
         - { name: POST /, share: 30%, calls: [orders, mysql] }
       jobs: [{ name: export, every: 2m, work: 5s, calls: [mysql] }]

@@ -29,7 +29,7 @@ class FaultCatalogTest {
     for (PlannedSystem system : Plans.ALL) {
       Map<PlannedFault, Long> faults = new HashMap<>();
       system.faults().forEach(each -> faults.put(each, timing.faultMillis()));
-      Scenario scenario = PlannedScenario.of(system, Model.DEFAULT, 2_500, timing, faults).read();
+      Scenario scenario = PlannedScenario.of(system, Model.DEFAULT, 1_000, timing, faults).read();
 
       assertThat(Experiment.byEntry(scenario).faults().keySet())
           .extracting(NamedFault::label)

@@ -84,7 +84,7 @@ final class Aiming {
   record Hit(PlannedFault fault, double seconds, double requests) {
 
     long growthMillis(int rate) {
-      return (long) (1_000 * Math.max(seconds, requests / rate));
+      return (long) (1_000 * Math.min(Math.max(seconds, requests / rate), Integer.MAX_VALUE));
     }
   }
 

@@ -11,8 +11,9 @@ import java.util.List;
  */
 final class RequestRate {
 
+  /** At a higher rate, the consumer of the queue would fall behind. */
   private static final List<Integer> STEPS =
-      List.of(PlannedScenario.BASE_RATE, 20, 100, 500, 2_500);
+      List.of(PlannedScenario.BASE_RATE, 20, 100, 400, 1_000);
 
   /** A guard must hold for each instance, which gets a part of the traffic. */
   private static final double GUARD_MARGIN = 4;

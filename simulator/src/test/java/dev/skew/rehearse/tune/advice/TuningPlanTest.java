@@ -137,7 +137,7 @@ class TuningPlanTest {
         "sum(increase(nginx_ingress_controller_requests{status=\"500\"}[5m])) > 20; 4",
         "sum(rate(nginx_ingress_controller_requests{status=\"500\"}[5m])) > 20; 100",
         "sum(rate(nginx_ingress_controller_requests[5m])) * 60 < 120; 20",
-        "sum(rate(nginx_ingress_controller_requests[5m])) > 1000; 500",
+        "sum(rate(nginx_ingress_controller_requests[5m])) > 1000; 400",
         "sum(rate(nginx_ingress_controller_requests[5m])) < 1e6; 4",
         "queue_messages > 50000; 100"
       })
@@ -170,6 +170,7 @@ class TuningPlanTest {
   @CsvSource({
     "max_over_time(errors:rate5m[30d]) > 0, 0s, lookback of 30d5m",
     "mysql_up == 0, 61m, for: 1h1m exceeds the plan's limit of 1h",
+    "queue_messages > 1e300, 1h, that it needs to fire exceeds",
     "up == 0, 5h, for: 5h exceeds the plan's limit of 4h",
     "time() - job_last_success_timestamp_seconds > 86400, 1h, the 1d1h that it needs",
     "sum(mysql_up) < sum(etcd_server_has_leader), 0s, several systems"
