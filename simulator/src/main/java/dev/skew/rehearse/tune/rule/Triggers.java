@@ -177,6 +177,9 @@ public final class Triggers {
   private void arithmetic(Binary binary, Goal goal) {
     double left = constant(binary.left());
     double right = constant(binary.right());
+    if (binary.operator() == BinaryOperator.MULTIPLY && (left == 0 || right == 0)) {
+      return; // a default value, as in x or 0 * absent(x)
+    }
     boolean isJoin = binary.matching().many() != Expr.Matching.Many.NONE;
     List<Goal> goals =
         switch (binary.operator()) {

@@ -61,6 +61,7 @@ class TuningPlanTest {
       value = {
         "rate(node_cpu_seconds_total{mode=\"iowait\"}[5m]) > 0.2; host-disk-saturated; ''",
         "node_load5 / count without (cpu, mode) (node_cpu_seconds_total) > 2; host-load-high host-load-extreme; ''",
+        "(node_load5 or 0 * absent(node_load5)) > 8; host-load-high host-load-extreme; ''",
         "up == 0; host-down host-reboot-loop; host-vanished",
         "rate(node_network_receive_bytes_total[5m]) > 1e9; ''; host-down",
         "rate(nginx_ingress_controller_requests{status=~\"4..\"}[5m]) > 0; app-some-404 app-all-404; app-outage",
