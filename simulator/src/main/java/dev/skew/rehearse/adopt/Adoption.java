@@ -185,6 +185,11 @@ public final class Adoption {
     return alert.isBetterThan(sharing) ? alert : sharing;
   }
 
+  /** The user's own profile, which alone is evidence for lint findings. */
+  public MonitoringProfile declared() {
+    return declared;
+  }
+
   /** The user's profile with the chosen presets and assumed bindings, for all runs. */
   public MonitoringProfile profile() {
     return shared.known().profile();

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the presets and the assumed bindings that give rules the metrics that they read. */
@@ -53,9 +54,11 @@ final class MetricChoice {
     Map<String, List<Selection>> byMetric = new TreeMap<>();
     selections.forEach(
         each -> byMetric.computeIfAbsent(each.metric(), key -> new ArrayList<>()).add(each));
+    Set<String> prefixes =
+        byMetric.keySet().stream().map(KnownSeries::prefixOf).collect(Collectors.toSet());
     byMetric.forEach(
         (metric, uses) -> {
-          if (needsBinding(metric, uses)) {
+          if (needsBinding(metric, uses, prefixes)) {
             unknown.put(metric, uses);
           }
         });
@@ -84,18 +87,26 @@ final class MetricChoice {
         && bounds.stream().noneMatch(each -> each.matches("\\d+\\.0"));
   }
 
-  /** A name that Skew or a data store also uses is the team's if its rules do not match those. */
-  private boolean needsBinding(String metric, List<Selection> uses) {
+  /**
+   * A name that Skew or a data store also uses is the team's own, unless the rules are about those.
+   *
+   * @param prefixes the first words of all metrics that the rules read
+   */
+  private boolean needsBinding(String metric, List<Selection> uses, Set<String> prefixes) {
     if (metric.isEmpty() || declared.metrics().entryOf(metric).isPresent()) {
       return false;
     }
     if (known.of(metric).isEmpty()) {
       return true;
     }
-    return KnownSeries.isSkewsOwn(metric)
-        ? uses.stream().noneMatch(known::matches)
-        : known.binding(metric).isEmpty()
-            && uses.stream().anyMatch(use -> !known.matches(use) && known.namedBy(use).isEmpty());
+    if (KnownSeries.isSkewsOwn(metric)) {
+      return uses.stream().noneMatch(known::matches);
+    }
+    boolean readsStore =
+        known.sources(metric).anyMatch(source -> prefixes.contains(source.job().label()));
+    return known.binding(metric).isEmpty()
+        && uses.stream()
+            .anyMatch(use -> known.namedBy(use).isEmpty() && !(readsStore && known.matches(use)));
   }
 
   /** Of presets that have the same metric, the one whose labels the rules select comes first. */

@@ -56,10 +56,7 @@ public record TuneReport(
     List<UntestedRule> untested = UntestedRule.in(file, tuning, plan);
     return new TuneReport(
         file.name(),
-        RuleLint.findings(
-            file,
-            ReferenceSeries.lintContext(
-                file.groups(), plan.map(each -> each.adoption().profile()).orElse(profile))),
+        RuleLint.findings(file, ReferenceSeries.lintContext(file.groups(), profile)),
         tuning,
         gate.evaluate(
             tuning,

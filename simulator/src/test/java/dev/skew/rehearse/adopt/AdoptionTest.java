@@ -76,6 +76,16 @@ class AdoptionTest {
   }
 
   @Test
+  void aMetricThatAStoreAlsoHasIsTheApplicationsUnlessTheRulesMonitorThatStore() {
+    String rule = "rate(grpc_server_handled_total{grpc_code=\"Unavailable\"}[5m]) > 1";
+
+    assertThat(alert(rule).readings()).extracting(Reading::job).contains("service");
+    assertThat(alert("etcd_server_has_leader == 0", rule).readings())
+        .extracting(Reading::job)
+        .containsExactly("etcd");
+  }
+
+  @Test
   void aLabelThatUpHasIsATargetLabel() {
     String rule = "node_load1{rack=\"a1\"} > 4";
 

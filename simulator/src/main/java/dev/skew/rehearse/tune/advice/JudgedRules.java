@@ -39,7 +39,7 @@ record JudgedRules(
         setup.plan().isPresent() || all.get(0).setIndex() == RuleRuns.TUNED
             ? setup.adoption()
             : Adoption.asWritten(ruleSet.groups(), setup.adoption().profile());
-    LintContext context = ReferenceSeries.lintContext(ruleSet.groups(), adoption.profile());
+    LintContext context = ReferenceSeries.lintContext(ruleSet.groups(), adoption.declared());
     List<AlertFacts> facts =
         all.stream()
             .map(each -> facts(each, adoption.of(each.rule()), context, setup.plan()))
