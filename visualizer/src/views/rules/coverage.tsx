@@ -27,7 +27,11 @@ export function Coverage(props: { draft: Draft; change: (change: Partial<Draft>)
   const { data, error } = useQuery<Check, Problem>({
     queryKey: ["rule check", body, adopts],
     queryFn: ({ signal }) =>
-      callApi("/api/rules/check", { body, query: { adopt: String(adopts) }, signal, token: tokenFor("server") }, "post"),
+      callApi(
+        "/api/rules/check",
+        { body, query: { adopt: String(adopts) }, signal, token: tokenFor("server") },
+        "post",
+      ),
     enabled: body.rules !== undefined,
     staleTime: Infinity,
     gcTime: 0,
@@ -55,7 +59,9 @@ function Checked(props: { check: Check; adopts: boolean; onProfile: (profile: st
   const { alerts, skipped, findings, undelivered = [], proposedProfile: proposal } = props.check;
   const testable = alerts.filter((each) => each.testable).length;
   const names = [...new Set(alerts.flatMap((each) => each.names ?? []))];
-  const assumed = new Map(alerts.flatMap((each) => each.assumed ?? []).map((each) => [each.metric, each]));
+  const assumed = new Map(
+    alerts.flatMap((each) => each.assumed ?? []).map((each) => [each.metric, each]),
+  );
   const line = (name: string, text: string) => ({ name, texts: [text] });
   const title = ({ alert, severity }: { alert: string; severity: string }) =>
     severity === "" ? alert : `${alert} (${severity})`;
@@ -80,7 +86,10 @@ function Checked(props: { check: Check; adopts: boolean; onProfile: (profile: st
           })),
           ...[...assumed.values()].map(({ metric, reason, yaml }) => ({
             name: metric,
-            texts: [`assumed: ${reason}`, ...(yaml === "" ? [] : [`To confirm it, add to the profile's metrics: ${yaml}`])],
+            texts: [
+              `assumed: ${reason}`,
+              ...(yaml === "" ? [] : [`To confirm it, add to the profile's metrics: ${yaml}`]),
+            ],
           })),
           ...(names.length === 0 ? [] : [line("Names from the rules", names.join(", "))]),
           ...skipped.map(({ rule, reason }) => line(rule, `skipped: ${reason}`)),

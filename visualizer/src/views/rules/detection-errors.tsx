@@ -45,7 +45,7 @@ export function DetectionErrors(props: {
       ...request,
       seed,
       model,
-      monitoring: monitoringOf({ ...order, profile }),
+      monitoring: monitoringOf({ ...order, ...(profile !== undefined && { profile }) }),
       until: Math.min(fromSeconds + SETTLE_SECONDS, untilSeconds),
       view: "alerts",
     });
