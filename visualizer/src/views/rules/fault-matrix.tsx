@@ -44,7 +44,7 @@ export function FaultMatrix(props: { report: Schema<"TuningReport"> }) {
           className={styles.more}
           size="xs"
           label="Independent group"
-          data={groups.map((value) => ({ value, label: value || "(no namespace)" }))}
+          data={groups.map((value) => ({ value, label: value || "(every group)" }))}
           value={chosen}
           onChange={(event) => {
             setChosen(event.currentTarget.value);

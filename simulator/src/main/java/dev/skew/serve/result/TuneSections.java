@@ -146,7 +146,7 @@ public final class TuneSections {
         .forEach(
             group ->
                 section.row(
-                    group.isEmpty() ? "(no namespace)" : group,
+                    group.isEmpty() ? "(every group)" : group,
                     String.valueOf(rules.getOrDefault(group, List.of()).size()),
                     String.valueOf(problems.apply(group)),
                     rows.containsKey(group)

@@ -188,6 +188,10 @@ public final class Judge {
     if (!rule.isSimulated()) {
       return Verdict.of(Kind.NOT_TESTED, SilenceDiagnosis.of(rule).reason());
     }
+    if (score.isSilent()
+        && shape.threshold().filter(each -> Double.isNaN(each.value())).isPresent()) {
+      return Verdict.of(Kind.CANNOT_FIRE, SilenceDiagnosis.of(rule).reason());
+    }
     Verdict verdict = faults.verdict();
     if (verdict.kind() == Kind.DETECTS || score.detectsAnything()) {
       return verdict;

@@ -193,7 +193,7 @@ class TuneCommandTest {
     assertThat(answer.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(answer.out())
         .contains("Unknown: no_such_metric matches no series")
-        .contains("no value can be > NaN", "no value can be > Infinity")
+        .contains("2 cannot fire", "no value can be > NaN")
         .contains("no data (no alert fired or was delivered)")
         .doesNotContain(": met");
   }
