@@ -80,6 +80,13 @@ final class KnownSeries {
     return SKEWS_OWN.contains(metric.replaceFirst("_(bucket|sum|count)$", ""));
   }
 
+  /** Whether many programs have the metric, so that it does not identify a data store that does. */
+  static boolean isOfLibrary(String metric) {
+    return MetricPresets.RECOGNIZED.stream()
+        .flatMap(name -> MetricPresets.bindingsOf(name).stream())
+        .anyMatch(each -> prefixOf(each.name()).equals(prefixOf(metric)));
+  }
+
   static boolean hasExporterPrefix(String metric) {
     return Exporters.PREFIXES.contains(prefixOf(metric));
   }

@@ -84,13 +84,9 @@ final class NamingDraft {
             .orElse(ExampleSignals.SERVER);
     return known
         .namedBy(use)
-        .or(
-            () ->
-                all.size() == 1
-                    ? Optional.of(all.get(0))
-                    : besides(use, trace).filter(all::contains))
+        .or(() -> besides(use, trace).filter(all::contains))
         .or(() -> all.stream().filter(each -> each.service().equals(component)).findFirst())
-        .or(() -> all.stream().filter(each -> each.service().isEmpty()).findFirst());
+        .or(() -> all.stream().filter(each -> !KnownSeries.isOfLibrary(use.metric())).findFirst());
   }
 
   /** The only source of another metric that is selected in the same way. */
@@ -101,7 +97,7 @@ final class NamingDraft {
                 each -> !use.matchers().isEmpty() && each.matchers().containsAll(use.matchers()))
             .map(Selection::metric);
     return Stream.concat(inAlert, evidence.metricsBeside(use))
-        .filter(metric -> !metric.isEmpty())
+        .filter(metric -> !metric.isEmpty() && !KnownSeries.isOfLibrary(metric))
         .map(metric -> known.sources(metric).toList())
         .filter(each -> each.size() == 1 && !each.get(0).job().describesOthers())
         .map(each -> each.get(0))

@@ -1,6 +1,5 @@
 package dev.skew.serve.result;
 
-
 import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.RuleGroup;

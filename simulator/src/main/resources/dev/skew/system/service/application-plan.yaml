@@ -1,3 +1,5 @@
+# A Tuesday morning, for rules that apply only in working hours.
+start: 2026-01-06T10:00:00Z
 topology:
   nodes:
     - { role: service, service: gateway, count: 2 }

@@ -363,7 +363,7 @@ class MonitoringApiTest {
                 "scenario",
                 NullNode.instance,
                 "profile",
-                NullNode.instance,
+                "jobs: { etcd: members }",
                 "require",
                 "recall>=0.9"));
 

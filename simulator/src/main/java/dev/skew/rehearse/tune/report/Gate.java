@@ -3,6 +3,7 @@ package dev.skew.rehearse.tune.report;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.GroupResult;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
@@ -135,6 +136,7 @@ public record Gate(
     Score counted =
         requirement.measure() == Requirement.Measure.PAGE_RECALL ? scores.paged() : score;
     return counted.detections().entrySet().stream()
+        .filter(each -> each.getValue().detectedCount() > 0 || !hasLargerSize(each.getKey(), group))
         .map(
             each ->
                 explained(
@@ -143,6 +145,19 @@ public record Gate(
                     group,
                     isIncomplete))
         .toList();
+  }
+
+  /** Small sizes only show where a threshold lies, which is the team's choice. */
+  private static boolean hasLargerSize(NamedFault fault, GroupResult group) {
+    List<PlannedFault> aimed =
+        group.rules().stream().flatMap(each -> each.facts().aimed().stream()).distinct().toList();
+    return aimed.stream()
+        .filter(each -> each.name().equals(fault.label()))
+        .anyMatch(
+            own ->
+                aimed.stream()
+                    .anyMatch(
+                        other -> other.family().equals(own.family()) && other.size() > own.size()));
   }
 
   private RequirementResult explained(

@@ -94,6 +94,12 @@ public final class Judge {
     if (isSimulatedOnly && score.isAlwaysFiring() && rule.coverage().firesWithoutData()) {
       return Optional.of(Verdict.of(Kind.NOT_TESTED, rule.coverage().reason()).with(Credit.NONE));
     }
+    if (isSimulatedOnly && isSteady && !rule.coverage().gaps().isEmpty()) {
+      String reason =
+          "fires on a healthy system, perhaps only because "
+              + rule.coverage().gaps().get(0).message();
+      return Optional.of(Verdict.of(Kind.NOT_TESTED, reason).with(Credit.NONE));
+    }
     if (isSimulatedOnly && isSteady && moved.filter(this::isLevelAssumed).isPresent()) {
       String reason = "fires at the assumed traffic and sizes, which may not be yours" + value;
       return Optional.of(Verdict.of(Kind.NOT_TESTED, reason).with(Credit.NONE));

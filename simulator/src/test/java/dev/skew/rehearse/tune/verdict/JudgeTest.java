@@ -51,6 +51,7 @@ class JudgeTest {
         not-reached             | 1m | count(up{job="node"} == 0) > 10
         not-tested              | 1m | count(up{job="node"} == 1) < 50
         not-tested              | 1m | up{job="node"} == 0 or absent(no_such_metric)
+        not-tested              | 1m | up{job="node"} == 1 unless on (instance) no_such_metric
         not-tested              | 1m | no_such_metric == 0
         """);
   }

@@ -147,6 +147,29 @@ class TuneCasesTest {
   }
 
   @Test
+  void onlyTheLargestSizeOfAFaultIsRequired() throws IOException {
+    skew.rules(
+        "r.yml",
+        "alert: Busy, expr: 'avg by (instance) (rate(node_cpu_seconds_total{mode=\"idle\"}[2m])) < 0.1'");
+    String gate = "tune r.yml --require recall>=1" + QUICK + " --faults host-cpu-busy";
+
+    assertThat(skew.run(gate + ",host-cpu-saturated").exitCode()).isEqualTo(ExitCode.MET);
+    assertThat(skew.run(gate).exitCode()).isEqualTo(ExitCode.FAILED);
+  }
+
+  @Test
+  @Tag("soak")
+  void aRuleForWorkingHoursIsReached() throws IOException {
+    skew.rules(
+        "r.yml",
+        "alert: Down, expr: 'up{job=\"shop\"} == 0 and on () 9 <= hour() < 17 and on () 0 < day_of_week() < 6'");
+
+    JsonNode report = skew.json("tune r.yml --faults app-backends-down" + QUICK);
+
+    assertThat(report.at("/rules/0/verdict").asText()).isEqualTo("detects");
+  }
+
+  @Test
   void aCommentSaysWhatGotWorseAndKeepsNamesAsText() throws IOException {
     String name = "alert: '@all <b>|`x` #1', labels: {severity: critical}, for: 1m, ";
     skew.rules("old.yml", name + "expr: 'up{job=\"node\"} == 0'");

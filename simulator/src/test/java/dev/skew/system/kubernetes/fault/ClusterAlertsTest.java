@@ -133,7 +133,7 @@ class ClusterAlertsTest {
     return PublicRules.read("mixins/kubernetes-rules.yaml", "mixins/kubernetes-alerts.yaml");
   }
 
-  /** The alerts that {@code skew check} calls testable. */
+  /** The alerts that {@code skew check --no-adopt} calls testable. */
   private static List<Rule.Alerting> testable(List<RuleGroup> groups) {
     SelectorCoverage coverage = ReferenceSeries.coverage(groups, PROFILE);
     return groups.stream()
