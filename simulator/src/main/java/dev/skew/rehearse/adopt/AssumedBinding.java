@@ -7,7 +7,7 @@ import dev.skew.world.meter.Signal;
  *
  * @param metric without the suffixes of a histogram
  * @param reason what it is taken to mean
- * @param yaml the entry of a profile's {@code metrics} that confirms it; empty if the profile has
- *     the entry, and only its {@code assumed} has to be removed
+ * @param yaml the entry of a profile that confirms it; empty if the profile has the entry, and only
+ *     its {@code assumed} has to be removed
  */
 public record AssumedBinding(String metric, Signal signal, String reason, String yaml) {}
