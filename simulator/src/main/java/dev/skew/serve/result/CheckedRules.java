@@ -28,7 +28,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** Reports the coverage and delivery of the rule files of {@code skew check}, taken as one set. */
 public final class CheckedRules {
@@ -41,7 +40,8 @@ public final class CheckedRules {
   private final MonitoringProfile profile;
   private final boolean adopts;
   private final Adoption adoption;
-  private @Nullable Optional<ProfileProposal> proposal;
+  private boolean hasSearched;
+  private Optional<ProfileProposal> proposal = Optional.empty();
 
   /** The groups of the text report, in order. */
   private enum Status {
@@ -89,7 +89,8 @@ public final class CheckedRules {
   }
 
   private Optional<ProfileProposal> proposal() {
-    if (proposal == null) {
+    if (!hasSearched) {
+      hasSearched = true;
       proposal = ProfileProposal.find(all.groups(), profile);
     }
     return proposal;
