@@ -8,6 +8,7 @@ import dev.skew.observe.dashboard.DashboardText;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
+import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
@@ -128,6 +129,11 @@ public final class Queries {
       String adapted = monitoring.builtInQueries().adapt(expression);
       if (answer.equals(NO_SERIES) && !adapted.equals(expression)) {
         hints += "hint: with this monitoring profile, try " + adapted + "\n";
+      }
+      if (answer.equals(NO_SERIES) && offsetMillis(parsed) > 0) {
+        hints +=
+            "hint: an offset returns no result for the first %s of each series\n"
+                .formatted(Durations.format(offsetMillis(parsed)));
       }
       return Turn.done(ShellAnswer.of(answer).withHints(hints));
     } catch (PromqlException e) {
@@ -338,6 +344,12 @@ public final class Queries {
   /** Formats a value on one line, replacing control characters. */
   public static String shown(@Nullable Object value) {
     return value == null ? "NULL" : CONTROL.matcher(value.toString()).replaceAll(" ");
+  }
+
+  private static long offsetMillis(Expr expression) {
+    return expression instanceof Expr.VectorSelector selector
+        ? selector.shift().offsetMillis()
+        : expression.children().stream().mapToLong(Queries::offsetMillis).max().orElse(0);
   }
 
   /** The rule linter's findings for a valid expression. */

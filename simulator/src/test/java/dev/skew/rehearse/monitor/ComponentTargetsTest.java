@@ -87,9 +87,22 @@ class ComponentTargetsTest {
 
     assertThat(
             MetricPresets.NAMES.stream()
+                .filter(name -> !name.equals("haproxy-exporter"))
                 .flatMap(name -> MetricPresets.bindingsOf(name).stream())
                 .flatMap(each -> each.sampleNames().stream()))
         .isSubsetOf(names);
+  }
+
+  @Test
+  void theSeparateHaproxyExporterLabelsByKind() {
+    ScrapedScenario run = ScrapedScenario.of(SHOP.replace("haproxy]", "haproxy-exporter]"));
+
+    assertThat(
+            run.series("{__name__=~\"haproxy_.*\", proxy=\"\"}", 40).stream().map(Labels::metric))
+        .containsAll(
+            MetricPresets.bindingsOf("haproxy-exporter").stream()
+                .map(each -> each.name())
+                .toList());
   }
 
   @Test

@@ -247,7 +247,7 @@ class AlertGateTest {
     assertFails(
         type(arguments("check", FIRES, rule, kube)),
         "split-aggregation",
-        "without (instance, pod)");
+        "also aggregate without pod");
     assertThat(run(FIRES, rule, kube).err()).contains("each target its own pod");
     assertThat(type(arguments("check", FIRES, rule)).exitCode()).isZero();
     assertThat(type(arguments("check", FIRES, rule, "--profile", noPod)).exitCode()).isZero();
