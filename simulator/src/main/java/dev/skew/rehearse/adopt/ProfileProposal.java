@@ -2,8 +2,9 @@ package dev.skew.rehearse.adopt;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Gap;
+import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +21,18 @@ public record ProfileProposal(
 
   /** The best profile found, if it beats the current one. A built-in profile wins a tie. */
   public static Optional<ProfileProposal> find(List<RuleGroup> groups, MonitoringProfile current) {
-    int now = testable(groups, current);
-    if (now == AlertingConfig.of(groups).alerts().size()) {
+    List<RuleCoverage> coverage =
+        Adoption.asWritten(groups, current).alerts().stream().map(AdoptedAlert::coverage).toList();
+    // A range that is too short for the user's scrape interval is no matter of names.
+    long now =
+        coverage.stream()
+            .filter(
+                each ->
+                    each.isTestable()
+                        || each.gaps().stream()
+                            .allMatch(gap -> gap.cause() == Gap.Cause.SHORT_RANGE))
+            .count();
+    if (now == coverage.size()) {
       return Optional.empty();
     }
     List<ProfileProposal> candidates = new ArrayList<>();

@@ -92,11 +92,14 @@ public final class CheckCommand extends CliCommand {
     CheckInputs inputs = new CheckInputs(inputPaths(), routing);
     MonitoringProfile profile = profile(inputs);
     List<CheckedFile> checked = check(inputs, profile);
+    boolean hasScenario =
+        inputs.all().stream()
+            .anyMatch(each -> each.kind() == FileKind.SCENARIO && each.problems().isEmpty());
     CheckedRules set =
         new CheckedRules(
             checked.stream().flatMap(each -> each.rules().stream()).toList(),
             profile,
-            adoption.adopts());
+            adoption.adopts() && !hasScenario);
     inputs.notes().forEach(console::note);
     if (format.isJson()) {
       checked.forEach(each -> console.printJson(json -> write(json, each, set)));

@@ -105,6 +105,14 @@ class CheckRulesTest {
   }
 
   @Test
+  void namesAreAdoptedOnlyWithoutAScenario() {
+    String rules = CASES + "other-job.rules.yml";
+
+    assertThat(check(rules).out()).contains("1 of 1 alert can");
+    assertThat(check(rules, "plain-cluster").out()).contains("0 of 1 alert can");
+  }
+
+  @Test
   void presetsAreProposedTogetherWithJobNames() throws IOException {
     String rules =
         rules(
