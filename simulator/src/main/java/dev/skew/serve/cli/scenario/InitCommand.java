@@ -123,7 +123,7 @@ public final class InitCommand extends CliCommand {
         List.of(
             "%s run %s --alerts%s"
                 .formatted(services.program(), run, files.size() == 1 ? " --rules " + rules : ""),
-            "%s tune %s --scenario %s".formatted(services.program(), rules, run)));
+            "%s tune %s --scenario %s --seeds 1..4".formatted(services.program(), rules, run)));
   }
 
   private void list(String heading, List<String> lines) {
