@@ -85,6 +85,10 @@ final class DrillIncident {
     return fault;
   }
 
+  String line() {
+    return line;
+  }
+
   /** Whether it applies to no node or component in particular. */
   boolean isUnlocated() {
     return affected.isEmpty();

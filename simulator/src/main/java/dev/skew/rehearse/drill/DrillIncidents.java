@@ -172,6 +172,11 @@ final class DrillIncidents {
     }
   }
 
+  /** The start of the change that {@link #onUsersHurt} would turn into a fault. */
+  Optional<Long> suspectNanos() {
+    return suspect.stream().findFirst().map(TimedEvent::atNanos);
+  }
+
   /** Users are hurt. If no fault explains that, the latest change becomes one. */
   void onUsersHurt() {
     for (TimedEvent each : suspect) {

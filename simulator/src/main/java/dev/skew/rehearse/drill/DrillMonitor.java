@@ -140,7 +140,7 @@ public final class DrillMonitor implements RunListener {
                 each ->
                     atNanos - each.startNanos() >= DEADLINE_NANOS
                         && tracker.resolvedNanos(each) == RecoveryTracker.NEVER
-                        && atNanos - clock(each).startNanos() >= DEADLINE_NANOS);
+                        && clock(each).scoredSeconds(atNanos) >= Scorer.seconds(DEADLINE_NANOS));
     // A scenario without faults runs for its full duration, so that the trainer can inject some.
     long earliestNanos =
         Math.max(

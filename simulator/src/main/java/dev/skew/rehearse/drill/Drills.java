@@ -35,7 +35,8 @@ public final class Drills {
   /** The maximum duration of a drill of a scenario. */
   public static Duration timeLimit(Scenario scenario) {
     if (scoresJudgment(scenario)) {
-      return scenario.duration().plus(Callout.SUPPORT_DELAY).plus(OVERTIME);
+      // After a mitigation, the clock runs at half speed.
+      return scenario.duration().plus(Callout.SUPPORT_DELAY).plus(OVERTIME.multipliedBy(2));
     }
     return scenario.model().scoresOutcomes()
         ? scenario.duration().plus(OVERTIME)

@@ -117,11 +117,14 @@ final class OutcomeScorer {
         : DrillOutcome.Exercise.RECOVERY;
   }
 
-  /**
-   * An action can prevent a fault from being rejected, so the unattended run may have fewer faults.
-   */
+  /** An action can decide whether a fault starts, so the two runs may have different faults. */
   private FaultOutcome baseline(int index) {
-    return index < unattended.size() ? unattended.get(index) : FaultOutcome.PERSISTENT;
+    String line = incidents.get(index).line();
+    return unattended.stream()
+        .filter(each -> each.line().equals(line))
+        .skip(incidents.stream().limit(index).filter(each -> each.line().equals(line)).count())
+        .findFirst()
+        .orElse(FaultOutcome.PERSISTENT);
   }
 
   private long resolvedNanos(DrillIncident incident) {

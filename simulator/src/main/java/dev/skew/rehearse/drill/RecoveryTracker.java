@@ -85,14 +85,21 @@ final class RecoveryTracker implements Onlooker {
       harm.onSecond(nowSecond, problems);
       trackStrandedWrites(atNanos);
       trackPreexistingLoss();
-      if (!harm.hasActed() && areUsersHurt()) {
+      if (incidents.suspectNanos().filter(this::hasHurtUsers).isPresent()) {
         incidents.onUsersHurt();
       }
     }
   }
 
-  private boolean areUsersHurt() {
-    return responses.counts(nowSecond - WINDOW_SECONDS, nowSecond).stream()
+  /** Whether users are hurt by the change at this time, and not by an action of the responders. */
+  private boolean hasHurtUsers(long changeNanos) {
+    boolean mayBeAction =
+        harm.followsAction(changeNanos) || (harm.hasActed() && areUsersHurt(second(changeNanos)));
+    return !mayBeAction && areUsersHurt(nowSecond);
+  }
+
+  private boolean areUsersHurt(int second) {
+    return responses.counts(second - WINDOW_SECONDS, second).stream()
         .anyMatch(
             each ->
                 each.failed() >= MIN_FAILURES && each.successRatio() < HealthSampler.HEALTHY_RATIO);

@@ -8,9 +8,11 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Awards medals by comparing the responders' claims with the actual faults. */
 final class Scorer {
@@ -101,15 +103,16 @@ final class Scorer {
    * level.
    */
   private Grade diagnosis(HiddenFault fault, ResponseClock clock) {
-    Optional<Claim> specific = hints.firstDetection(fault);
-    Optional<Claim> first =
-        specific.or(
-            () ->
-                log.claims().stream().filter(each -> fault.isDetectedBy(each, faults)).findFirst());
-    if (first.isEmpty()) {
-      return new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected");
-    }
-    Claim claim = first.get();
+    // The cause comes first, so that it wins a tie with an earlier symptom.
+    return Stream.concat(
+            hints.firstDetection(fault).stream(),
+            log.claims().stream().filter(each -> fault.isDetectedBy(each, faults)).limit(1))
+        .map(claim -> diagnosis(fault, clock, claim))
+        .min(Comparator.comparing(Grade::medal))
+        .orElse(new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected"));
+  }
+
+  private Grade diagnosis(HiddenFault fault, ResponseClock clock, Claim claim) {
     List<String> evidence = new ArrayList<>();
     evidence.add(
         "%s submitted \"%s\" %s"
@@ -120,7 +123,7 @@ final class Scorer {
       evidence.add("plus %s for a hint".formatted(formatSeconds(Hints.PENALTY_SECONDS.get(0))));
     }
     Medal medal = Medal.forDiagnosis(seconds);
-    if (specific.isEmpty()) {
+    if (!fault.isDiagnosedBy(claim, faults)) {
       medal = medal.worseOf(Medal.BRONZE);
       evidence.add(
           "at most bronze, because the complete diagnosis was \"%s\""

@@ -22,12 +22,13 @@ record UnattendedRun(
   static final long HEALING_NANOS = 10 * SimTime.MINUTE;
 
   /**
+   * @param line the command of the fault
    * @param resolvedNanos {@link RecoveryTracker#NEVER} if the cluster did not recover
    * @param isSelfHealing whether it needs no repair, even if other faults do
    */
-  record FaultOutcome(long resolvedNanos, boolean isSelfHealing) {
+  record FaultOutcome(String line, long resolvedNanos, boolean isSelfHealing) {
 
-    static final FaultOutcome PERSISTENT = new FaultOutcome(RecoveryTracker.NEVER, false);
+    static final FaultOutcome PERSISTENT = new FaultOutcome("", RecoveryTracker.NEVER, false);
   }
 
   /** Simulates a drill without the responders' commands. */
@@ -63,7 +64,9 @@ record UnattendedRun(
     long resolvedNanos = recovery.resolvedNanos(incident);
     if (resolvedNanos != RecoveryTracker.NEVER) {
       return new FaultOutcome(
-          resolvedNanos, resolvedNanos - incident.lastStartNanos() <= HEALING_NANOS);
+          incident.line(),
+          resolvedNanos,
+          resolvedNanos - incident.lastStartNanos() <= HEALING_NANOS);
     }
     List<RecoveryProblem> problems = recovery.problems();
     List<DrillIncident> lasting =
@@ -79,6 +82,7 @@ record UnattendedRun(
     boolean isTolerable =
         incident.isActive() && DrillIncident.TOLERABLE.contains(incident.faultClass());
     return new FaultOutcome(
+        incident.line(),
         RecoveryTracker.NEVER,
         !lasting.isEmpty() && !lasting.contains(incident) && !hasLeftDamage && !isTolerable);
   }

@@ -121,6 +121,16 @@ class ChangeAsFaultTest {
     assertThat(score.claims()).singleElement().matches(Score.CheckedClaim::isCorrect);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, orders, 1", "0, web, 0"})
+  void anEarlierActionHidesAChangeOnlyIfItHurtUsers(int replicas, String workload, int faults)
+      throws Exception {
+    String scenario = at30s(PODS, "kubectl scale deployment/orders --replicas 0");
+    String action = "10s kubectl scale deployment/%s --replicas %d".formatted(workload, replicas);
+
+    assertThat(scoreAfter(1, scenario, action).faults()).hasSize(faults);
+  }
+
   @Test
   void aChangeThatHurtsNobodyIsNoFault() throws Exception {
     assertThat(

@@ -114,6 +114,23 @@ class JudgmentTest {
   }
 
   @Test
+  void aLateCauseDoesNotCancelAnEarlySymptom() throws Exception {
+    String script = "20s claim crash etcd-1\n23m claim machine-down etcd-1";
+    Score score = play(ETCD, "chaos node crash --nodes etcd-1", "0s", script, 23.1).score();
+
+    assertThat(detection(score).medal()).isEqualTo(Medal.BRONZE);
+  }
+
+  @Test
+  void theDeadlineFollowsTheClockThatCountsHalfAfterMitigation() throws Exception {
+    String script =
+        "80s kubectl rollout undo deploy/orders\n90s chaos service shed --service web --by codel\n";
+    PlayedDrill drill = play(SERVICES, BAD_RELEASE, "0s", script, 0);
+
+    assertThat(drill.report().virtualNanos()).isGreaterThan(55 * SimTime.MINUTE);
+  }
+
+  @Test
   void aClaimIsToldTheMoreSpecificClassesAndARefusedOneAllOfThem() throws Exception {
     ClaimReader reader = new ClaimReader(scenario(ETCD, KILL));
 
