@@ -21,7 +21,7 @@ drill:
     the page, then restore checkout and leave the database with a primary and a standby.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     Reads go to the standby and writes to the primary, so a failure of writes alone points to the primary
     or to the way to it. A failover has three steps, and each can fail: a server is promoted, it can

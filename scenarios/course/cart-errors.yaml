@@ -28,7 +28,7 @@ drill:
     the page, claim the cause for its workload, and restore the shop.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     A setting is a deploy too, and the latest revision is not always the bad one. `kubectl rollout
     history --revision N` prints each template: compare them, and withdraw the change that explains the

@@ -19,7 +19,7 @@ drill:
     restore checkout without dropping any valid work.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     A queue hides a failing consumer until it is full. By then the change that caused it is no longer the
     latest, and the errors appear at the publisher. `queuectl list` shows whether one partition is blocked

@@ -27,7 +27,7 @@ drill:
     the page, claim the cause for its workload, and restore the shop.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     A pod that was refused does not exist, so `kubectl get pods` shows nothing wrong. Compare the ready
     and desired counts in `kubectl get deployments`, and read the events of the ReplicaSet. Its

@@ -21,7 +21,7 @@ drill:
     the page, claim the cause for its workload, and restore the shop.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     A restart count says that containers die, and `kubectl describe pod` says why: read the last state
     and the events. `OOMKilled` has two causes, a limit that fell and a usage that rose, and the

@@ -20,7 +20,7 @@ drill:
     page, then find out who must act.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     A provider exports no metrics to you, so read those of its callers. The type of the error decides who
     must act: a 5xx status or a timeout is the vendor's, and a failed lookup is the network team's. A 429

@@ -21,7 +21,7 @@ drill:
     the page, claim the cause for its workload, and restore the shop.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     A Service routes only to ready pods. When a caller finds no upstream, look at the READY and STATUS
     columns of the callee, and then at its events. A rolling update stops at a pod that is not ready;

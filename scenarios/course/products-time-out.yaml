@@ -19,7 +19,7 @@ drill:
     pages and lift any limit that you have set.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     The catalog is sized for the misses of a warm cache, so it saturates if the cache is empty, if callers
     cannot reach the cache, or if it becomes slower itself. Compare three figures with their earlier

@@ -21,7 +21,7 @@ drill:
     them again.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     A full pool is a symptom. Either calls hold their connections for longer, or the connections are never
     returned. `pg_stat_activity` tells these apart: with a leak, the database is idle while the pool has

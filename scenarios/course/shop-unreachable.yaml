@@ -9,6 +9,10 @@ timeline:
   - { cause: dns-record, at: [2m, 4m], benign: true, fault: chaos service release --service orders --version v2.2.0 }
   - { cause: ingress-selector, at: [2m, 3m], fault: chaos kube break --object deployment/ingress --with wrong-selector }
   - { cause: ingress-selector, at: [2m, 4m], benign: true, fault: chaos service release --service web --version v2.2.0 }
+  - { cause: deleted-ingress, at: [2m, 3m], fault: chaos kube break --object deployment/ingress --with deletion }
+  - { cause: deleted-ingress, at: [2m, 4m], benign: true, fault: chaos service release --service cart --version v2.2.0 }
+  - { cause: ingress-liveness, at: [2m, 3m], fault: chaos kube break --object deployment/ingress --with liveness-probe }
+  - { cause: ingress-liveness, at: [2m, 4m], benign: true, fault: chaos service release --service auth --version v2.2.0 }
 
 drill:
   level: 1
@@ -19,7 +23,7 @@ drill:
     the page, claim the cause for its workload, and restore the shop.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     A request that never arrives is in no error ratio, so the objectives stayed green and only the probe
     paged. Check in the order in which a client connects: name, connection, certificate, response. One
@@ -40,3 +44,12 @@ drill:
         The Service of the ingress selected a label that no pod has, so connections were refused
         although its pods were ready. The repair was to patch the selector or apply the manifest of the
         Service.
+    - name: deleted-ingress
+      debrief: >
+        The Deployment of the ingress had been deleted, so its Service had no endpoints although the
+        selector was right. A deleted Deployment has no revisions; the repair was to apply its manifest.
+    - name: ingress-liveness
+      debrief: >
+        A revision of the ingress misspelled the path of its liveness probe, and the kubelet killed each
+        healthy container. The outages grew longer with the back-off. The events showed the 404, and the
+        repair was to roll back.

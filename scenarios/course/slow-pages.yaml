@@ -21,7 +21,7 @@ drill:
     the page, claim the cause for its workload, and restore the shop.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     Latency travels up a call chain as errors do. The service at fault is the last one that is slow
     while its own calls are fast. CPU throttling has two causes, a limit that fell and a usage that

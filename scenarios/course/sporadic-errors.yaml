@@ -19,7 +19,7 @@ drill:
     page, then end the errors and keep them from returning.
   runbook: shop-triage
   pages: [ErrorBudgetBurn, LatencyBudgetBurn, ProbeFailing]
-  warnings: [ServiceErrorBudgetBurn, DependencyFailing, LatencyHigh, HostConntrackHigh, HostFileDescriptorsHigh]
+  warnings: [HostConntrackHigh, HostFileDescriptorsHigh]
   debrief: >
     The services answered 401 to each other, which users saw as 500. The log of the callee gives the
     reason. A token that is expired or not yet valid means that two clocks disagree; the pods named in

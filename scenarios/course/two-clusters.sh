@@ -18,6 +18,9 @@ elif echo "$host" | grep netem; then
 elif ssh etcd-0 sudo iptables -S | grep DROP; then
   claim firewall etcd-0,etcd-1,etcd-2
   hosts='etcd-0 etcd-1 etcd-2' repair='iptables -F'
+elif ssh etcd-0 tc qdisc show dev eth0 | grep netem; then
+  claim qdisc etcd-0,etcd-1,etcd-2
+  hosts='etcd-0 etcd-1 etcd-2' repair='tc qdisc del dev eth0 root'
 else
   loss=$(ssh $first ping -c 3 etcd-0 | grep 'packet loss')
   claim partition $list

@@ -55,6 +55,10 @@ timeline:
     cause: west-firewall
     at: [40s, 50s]
     fault: chaos network partition --cause firewall --nodes etcd-0,etcd-1,etcd-2
+  - id: west-qdisc
+    cause: west-qdisc
+    at: [40s, 50s]
+    fault: chaos network partition --cause qdisc --nodes etcd-0,etcd-1,etcd-2
 
 drill:
   level: 3
@@ -93,6 +97,10 @@ drill:
       debrief: >
         The us-east hosts were clean. Firewall rules on all three eu-west hosts dropped their
         traffic, as `iptables -S` there showed.
+    - name: west-qdisc
+      debrief: >
+        The us-east hosts were clean, and so were all firewalls. A netem qdisc on each eu-west host
+        dropped its traffic to us-east, as `tc qdisc show` there showed.
 
 # The split brain violates these invariants, which must not stop the drill.
 expect:

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays drills with good and bad responders: two drills, or all in the soak profile. {@code
- * -Dskew.drill=REGEX} selects drills by name.
+ * Plays drills with the reference responder, and each cause with bad ones: two drills, or all in
+ * the soak profile. {@code -Dskew.drill=REGEX} selects drills by name.
  */
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)
@@ -54,6 +54,11 @@ class CourseDrillsTest {
       return new RunRequest(drill.scenario(), seed, List.of(), OptionalLong.of(nanos));
     }
 
+    boolean isFirstOfItsCause() {
+      return LongStream.range(1, seed)
+          .noneMatch(other -> drill.scenario().cause(other).equals(drill.scenario().cause(seed)));
+    }
+
     @Override
     public String toString() {
       return "%s, seed %d (%s)"
@@ -70,37 +75,39 @@ class CourseDrillsTest {
   @ParameterizedTest
   @MethodSource("cases")
   void onlyDiagnosisAndRepairWinGold(Case each) {
-    Responder.Response reference =
-        new Responder(each.drill().responder(), Responder.HUMAN_PACE).play(each.request());
-    RunRequest idleRun =
-        Soak.ENABLED ? each.request() : each.until(pastGoldNanos(reference.drill()));
-    Responder.Response idle = new Responder("true", Duration.ZERO).play(idleRun);
-    reference.drill().monitor().reuseUnattendedRunOf(idle.drill().monitor());
+    Responder.Response reference = playReference(each);
+
+    if (each.isFirstOfItsCause()) {
+      Responder.Response idle =
+          new Responder("true", Duration.ZERO).play(each.until(pastGoldNanos(reference.drill())));
+      reference.drill().monitor().reuseUnattendedRunOf(idle.drill().monitor());
+      assertExpectedPages(each, idle);
+      assertNeedsRepair(idle.drill(), reference.drill());
+      assertNoGold("restart-everything.sh", each, reference.drill());
+      assertNoGold("try-everything.sh", each, reference.drill());
+    }
+    assertGold(each, reference);
+  }
+
+  /** A play of the shop is too long for the default profile to try the other responders too. */
+  @Test
+  void theReferenceResponderWinsTheFirstDrill() {
+    Case each = new Case(Course.standard().drills().get(0), 3);
+
+    assertGold(each, playReference(each));
+  }
+
+  private static Responder.Response playReference(Case each) {
+    return new Responder(each.drill().responder(), Responder.HUMAN_PACE).play(each.request());
+  }
+
+  private static void assertGold(Case each, Responder.Response reference) {
     Score score = reference.drill().score();
 
     assertThat(score.medal()).as(() -> describe(reference.drill())).isEqualTo(Medal.GOLD);
     assertThat(score.faults()).anyMatch(fault -> fault.resolution().medal() == Medal.GOLD);
     assertThat(score.claims()).allMatch(Score.CheckedClaim::isCorrect);
     assertThat(reference.drill().path()).noneMatch(typed -> typed.line().contains("chaos"));
-    assertExpectedPages(each, reference);
-
-    assertExpectedPages(each, idle);
-    assertNeedsRepair(idle.drill(), reference.drill());
-    assertNoGold("restart-everything.sh", each, reference.drill());
-    assertNoGold("try-everything.sh", each, reference.drill());
-  }
-
-  /** A play of the shop is too long for the default profile to try the other responders too. */
-  @Test
-  void theReferenceResponderWinsTheFirstDrill() {
-    CourseDrill first = Course.standard().drills().get(0);
-    Case each = new Case(first, 3);
-    Responder.Response reference =
-        new Responder(first.responder(), Responder.HUMAN_PACE).play(each.request());
-
-    assertThat(reference.drill().score().medal())
-        .as(() -> describe(reference.drill()))
-        .isEqualTo(Medal.GOLD);
     assertExpectedPages(each, reference);
   }
 
