@@ -5,7 +5,9 @@ import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.spi.FaultTypes;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -20,14 +22,16 @@ final class DrillRollouts {
       return scenario;
     }
     Names names = Names.of(scenario);
-    List<TimelineEntry> timeline = new ArrayList<>(scenario.timeline());
-    for (int i = 0; i < timeline.size(); i++) {
-      TimelineEntry entry = timeline.get(i);
-      if (!entry.benign() && !isFault(entry) && !isResponse(entry, timeline)) {
-        timeline.set(i, rolledOut(entry, names));
-      }
-    }
-    return scenario.withTimeline(timeline);
+    Duration firstFault =
+        scenario.timeline().stream()
+            .filter(entry -> isFault(rolledOut(entry, names)))
+            .map(entry -> entry.window().from())
+            .min(Comparator.naturalOrder())
+            .orElse(scenario.duration());
+    return scenario.withTimeline(
+        scenario.timeline().stream()
+            .map(entry -> isResponse(entry, firstFault) ? entry : rolledOut(entry, names))
+            .toList());
   }
 
   private static boolean isFault(TimelineEntry entry) {
@@ -37,15 +41,14 @@ final class DrillRollouts {
   }
 
   /** A change that follows a fault and names no cause is a scripted mitigation. */
-  private static boolean isResponse(TimelineEntry entry, List<TimelineEntry> timeline) {
-    return entry.cause().isEmpty()
-        && timeline.stream()
-            .anyMatch(
-                other ->
-                    isFault(other) && other.window().from().compareTo(entry.window().from()) < 0);
+  private static boolean isResponse(TimelineEntry entry, Duration firstFault) {
+    return entry.cause().isEmpty() && entry.window().from().compareTo(firstFault) > 0;
   }
 
   private static TimelineEntry rolledOut(TimelineEntry entry, Names names) {
+    if (entry.benign() || isFault(entry)) {
+      return entry;
+    }
     List<FaultScript.Step> steps = new ArrayList<>();
     for (FaultScript.Step step : entry.script().steps()) {
       FaultCommand command = step.command();
