@@ -3,9 +3,11 @@ package dev.skew.rehearse.generate;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.rehearse.tune.TuningSupport;
 import dev.skew.world.plugin.Plugins;
+import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -49,10 +51,12 @@ final class IncidentTargets {
   static Collection<List<String>> groups(Scenario scenario, SystemSchema system) {
     return scenario.topology().withRole(system.name()).stream()
         .filter(node -> !node.spare())
-        .map(node -> node.id().name())
+        .map(Topology.Node::id)
         .collect(
             Collectors.groupingBy(
-                name -> name.replaceFirst("-\\d+$", ""), LinkedHashMap::new, Collectors.toList()))
+                NodeId::kind,
+                LinkedHashMap::new,
+                Collectors.mapping(NodeId::name, Collectors.toList())))
         .values();
   }
 

@@ -129,7 +129,7 @@ public final class KubeEvents {
   /** A rollout has replaced a pod of an earlier replica set. */
   void onReplaced(KubePod pod, String earlier, long nowNanos) {
     String name = pod.id().name();
-    add(new Event(nowNanos, Cause.SCALED_UP, pod.owner(), pod.replicaSet()));
+    add(new Event(nowNanos, Cause.SCALED_UP, pod.owner(), pod.revision()));
     add(new Event(nowNanos, Cause.KILLING, name, pod.container()));
     add(new Event(nowNanos, Cause.PULLED, name, pod.image()));
     add(new Event(nowNanos, Cause.STARTED, name, pod.container()));

@@ -119,7 +119,7 @@ public final class KubeNode {
     this.machine = machine;
     this.cluster = cluster;
     this.host = cluster.operatingSystem(machine.id());
-    this.pod = new KubePod(machine);
+    this.pod = new KubePod(machine, cluster.scenario().model());
   }
 
   public NodeId id() {

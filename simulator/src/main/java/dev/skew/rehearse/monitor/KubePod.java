@@ -2,6 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import static dev.skew.kernel.SimTime.SECOND;
 
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.node.NodeHandle;
@@ -76,7 +77,12 @@ public final class KubePod {
 
   private final Topology.Node machine;
   private final String owner;
+
+  /** Whether a change of its version or variables rolls it out. */
+  private final boolean hasReplicaSets;
+
   private Version version;
+  private String revision;
   private boolean exists;
   private long createdNanos;
   private OptionalLong deletionNanos = OptionalLong.empty();
@@ -93,10 +99,12 @@ public final class KubePod {
 
   private int incarnation;
 
-  KubePod(Topology.Node machine) {
+  KubePod(Topology.Node machine, Model model) {
     this.machine = machine;
-    this.owner = machine.id().name().replaceFirst("-\\d+$", "");
+    this.owner = machine.id().kind();
+    this.hasReplicaSets = isOfDeployment() && model.showsRollouts();
     this.version = machine.version();
+    this.revision = nameRevision();
     this.exists = !machine.spare();
   }
 
@@ -117,7 +125,7 @@ public final class KubePod {
 
   /** The name of its revision, which is also that of a deployment's replica set. */
   public String revision() {
-    return KubeController.revision(owner, version);
+    return revision;
   }
 
   public String container() {
@@ -184,6 +192,10 @@ public final class KubePod {
     return failedProbes;
   }
 
+  boolean hasReplicaSets() {
+    return hasReplicaSets;
+  }
+
   boolean exists() {
     return exists;
   }
@@ -205,8 +217,10 @@ public final class KubePod {
     return owner + "-" + Integer.toHexString(image.hashCode() + variables.hashCode());
   }
 
-  String replicaSet() {
-    return replicaSet(owner, image(), variables);
+  private String nameRevision() {
+    return hasReplicaSets
+        ? replicaSet(owner, image(), variables)
+        : owner + "-" + Integer.toHexString((owner + version).hashCode());
   }
 
   /** A server whose template has changed in place becomes a new pod; returns whether it has. */
@@ -218,6 +232,7 @@ public final class KubePod {
     }
     version = deployed;
     variables = current;
+    revision = nameRevision();
     replace(server, nowNanos);
     return true;
   }
@@ -294,6 +309,7 @@ public final class KubePod {
       return;
     }
     version = process.deployedVersion().orElse(version);
+    revision = nameRevision();
     failedProbes = server.isPaused() ? failedProbes + 1 : 0;
     isContainerReady = failedProbes == 0 || (isContainerReady && failedProbes < FAILURE_THRESHOLD);
   }

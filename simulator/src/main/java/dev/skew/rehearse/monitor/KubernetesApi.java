@@ -83,7 +83,7 @@ public final class KubernetesApi implements Onlooker {
   public void look(long atNanos) {
     nextNanos += SimTime.SECOND;
     for (KubeNode node : nodes) {
-      if (node.pod().isOfDeployment() && cluster.scenario().model().showsRollouts()) {
+      if (node.pod().hasReplicaSets()) {
         rollOut(node.pod(), atNanos);
       }
       node.sync(atNanos);
@@ -93,7 +93,7 @@ public final class KubernetesApi implements Onlooker {
   }
 
   private void rollOut(KubePod pod, long atNanos) {
-    String earlier = pod.replicaSet();
+    String earlier = pod.revision();
     NodeHandle server = cluster.operatingSystem(pod.id()).server();
     if (pod.rollOut(server, cluster.software(pod.id()).variables(), atNanos)) {
       events.onReplaced(pod, earlier, atNanos);

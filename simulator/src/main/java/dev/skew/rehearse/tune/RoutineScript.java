@@ -64,9 +64,7 @@ public final class RoutineScript {
     Map<String, List<Node>> groups = new LinkedHashMap<>();
     for (Node node : scenario.topology().nodes()) {
       if (!node.spare() && !node.roleName().equals(Topology.CLIENT)) {
-        groups
-            .computeIfAbsent(node.id().name().replaceFirst("-\\d+$", ""), name -> new ArrayList<>())
-            .add(node);
+        groups.computeIfAbsent(node.id().kind(), name -> new ArrayList<>()).add(node);
       }
     }
     return List.copyOf(groups.values());

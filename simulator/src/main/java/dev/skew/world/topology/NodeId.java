@@ -18,6 +18,11 @@ public record NodeId(int index, String name) implements Comparable<NodeId> {
     }
   }
 
+  /** The name without its index: {@code etcd} for {@code etcd-3}. */
+  public String kind() {
+    return name.replaceFirst("-\\d+$", "");
+  }
+
   @Override
   public int compareTo(NodeId other) {
     return Integer.compare(index, other.index);

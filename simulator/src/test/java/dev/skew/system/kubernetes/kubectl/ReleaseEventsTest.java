@@ -26,6 +26,9 @@ class ReleaseEventsTest {
           .contains("Scaled up replica set " + current, "Stopping container", "Scaled down");
       assertThat(shell.text("kubectl get pods"))
           .containsPattern("shipping-0 +1/1 +Running +0 +[45]s");
+      shell.type("sleep 40");
+      assertThat(shell.text("promql kube_pod_owner")).contains('"' + current.strip() + '"');
+      assertThat(shell.text("promql kube_replicaset_owner")).contains('"' + current.strip() + '"');
     }
   }
 
@@ -34,6 +37,9 @@ class ReleaseEventsTest {
     try (Terminal shell =
         new Terminal("model: 2\n" + RELEASE.formatted("release --version v2.2.0"))) {
       assertThat(shell.text("kubectl get pods")).contains(" 20s");
+      shell.type("sleep 40");
+      assertThat(shell.text("promql kube_pod_owner"))
+          .contains("shipping-" + Integer.toHexString("shippingv2.2.0".hashCode()));
     }
   }
 }
