@@ -53,7 +53,7 @@ final class DrillAlerts {
     return new Rule.Alerting(
         alert.name(),
         new Expr.Aggregate(
-            AggregateOperator.MAX,
+            firesWhenLow(perHost) ? AggregateOperator.MIN : AggregateOperator.MAX,
             perHost,
             null,
             new Expr.Grouping(HOST_LABELS, true),
@@ -63,6 +63,20 @@ final class DrillAlerts {
         alert.labels(),
         annotations,
         alert.source());
+  }
+
+  /** Whether the lowest value is the worst. Of a set operation, the left side gives the value. */
+  private static boolean firesWhenLow(Expr expression) {
+    if (expression instanceof Expr.Parens parens) {
+      return firesWhenLow(parens.inner());
+    }
+    return expression instanceof Expr.Binary binary
+        && switch (binary.operator()) {
+          case AND, OR, UNLESS -> firesWhenLow(binary.left());
+          case LESS, LESS_OR_EQUAL -> binary.left().readsSeries();
+          case GREATER, GREATER_OR_EQUAL -> !binary.left().readsSeries();
+          default -> false;
+        };
   }
 
   private static AlertTemplate withoutHosts(String alert, AlertTemplate template) {
