@@ -10,13 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,23 +63,23 @@ public final class TeamRunbooks {
    */
   public static List<Runbook> read(List<SourceText> files, List<Rule.Alerting> alerts)
       throws BadFileException {
-    List<String> stems = files.stream().map(file -> lastPart(path(file.name()))).toList();
+    List<String> stems = files.stream().map(file -> key(lastPart(path(file.name())))).toList();
     List<Runbook> runbooks = new ArrayList<>();
-    Set<String> names = new HashSet<>();
+    Map<String, Runbook> index = new HashMap<>(); // never iterated
     for (SourceText file : files) {
       String path = path(file.name());
-      boolean isUnique = Collections.frequency(stems, lastPart(path)) == 1;
+      boolean isUnique = Collections.frequency(stems, key(lastPart(path))) == 1;
       Runbook runbook =
           isMarkdown(file.name())
               ? document(isUnique ? lastPart(path) : path, file.text())
               : Runbook.read(file.name(), file.text(), line -> Optional.empty());
-      if (!names.add(runbook.name())) {
-        String message = "another runbook is also named " + runbook.name() + "; rename one";
+      Runbook other = index.put(key(runbook.name()), runbook);
+      if (other != null) {
+        String message = "another runbook is also named " + other.name() + "; rename one";
         throw new BadFileException(List.of(new Problem(file.name(), 1, 1, "", message)));
       }
       runbooks.add(runbook);
     }
-    Map<String, Runbook> index = index(runbooks);
     Map<String, List<String>> linked = new HashMap<>(); // never iterated
     for (Rule.Alerting alert : alerts) {
       Map<String, String> annotations = AlertTemplate.texts(alert.annotations());

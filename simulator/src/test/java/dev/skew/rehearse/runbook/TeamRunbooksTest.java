@@ -1,6 +1,7 @@
 package dev.skew.rehearse.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
@@ -8,6 +9,7 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,5 +65,19 @@ class TeamRunbooksTest {
 
     assertThat(runbook.symptom()).isEqualTo("Disk full");
     assertThat(runbook.markdown()).endsWith("body").doesNotContain("\r", "\u001b", "weight");
+  }
+
+  @Test
+  void namesThatDifferOnlyInPunctuationAreTheSame() throws BadFileException {
+    assertThatThrownBy(() -> read("disk-full.md", "Disk_Full.md"))
+        .hasMessageContaining("also named disk-full");
+    assertThat(read("db/disk-full.md", "web/disk_full.md"))
+        .extracting(Runbook::name)
+        .containsExactly("db-disk-full", "web-disk_full");
+  }
+
+  private static List<Runbook> read(String... names) throws BadFileException {
+    return TeamRunbooks.read(
+        Stream.of(names).map(name -> new SourceText(name, "text")).toList(), List.of());
   }
 }
