@@ -160,6 +160,11 @@ public final class FaultCatalog {
   }
 
   private String expand(String text) {
+    return expand(text, values);
+  }
+
+  /** Replaces each variable that has a value. */
+  static String expand(String text, Map<String, String> values) {
     return VARIABLE
         .matcher(text)
         .replaceAll(

@@ -14,8 +14,7 @@ import java.util.regex.Pattern;
  */
 public record IncidentTarget(
     String kind, String component, Map<String, String> values, String routine) {
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
-  private static final Pattern FLAG = Pattern.compile("(?<=--)(\\w+) \\S+");
+  private static final Pattern FLAG = Pattern.compile("(?<=--)(\\w+) (?!--)\\S+");
 
   public IncidentTarget {
     values = Map.copyOf(values);
@@ -26,10 +25,7 @@ public record IncidentTarget(
   }
 
   String expand(String text) {
-    return VARIABLE
-        .matcher(text)
-        .replaceAll(
-            match -> Matcher.quoteReplacement(values.getOrDefault(match.group(1), match.group())));
+    return FaultCatalog.expand(text, values);
   }
 
   /** Gives the flags of a command the values that have their names. */
