@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,8 +14,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
-import org.snakeyaml.engine.v2.nodes.NodeTuple;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
  * Completes a scenario file that names another one as its {@code base}. This happens when the file
@@ -26,8 +23,11 @@ public final class ScenarioBase {
 
   public static final String KEY = "base";
 
+  /** A regular expression for the value of the key. */
+  public static final String FILE_NAME = "\\w[\\w.-]{0,200}\\.ya?ml";
+
   private static final Pattern LINE =
-      Pattern.compile("(?m)^base: +([\"']?)(\\w[\\w.-]{0,200}\\.ya?ml)\\1 *(?: #.*)?$");
+      Pattern.compile("(?m)^base: +([\"']?)(" + FILE_NAME + ")\\1 *(?: #.*)?$");
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a scenario", "a key");
 
   private ScenarioBase() {}
@@ -75,21 +75,9 @@ public final class ScenarioBase {
 
   /** The lines of each top-level key; none unless the text is a valid block mapping. */
   private static Map<String, String> sections(String text) {
-    Map<String, String> sections = new LinkedHashMap<>();
-    if (YamlTree.read(text, KIND, new Problems("")) instanceof MappingNode root
-        && root.getFlowStyle() == FlowStyle.BLOCK) {
-      List<NodeTuple> entries = root.getValue();
-      for (int i = 0; i < entries.size(); i++) {
-        int end = i + 1 < entries.size() ? start(text, entries.get(i + 1)) : text.length();
-        if (entries.get(i).getKeyNode() instanceof ScalarNode key) {
-          sections.put(key.getValue(), text.substring(start(text, entries.get(i)), end));
-        }
-      }
-    }
-    return sections;
-  }
-
-  private static int start(String text, NodeTuple entry) {
-    return text.offsetByCodePoints(0, entry.getKeyNode().getStartMark().orElseThrow().getIndex());
+    return YamlTree.read(text, KIND, new Problems("")) instanceof MappingNode root
+            && root.getFlowStyle() == FlowStyle.BLOCK
+        ? YamlTree.sections(text, root)
+        : new LinkedHashMap<>();
   }
 }

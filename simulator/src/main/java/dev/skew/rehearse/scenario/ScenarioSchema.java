@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.rehearse.catalog.ScenarioBase;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Generates the JSON Schema and the key reference from the field tables. */
@@ -23,9 +25,26 @@ public final class ScenarioSchema {
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     schema.put("title", "Skew scenario");
     schema.putAll(ScenarioTable.SCENARIO.definition(definitions));
+    allowBase(schema);
     // Sorted by name, so that a new field does not reorder the others.
     schema.put("$defs", new TreeMap<>(definitions));
     return print(schema);
+  }
+
+  /** The base is resolved before the tables apply, and can provide the required keys. */
+  private static void allowBase(Map<String, Object> schema) {
+    Map<Object, Object> properties =
+        new LinkedHashMap<>((Map<?, ?>) Objects.requireNonNull(schema.get("properties")));
+    properties.put(
+        ScenarioBase.KEY,
+        Map.of(
+            "type", "string",
+            "pattern", "^" + ScenarioBase.FILE_NAME + "$",
+            "description",
+                "A file in the same directory that provides the top-level keys that this file lacks."));
+    schema.put("properties", properties);
+    schema.put("if", Map.of("required", List.of(ScenarioBase.KEY)));
+    schema.put("else", Map.of("required", Objects.requireNonNull(schema.remove("required"))));
   }
 
   private static String print(Map<String, Object> schema) {

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
@@ -52,13 +52,11 @@ public final class ScenarioTemplate {
     Problems problems = new Problems(file);
     ScenarioTemplate template = new ScenarioTemplate(text, model);
     if (YamlTree.read(text, KIND, problems) instanceof MappingNode root) {
-      List<NodeTuple> entries = root.getValue();
-      for (int i = 0; i < entries.size(); i++) {
-        int end =
-            i + 1 < entries.size()
-                ? template.start(entries.get(i + 1).getKeyNode())
-                : text.length();
-        template.add(entries.get(i), end);
+      Map<String, String> sections = YamlTree.sections(text, root);
+      for (NodeTuple entry : root.getValue()) {
+        if (entry.getKeyNode() instanceof ScalarNode key) {
+          template.add(key, entry.getValueNode(), sections.getOrDefault(key.getValue(), ""));
+        }
       }
       if (!text.startsWith("{", template.start(root))) {
         return template;
@@ -73,23 +71,16 @@ public final class ScenarioTemplate {
     return template;
   }
 
-  private void add(NodeTuple entry, int end) {
-    String key = text.substring(start(entry.getKeyNode()), start(entry.getValueNode()));
-    String name = key.substring(0, Math.max(0, key.indexOf(':'))).strip();
-    if (!REWRITTEN.contains(name)) {
-      kept.add(stripComments(text.substring(start(entry.getKeyNode()), end)));
-    } else if (name.equals("expect") && entry.getValueNode() instanceof SequenceNode list) {
+  private void add(ScalarNode key, Node value, String section) {
+    if (!REWRITTEN.contains(key.getValue())) {
+      kept.add(stripComments(section));
+    } else if (key.getValue().equals("expect") && value instanceof SequenceNode list) {
       List<Node> items = list.getValue();
       for (int i = 0; i < items.size(); i++) {
-        int next = i + 1 < items.size() ? start(items.get(i + 1)) : end;
+        int next = i + 1 < items.size() ? start(items.get(i + 1)) : start(key) + section.length();
         boolean isFlow = list.getFlowStyle() == FlowStyle.FLOW;
-        int own =
-            items
-                .get(i)
-                .getEndMark()
-                .map(mark -> text.offsetByCodePoints(0, mark.getIndex()))
-                .orElse(next);
-        expectations.add(item(start(items.get(i)), isFlow ? own : next));
+        int end = isFlow ? YamlTree.offset(text, items.get(i).getEndMark()) : next;
+        expectations.add(item(start(items.get(i)), end));
       }
     }
   }
@@ -106,9 +97,8 @@ public final class ScenarioTemplate {
     return source.replaceAll("(?m)^\\s*#.*\n?", "").replaceAll("\n\\s*\n", "\n").stripTrailing();
   }
 
-  /** A mark counts code points. */
   private int start(Node node) {
-    return text.offsetByCodePoints(0, node.getStartMark().map(Mark::getIndex).orElse(0));
+    return YamlTree.offset(text, node.getStartMark());
   }
 
   /** The items of {@code expect}, in order. */

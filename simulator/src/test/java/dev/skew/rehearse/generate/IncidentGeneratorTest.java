@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +31,7 @@ class IncidentGeneratorTest {
         graph: [{ name: web }, { name: orders }]
         edges: [{ from: web, to: orders }]
       workloads: [{ name: users, target: services, open: { rate: 1/s } }]
-      timeline: [{ at: 10s, fault: chaos service fail --service orders }]
+      "timeline": [{ at: 10s, fault: chaos service fail --service orders }]
       """;
   private static final AlertingConfig NO_RULES = AlertingConfig.of(List.of());
 
@@ -99,6 +100,22 @@ class IncidentGeneratorTest {
     String text = TWO_SERVICES.replaceFirst(line, other.isEmpty() ? "" : "$0\n" + other);
 
     assertThatThrownBy(() -> generator(text)).hasMessageContaining(remedy);
+  }
+
+  @Test
+  @Tag("soak")
+  void theLastErrorCountsTheFaultsThatWereTried() {
+    String text =
+        """
+        name: idle
+        duration: 1m
+        topology: { nodes: [{ role: service, service: web }, { role: client }] }
+        services: { graph: [{ name: web }] }
+        workloads: [{ name: users, target: services, open: { rate: 1/h } }]
+        """;
+
+    assertThatThrownBy(() -> generator(text).generate(1, Set.of(), NO_RULES))
+        .hasMessageMatching("of [1-9]\\d* faults, [1-9]\\d* did not hurt users .*");
   }
 
   private static IncidentGenerator generator(String text) throws Exception {

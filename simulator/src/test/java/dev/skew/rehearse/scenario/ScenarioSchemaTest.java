@@ -7,7 +7,6 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.skew.rehearse.catalog.ScenarioBase;
 import dev.skew.rehearse.simulation.TestScenarios;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,7 +94,14 @@ class ScenarioSchemaTest {
     Scenario scenario = ScenarioReader.read(file);
 
     assertThat(isCourseDrill(file) ? scenario.workloads() : scenario.expect()).isNotEmpty();
-    assertThat(schemaErrors(ScenarioBase.complete(file, Files.readString(file)))).isEmpty();
+    assertThat(schemaErrors(Files.readString(file))).isEmpty();
+  }
+
+  @Test
+  void onlyABaseMakesTheRequiredKeysOptional() {
+    assertThat(schemaErrors("base: system.yaml")).isEmpty();
+    assertThat(schemaErrors("base: ../system.yaml")).isNotEmpty();
+    assertThat(schemaErrors("name: test")).isNotEmpty();
   }
 
   @ParameterizedTest
