@@ -14,6 +14,8 @@ import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.world.node.MachineChanged;
+import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -77,5 +79,22 @@ class ChronicleTest {
                     && crash.nodes().equals(List.of(each.node())));
     assertThat(chronicle.landmarks()).hasSameSizeAs(leaderPhases);
     assertThat(Arrays.stream(chronicle.campaigns(crash.fromNanos())).sum()).isPositive();
+  }
+
+  @Test
+  void monitoringSeesOneGapAndNoLeaderInIt() {
+    NodeId node = new NodeId(0, "etcd-0");
+    chronicle.onRoleChanged(1, node, true);
+    chronicle.onTraceEvent(2, new MachineChanged(node, "paused"));
+    chronicle.onTraceEvent(3, new MachineChanged(node, "running"));
+    chronicle.onTraceEvent(4, new MachineChanged(node, "down"));
+    chronicle.onTraceEvent(5, new MachineChanged(node, "booting"));
+
+    assertThat(chronicle.monitoredPhases())
+        .containsExactlyInAnyOrder(
+            new Phase(node, "leader", 1, OptionalLong.of(2)),
+            new Phase(node, "unreachable", 2, OptionalLong.of(3)),
+            new Phase(node, "leader", 3, OptionalLong.of(4)),
+            new Phase(node, "unreachable", 4, OptionalLong.empty()));
   }
 }

@@ -171,6 +171,7 @@ class MonitoringApiTest {
     String fork = runTo(server, server.post(sandbox + "/forks", "{\"at\": \"10s\"}"), 30);
     String upload = runTo(server, server.post("/api/recordings?speed=0", longer), 30);
 
+    assertThat(server.get(upload).get("historySeconds").asInt()).isEqualTo(7200);
     assertThat(server.get(fork + query).at("/data/result/0/value/1").asInt()).isBetween(239, 243);
     assertThat(server.get(upload + query).at("/data/result/0/value/1").asInt()).isEqualTo(360);
     assertThat(server.send("GET", upload + "/recording", "", "").body()).contains("7200000000000");
