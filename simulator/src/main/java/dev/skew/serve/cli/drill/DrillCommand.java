@@ -188,9 +188,14 @@ public final class DrillCommand extends CliCommand {
 
   /** The drill with its team's files; null for a built-in name or another kind of scenario. */
   private @Nullable CourseDrill ownDrill(ScenarioFile file) {
-    return file.file().equals(scenario) && CourseReader.isCourseDrill(file)
-        ? CourseReader.drill(file, options, console)
-        : null;
+    if (!file.file().equals(scenario)) {
+      return null;
+    }
+    if (CourseReader.isCourseDrill(file)) {
+      return CourseReader.drill(file, options, console);
+    }
+    CourseReader.warnOfUnusedFiles(file, options, console);
+    return null;
   }
 
   private static List<DrillScript.ShellLine> reference(

@@ -20,9 +20,7 @@ import dev.skew.serve.cli.input.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 record IncidentSource(
     ScenarioFile input,
     DrillFiles files,
-    Optional<Duration> history,
+    MonitoringOptions options,
     Path directory,
     Console console) {
 
@@ -59,8 +57,8 @@ record IncidentSource(
         isBuiltIn
             ? CourseReader.files(input.scenario(), options, console)
             : CourseReader.files(input, options, console),
-        options.history(),
-        isBuiltIn ? Path.of("drills") : argument.resolveSibling("drills"),
+        options,
+        CourseReader.drillsOf(isBuiltIn ? argument.getFileName() : argument),
         console);
   }
 
@@ -79,9 +77,12 @@ record IncidentSource(
       GeneratedIncident incident =
           new IncidentGenerator(input.file().toString(), input.text(), monitored)
               .generate(seed, seen, files.alerting(monitored));
-      Scenario drill = history.map(incident.scenario()::withHistory).orElse(incident.scenario());
-      return new Generated(
-          CourseDrill.of(drill, incident.text(), files, incident.responder()), incident.seed());
+      Scenario played =
+          options.history().map(incident.scenario()::withHistory).orElse(incident.scenario());
+      CourseDrill drill = CourseDrill.of(played, incident.text(), files, incident.responder());
+      console.clearLive();
+      options.warnOfLookback(drill, console);
+      return new Generated(drill, incident.seed());
     } catch (NoIncidentException e) {
       throw new BadInputException(
           input.file() + ": cannot generate an incident: " + e.getMessage());

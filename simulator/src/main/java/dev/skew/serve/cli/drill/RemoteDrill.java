@@ -91,7 +91,8 @@ final class RemoteDrill {
     Map<String, Object> fields = new HashMap<>();
     fields.put("scenario", file == null ? scenario.toString() : file.text());
     if (file != null && CourseReader.isCourseDrill(file)) {
-      CourseDrill drill = CourseReader.drill(file, new MonitoringOptions(), console);
+      options.requireNoHistory();
+      CourseDrill drill = CourseReader.drill(file, options, console);
       DrillFiles files = drill.files();
       fields.putAll(
           Map.of(
@@ -108,8 +109,12 @@ final class RemoteDrill {
               "dashboards",
               files.dashboards()));
       fields.values().removeAll(List.of("", List.of()));
+    } else {
+      fields.putAll(options.requestFields(console));
+      if (file != null) {
+        CourseReader.warnOfUnusedFiles(file, options, console);
+      }
     }
-    fields.putAll(options.requestFields(console));
     return fields;
   }
 

@@ -151,6 +151,7 @@ public final class TrainCommand extends CliCommand {
           source
               + " is a scenario, not a course; remove DRILL, --surprise, --list, --overview and --token");
     }
+    List<String> historyWarnings = monitoring.deferHistoryWarnings();
     IncidentSource incidents = IncidentSource.read(source, null, monitoring, console);
     String traineeName = trainee();
     IncidentSource.Generated incident =
@@ -178,6 +179,7 @@ public final class TrainCommand extends CliCommand {
     String repeat =
         services.program() + " train " + DisplayText.quoted(source.toString()) + options;
     debrief.ifPresent(each -> text.debrief(each, repeat));
+    historyWarnings.forEach(console::warn);
     return exitCode(debrief);
   }
 

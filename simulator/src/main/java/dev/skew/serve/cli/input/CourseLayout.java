@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Where the files of a course are: as its {@code course.yaml} says, or else by their names.
  *
- * @param shared the paths for drills that name none of their own
+ * @param shared the paths for drills that name none of their own; lacks the parts that are not read
  */
 record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> shared) {
 
@@ -50,22 +51,48 @@ record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> 
     }
   }
 
-  /** The course that contains a drill. */
-  static CourseLayout around(Path drill) {
-    Path directory = drill.resolveSibling("");
-    Path absolute = directory.toAbsolutePath().normalize();
-    return of(absolute.endsWith(DRILLS) ? directory.resolve("..").normalize() : directory);
+  /**
+   * The directory of the course that contains a drill: its own, or the one above {@code drills/}.
+   * Deeper below {@code drills/}, only a {@code course.yaml} shows where the course begins.
+   */
+  static Path rootOf(Path drill) {
+    Path own = drill.resolveSibling("");
+    Path directory = own;
+    for (Path each = own.toAbsolutePath().normalize();
+        each != null && !hasManifest(directory);
+        each = each.getParent()) {
+      Path parent = directory.resolve("..").normalize();
+      if (each.endsWith(DRILLS) && (directory.equals(own) || hasManifest(parent))) {
+        return parent;
+      }
+      directory = parent;
+    }
+    return own;
   }
 
-  static CourseLayout of(Path root) {
+  /** The directory for new drills of the course that contains a file. */
+  static Path drillsOf(Path file) {
+    Path own = file.resolveSibling("");
+    return rootOf(file).equals(own) ? own.resolve(DRILLS) : own;
+  }
+
+  /** The files in a directory that have the usual names of some parts. */
+  static List<Path> usualFiles(Path root, Set<Part> parts) {
     List<Path> children = children(root);
+    return parts.stream()
+        .flatMap(part -> named(children, part.usualName).stream())
+        .filter(each -> !isDrill(each))
+        .toList();
+  }
+
+  /**
+   * @param parts those to look for
+   */
+  static CourseLayout of(Path root, Set<Part> parts) {
     Map<Part, List<Path>> shared = new EnumMap<>(Part.class);
-    for (Part part : Part.values()) {
-      shared.put(
-          part, named(children, part.usualName).stream().filter(each -> !isDrill(each)).toList());
-    }
+    parts.forEach(part -> shared.put(part, usualFiles(root, Set.of(part))));
     Map<String, String> texts = new HashMap<>();
-    for (Path manifest : named(children, MANIFEST)) {
+    for (Path manifest : manifests(root)) {
       readManifest(manifest, texts, shared);
     }
     shared.forEach(
@@ -104,7 +131,18 @@ record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> 
   }
 
   static boolean hasManifest(Path root) {
-    return !named(children(root), MANIFEST).isEmpty();
+    return !manifests(root).isEmpty();
+  }
+
+  /** A scenario with the name of a manifest is none. */
+  private static List<Path> manifests(Path root) {
+    return Stream.of("course.yaml", "course.yml")
+        .map(root::resolve)
+        .filter(Files::isRegularFile)
+        .filter(
+            file ->
+                InputFiles.anyText(file).lines().noneMatch(line -> line.startsWith("topology:")))
+        .toList();
   }
 
   /** The files that may be drills: YAML in the course's directory, and below {@code drills}. */
@@ -136,7 +174,7 @@ record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> 
     Problems problems = new Problems(scenario.file().toString());
     YamlValue root = Objects.requireNonNull(YamlValue.read(scenario.text(), KIND, problems));
     if (root.at("monitoring") != null) {
-      paths.put(Part.PROFILE, List.of());
+      paths.replace(Part.PROFILE, List.of());
     }
     YamlValue drill = root.at("drill");
     if (drill != null) {
@@ -160,7 +198,7 @@ record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> 
   }
 
   private static void override(Map<Part, List<Path>> paths, Path file, YamlValue keys) {
-    for (Part part : Part.values()) {
+    for (Part part : List.copyOf(paths.keySet())) {
       YamlValue value = keys.at(part.label());
       if (value != null && !value.isEmpty()) {
         List<YamlValue> names = value.isList() && !part.isSingle() ? value.items() : List.of(value);

@@ -29,9 +29,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -46,6 +46,7 @@ public final class CourseReader {
   private static final int MAX_FILES = 1000;
 
   private final CourseLayout layout;
+  private final MonitoringOptions options;
   private final Console console;
   private final Set<String> problems = new LinkedHashSet<>();
   private final Set<String> notes = new HashSet<>();
@@ -56,8 +57,9 @@ public final class CourseReader {
   /** Shared files are read once. */
   private final Map<List<Object>, DrillFiles> loaded = new HashMap<>();
 
-  private CourseReader(CourseLayout layout, Console console) {
-    this.layout = layout;
+  private CourseReader(Path root, MonitoringOptions options, Console console) {
+    this.layout = CourseLayout.of(root, options.partsOfCourse());
+    this.options = options;
     this.console = console;
   }
 
@@ -82,7 +84,9 @@ public final class CourseReader {
       throw new BadInputException(path + ": no such file or directory");
     }
     return new CourseReader(
-        Files.isDirectory(path) ? CourseLayout.of(path) : CourseLayout.around(path), console);
+        Files.isDirectory(path) ? path : CourseLayout.rootOf(path),
+        new MonitoringOptions(),
+        console);
   }
 
   /** Whether a path is a valid course drill, or a directory with one or with a course.yaml. */
@@ -100,14 +104,40 @@ public final class CourseReader {
     return file != null && isCourseDrill(file);
   }
 
-  /** Whether a scenario is a course drill: it has a level, files or a reference responder. */
+  /** Whether a drill has a level, files, a reference responder or a {@code course.yaml}. */
   public static boolean isCourseDrill(ScenarioFile file) {
     DrillPart part = file.scenario().drill().orElse(null);
     return part != null
         && Files.isRegularFile(file.file())
         && (part.level().isPresent()
             || part.namesFiles()
-            || CourseLayout.responderOf(file).isPresent());
+            || CourseLayout.responderOf(file).isPresent()
+            || CourseLayout.hasManifest(CourseLayout.rootOf(file.file())));
+  }
+
+  /** Names the files that {@code skew train} would use for a drill that is no course drill. */
+  public static void warnOfUnusedFiles(
+      ScenarioFile file, MonitoringOptions options, Console console) {
+    Path root = CourseLayout.rootOf(file.file());
+    if (file.scenario().drill().isEmpty() || !Files.isRegularFile(file.file())) {
+      return;
+    }
+    List<Path> unused;
+    try {
+      unused = CourseLayout.usualFiles(root, options.partsOfCourse());
+    } catch (BadInputException unreadable) {
+      return;
+    }
+    if (!unused.isEmpty()) {
+      console.warn(
+          "not using %s; to use them as skew train does, add \"level: 1\" to the drill section of %s"
+              .formatted(RuleDirectory.listing(unused), file.file()));
+    }
+  }
+
+  /** The directory for new drills of the course that contains a file. */
+  public static Path drillsOf(Path file) {
+    return CourseLayout.drillsOf(file);
   }
 
   /** Whether a file is the {@code course.yaml} of a course. */
@@ -117,7 +147,9 @@ public final class CourseReader {
 
   /** One drill. The options replace its files. */
   public static CourseDrill drill(ScenarioFile file, MonitoringOptions options, Console console) {
-    return drill(file, files(file, options, console));
+    CourseDrill drill = drill(file, files(file, options, console));
+    options.warnOfLookback(drill, console);
+    return drill;
   }
 
   /** The files of the options alone, for a built-in scenario. */
@@ -127,7 +159,7 @@ public final class CourseReader {
 
   /** The files that a scenario names or that are beside it. The options replace them. */
   public static DrillFiles files(ScenarioFile file, MonitoringOptions options, Console console) {
-    CourseReader reader = new CourseReader(CourseLayout.around(file.file()), console);
+    CourseReader reader = new CourseReader(CourseLayout.rootOf(file.file()), options, console);
     DrillFiles files = reader.files(file);
     reader.throwIfAny();
     return options.applyTo(files, file.scenario(), console);
@@ -228,12 +260,16 @@ public final class CourseReader {
     paths.values().forEach(each -> each.forEach(path -> used.add(path.normalize())));
     return loaded.computeIfAbsent(
         List.of(paths, file.scenario().monitoring()),
-        key -> load(part -> Objects.requireNonNull(paths.get(part)), file.scenario()));
+        key -> load(part -> paths.getOrDefault(part, List.of()), file.scenario()));
   }
 
   private DrillFiles load(Function<Part, List<Path>> paths, Scenario scenario) {
     MonitoringProfile profile =
-        each(paths.apply(Part.PROFILE), ProfileOption::read).stream().findFirst().orElse(null);
+        options.profile().isGiven()
+            ? options.profile().value()
+            : each(paths.apply(Part.PROFILE), ProfileOption::read).stream()
+                .findFirst()
+                .orElse(null);
     Scenario monitored = profile == null ? scenario : scenario.withMonitoring(profile);
     List<SourceText> rules = new ArrayList<>();
     attempt(() -> rules.addAll(rules(paths.apply(Part.RULES), monitored)));
@@ -256,6 +292,8 @@ public final class CourseReader {
     }
     RuleFiles read = RuleFiles.read(paths, scenario.model(), scenario.monitoring().dialect());
     read.merged().messages().forEach(this::note);
+    MonitoringOptions.profileWarnings(read.groups(), scenario)
+        .forEach(each -> printOnce(each, console::warn));
     Path root = layout.root().toAbsolutePath();
     return read.files().stream()
         .map(each -> SourceText.ofRules(nameBelow(root, each.path().toAbsolutePath()), each.text()))
@@ -355,8 +393,12 @@ public final class CourseReader {
   }
 
   private void note(Object message) {
+    printOnce(message, console::note);
+  }
+
+  private void printOnce(Object message, Consumer<Object> printer) {
     if (printsNotes && notes.add(message.toString())) {
-      console.note(message);
+      printer.accept(message);
     }
   }
 

@@ -3,10 +3,12 @@ package dev.skew.serve.cli.input;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.course.DrillFiles;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.ReferenceSeries;
@@ -20,11 +22,13 @@ import dev.skew.rehearse.tune.rule.Lookback;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.input.CourseLayout.Part;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.world.fault.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,19 +123,61 @@ public final class MonitoringOptions {
 
   /** Reads the rules for a scenario to which the profile has been applied, and prints notes. */
   public RuleFiles rules(Scenario scenario, Console console) {
-    RuleFiles files = readRules(rules, scenario);
-    files.printNotes(console);
-    if (!rules.isEmpty() && !scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
-      RuleLint.splitAggregations(
-              files.groups(), ReferenceSeries.lintContext(files.groups(), scenario.monitoring()))
-          .forEach(console::warn);
-    }
+    RuleFiles files = rulesInAnyRun(scenario, console);
     if (!rules.isEmpty()) {
-      List<RuleGroup> builtIn = scenario.builtInRules();
-      Lookback.warning(files.groups(), rule -> !RuleSet.contains(builtIn, rule), scenario)
-          .ifPresent(historyWarnings(console));
+      warnOfLookback(files.groups(), scenario, console);
     }
     return files;
+  }
+
+  /** Omits the warnings that depend on the timeline and the history. */
+  private RuleFiles rulesInAnyRun(Scenario scenario, Console console) {
+    RuleFiles files = readRules(rules, scenario);
+    files.printNotes(console);
+    if (!rules.isEmpty()) {
+      profileWarnings(files.groups(), scenario).forEach(console::warn);
+    }
+    return files;
+  }
+
+  /** The aggregations that the labels of a scenario's profile split. */
+  static List<Finding> profileWarnings(List<RuleGroup> groups, Scenario scenario) {
+    return scenario.monitoring().equals(MonitoringProfile.DEFAULT)
+        ? List.of()
+        : RuleLint.splitAggregations(
+            groups, ReferenceSeries.lintContext(groups, scenario.monitoring()));
+  }
+
+  /** Warns if the team's rules need more history than a drill has with {@code --history}. */
+  public void warnOfLookback(CourseDrill drill, Console console) {
+    if (!drill.files().rules().isEmpty()) {
+      Scenario scenario = drill.scenario();
+      warnOfLookback(
+          drill.alerting().rules(),
+          history == null ? scenario : scenario.withHistory(history),
+          console);
+    }
+  }
+
+  private void warnOfLookback(List<RuleGroup> groups, Scenario scenario, Console console) {
+    List<RuleGroup> builtIn = scenario.builtInRules();
+    Lookback.warning(groups, rule -> !RuleSet.contains(builtIn, rule), scenario)
+        .ifPresent(historyWarnings(console));
+  }
+
+  /** The parts of a course that no option replaces. */
+  Set<Part> partsOfCourse() {
+    Set<Part> parts = EnumSet.of(Part.RUNBOOKS, Part.DASHBOARDS);
+    if (rules.isEmpty()) {
+      parts.add(Part.RULES);
+    }
+    if (routing == null) {
+      parts.add(Part.ROUTING);
+    }
+    if (!profile.isGiven()) {
+      parts.add(Part.PROFILE);
+    }
+    return parts;
   }
 
   /** Applies {@code --profile} and {@code --history} to a run. */
@@ -159,7 +205,7 @@ public final class MonitoringOptions {
         Scenario monitored =
             new DrillFiles(texts, "", profileText, List.of(), List.of()).applyTo(scenario);
         texts =
-            requireUsable(rules(monitored, console)).files().stream()
+            requireUsable(rulesInAnyRun(monitored, console)).files().stream()
                 .map(each -> SourceText.ofRules(each.rules().name(), each.text()))
                 .toList();
       } catch (BadFileException e) {
@@ -225,13 +271,16 @@ public final class MonitoringOptions {
         "an existing sandbox keeps the rules, routing and profile that it was created with");
   }
 
-  /** The given files as fields of a request that creates a sandbox. */
-  public Map<String, Object> requestFields(Console console) {
+  public void requireNoHistory() {
     if (history != null) {
       throw new BadInputException(
           "--history cannot be sent to a server; add a history key to the scenario");
     }
+  }
 
+  /** The given files as fields of a request that creates a sandbox. */
+  public Map<String, Object> requestFields(Console console) {
+    requireNoHistory();
     Map<String, Object> fields = new TreeMap<>();
     profile.value().source().ifPresent(source -> fields.put("profile", source.text()));
     if (!rules.isEmpty()) {

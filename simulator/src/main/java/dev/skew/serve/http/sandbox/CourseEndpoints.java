@@ -15,7 +15,6 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.HttpSettings;
 import dev.skew.serve.http.routing.Responses;
-import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.SandboxDefinition;
@@ -102,8 +101,7 @@ public record CourseEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
             course.name(),
             course.name().isEmpty() ? "" : drill.responder());
     Scenario scenario = drill.scenario();
-    factory.read(new ScenarioDirectory.ScenarioSource(drill.name(), drill.text()));
-    factory.requireMemory(scenario, drill.alerting().rules());
+    factory.requireWithinLimits(scenario, drill.alerting().rules());
     SandboxFactory.SandboxSpec sandbox =
         new SandboxFactory.SandboxSpec(
             (course.name().isEmpty() ? "course" : course.name()) + "/" + drill.name(),

@@ -72,6 +72,11 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
     } catch (ScenarioException e) {
       throw HttpProblem.invalid("scenario", e.problems());
     }
+    requireWithinLimits(scenario, List.of());
+    return scenario;
+  }
+
+  void requireWithinLimits(Scenario scenario, List<RuleGroup> rules) {
     int nodes = scenario.topology().nodes().size();
     if (nodes > limits.nodes()) {
       throw HttpProblem.badRequest(
@@ -79,8 +84,7 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
                   .formatted(nodes, limits.nodes()))
           .with("limit", limits.nodes());
     }
-    requireMemory(scenario, List.of());
-    return scenario;
+    requireMemory(scenario, rules);
   }
 
   /** Parses a scenario and applies the request's profile. */

@@ -9,8 +9,11 @@ import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class CourseReaderTest {
 
@@ -150,5 +154,88 @@ class CourseReaderTest {
     files.write("copy.yaml", files.text(DRILL));
 
     assertThatThrownBy(this::drill).hasMessageContaining("names must be unique");
+  }
+
+  /** Reads one drill, as {@code skew drill} does. */
+  private CourseDrill single(String file, String... arguments) {
+    return CourseReader.drill(scenario(file), options(arguments), console());
+  }
+
+  private ScenarioFile scenario(String file) {
+    return ScenarioFile.read(files.root().resolve(file), null);
+  }
+
+  private static MonitoringOptions options(String... arguments) {
+    return CommandLine.populateCommand(new MonitoringOptions(), arguments);
+  }
+
+  private Console console() {
+    PrintStream out = new PrintStream(messages, true, StandardCharsets.UTF_8);
+    return new Console(InputStream.nullInputStream(), out, out, false, false, false, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"plain.yaml", "drills/plain.yaml", "drills/shop/plain.yaml"})
+  void aManifestMakesEveryDrillPartOfTheCourse(String file) throws IOException {
+    files.write(file, files.text("system.yaml") + "drill: {}");
+
+    assertThat(CourseReader.isCourseDrill(scenario(file))).isTrue();
+    assertThat(single(file).files()).isEqualTo(drill().files());
+  }
+
+  @Test
+  void withoutAManifestAPlainDrillWarnsOfTheFilesThatItIgnores() throws IOException {
+    Files.delete(files.root().resolve("course.yaml"));
+    files.write("plain.yaml", files.text("system.yaml") + "drill: {}");
+
+    CourseReader.warnOfUnusedFiles(
+        scenario("plain.yaml"), options("--routing", "a.yml"), console());
+
+    assertThat(CourseReader.isCourseDrill(scenario("plain.yaml"))).isFalse();
+    assertThat(messages.toString(StandardCharsets.UTF_8))
+        .contains("not using", "rules", "level: 1")
+        .doesNotContain("alertmanager.yml");
+  }
+
+  @Test
+  void aFileThatAnOptionReplacesIsNotRead() throws IOException {
+    files.write("../rules.yml", files.text("rules/bookstore.yml"));
+    files.write("../routing.yml", files.text("alertmanager.yml"));
+    for (String file :
+        List.of("rules/bookstore.yml", "alertmanager.yml", "routing.yml", "profile.yml")) {
+      files.write(file, "[");
+    }
+    files.edit(DRILL, "level: 1", "rules: absent.yml");
+    Path parent = files.root().resolve("..");
+
+    CourseDrill drill =
+        single(
+            DRILL,
+            "--rules=" + parent.resolve("rules.yml"),
+            "--routing=" + parent.resolve("routing.yml"),
+            "--profile=kube-prometheus");
+
+    assertThat(drill.alerting().alerts()).extracting(Rule::name).containsExactly("OrdersFailing");
+  }
+
+  @Test
+  void theRulesOfACourseGetTheWarningsOfOtherRules() throws IOException {
+    files.write(
+        "rules/more.yml",
+        "groups: [{name: a, rules: [{alert: Slow, expr: 'sum without (instance) (avg_over_time(up[1h])) < 1'}]}]");
+
+    single(DRILL, "--history=1h", "--profile=kube-prometheus");
+    assertThat(messages.toString(StandardCharsets.UTF_8))
+        .contains("Slow does not aggregate")
+        .doesNotContain("looks back");
+    single(DRILL);
+    assertThat(messages.toString(StandardCharsets.UTF_8)).contains("Slow (1h) looks back");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a.yaml, drills", "drills/a.yaml, drills", "drills/shop/a.yaml, drills/shop"})
+  void newDrillsAreSavedWhereTheCourseFindsThem(String file, String directory) {
+    assertThat(CourseReader.drillsOf(files.root().resolve(file)))
+        .isEqualTo(files.root().resolve(directory));
   }
 }

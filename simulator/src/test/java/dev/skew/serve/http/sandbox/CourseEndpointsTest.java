@@ -1,6 +1,7 @@
 package dev.skew.serve.http.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +13,7 @@ import dev.skew.serve.cli.input.ExampleCourse;
 import dev.skew.serve.http.Contract;
 import dev.skew.serve.http.OpenApi;
 import dev.skew.serve.http.RunningServer;
+import dev.skew.serve.http.routing.HttpSettings;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.serve.training.MemberDown;
 import dev.skew.testkit.Poll;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -339,5 +342,18 @@ class CourseEndpointsTest {
       assumeTrue(false, "python3 was not found");
       throw e;
     }
+  }
+
+  @Test
+  void aCourseWhoseFilesExceedTheBodyLimitIsRefused() {
+    Course course = ExampleCourse.read();
+    CourseEndpoints.requireWithinLimit(
+        course, new HttpSettings.Limits(1, 1, 100_000, 1, 1, Duration.ZERO));
+
+    assertThatThrownBy(
+            () ->
+                CourseEndpoints.requireWithinLimit(
+                    course, new HttpSettings.Limits(1, 1, 1_000, 1, 1, Duration.ZERO)))
+        .hasMessageContainingAll("skew.limits.body", "orders-fail", "the limit is 1000");
   }
 }
