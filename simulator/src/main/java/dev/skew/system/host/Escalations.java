@@ -102,6 +102,10 @@ final class Escalations {
 
   /** A fault of a service selects no nodes; it is located on those that run the service. */
   private List<NodeId> nodesOf(ActiveFault<Fault> active) {
+    Optional<FailedLookup> lookup = FailedLookup.of(active.fault(), cluster.scenario());
+    if (lookup.isPresent()) {
+      return lookup.get().nodes();
+    }
     String service = FaultTypes.of(active.fault()).placeOf(active.fault());
     if (service.isEmpty() && !active.nodes().isEmpty()) {
       return active.nodes();
@@ -133,6 +137,10 @@ final class Escalations {
       return !Collections.disjoint(candidate.nodes(), request.nodes());
     }
     Fault fault = candidate.active().fault();
+    Optional<FailedLookup> lookup = FailedLookup.of(fault, cluster.scenario());
+    if (lookup.isPresent()) {
+      return lookup.get().names().contains(service);
+    }
     String place =
         fault instanceof TimeSourceFault source
             ? source.name()
@@ -145,7 +153,7 @@ final class Escalations {
             && candidate.active().nodes().stream().anyMatch(node -> isOf(service, node)));
   }
 
-  private static boolean isOf(String service, NodeId node) {
+  static boolean isOf(String service, NodeId node) {
     return node.name().matches(Pattern.quote(service) + "-\\d+");
   }
 

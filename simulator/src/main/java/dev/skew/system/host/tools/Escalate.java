@@ -2,6 +2,8 @@ package dev.skew.system.host.tools;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
@@ -11,9 +13,11 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.host.Team;
 import dev.skew.world.host.Ticket;
 import dev.skew.world.host.Tickets;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,7 +62,7 @@ record Escalate(Hosts hosts) {
       throw args.error(
           "unexpected argument '" + args.operand(1) + "'; use --node NODE and --evidence 'TEXT'");
     }
-    String service = service(args);
+    String service = service(team, args);
     String nodes = service.isEmpty() ? nodes(args) : "all";
     String piped = call.hasInput() && !args.has("-e") ? call.input() : "";
     String evidence =
@@ -93,7 +97,7 @@ record Escalate(Hosts hosts) {
   }
 
   /** Empty if the ticket is about nodes. A service is also accepted in place of a node. */
-  private String service(Arguments args) throws OptionException {
+  private String service(Team team, Arguments args) throws OptionException {
     List<String> known = hosts.premises().services();
     List<String> nodes = args.has("-n") ? Text.list(args, "-n") : List.of();
     if (!args.has("-s")) {
@@ -103,11 +107,23 @@ record Escalate(Hosts hosts) {
     if (names.size() != 1 || !nodes.isEmpty()) {
       throw args.error("a ticket is about one service, or about nodes; open one for each");
     }
-    if (!known.contains(names.get(0))) {
+    boolean isHostName =
+        team == Team.NETWORK && (hosts.site(names.get(0)).isPresent() || isCalled(names.get(0)));
+    if (!known.contains(names.get(0)) && !isHostName) {
       throw args.error(
           "unknown service '" + names.get(0) + "'; expected one of " + String.join(", ", known));
     }
     return names.get(0);
+  }
+
+  /** Whether a service calls it, as it does a data store. */
+  private boolean isCalled(String name) {
+    Names names = Names.of(hosts.premises().find(Cluster.class).orElseThrow().scenario());
+    return Plugins.of(Placed.Guest.class).stream()
+        .anyMatch(
+            guest ->
+                guest.programs(names).stream()
+                    .anyMatch(each -> guest.dependencies(each, names).contains(name)));
   }
 
   private String nodes(Arguments args) throws OptionException {
