@@ -7,7 +7,7 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.PublicHosts;
 import dev.skew.rehearse.shell.PublicHosts.Site;
-import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.grammar.ChaosLine;
@@ -64,7 +64,7 @@ record Certbot(Premises premises, Map<String, String> ingresses, Arguments args)
       return Turn.fail(1, "No certificates found.");
     }
     return args.operand(0).equals("renew")
-        ? renew(hosts)
+        ? Steps.each(hosts, this::renew)
         : Turn.print(
             hosts.stream()
                 .map(this::describe)
@@ -78,16 +78,6 @@ record Certbot(Premises premises, Map<String, String> ingresses, Arguments args)
             host,
             DATE.format(Instant.EPOCH.plusNanos(premises.dateNanos(null)).plus(left)),
             left.isNegative() ? "INVALID: EXPIRED" : "VALID: " + left.toDays() + " days");
-  }
-
-  private Turn renew(List<String> hosts) {
-    if (hosts.isEmpty()) {
-      return Turn.done(ShellAnswer.NOTHING);
-    }
-    return renew(hosts.get(0))
-        .andThen(
-            first ->
-                renew(hosts.subList(1, hosts.size())).andThen(rest -> Turn.done(first.then(rest))));
   }
 
   /** The authority validates the name by connecting to it. */

@@ -2,6 +2,8 @@ package dev.skew.system.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.shell.Terminal;
+import dev.skew.world.host.DamageEvent;
 import org.junit.jupiter.api.Test;
 
 class QueuectlTest {
@@ -24,6 +26,19 @@ class QueuectlTest {
 
       shop.run("chaos node crash --kind kill --nodes emails-0");
       assertThat(shop.attempt("queuectl list")).contains("emails-0: connection refused");
+    }
+  }
+
+  @Test
+  void skippingAValidMessageIsMinorDamage() {
+    String keys = SmallShop.SCENARIO.substring(SmallShop.SCENARIO.indexOf("topology:"));
+    try (Terminal terminal = new Terminal(keys)) {
+      terminal.type("chaos service fail --service mailer --share 100%; sleep 5");
+
+      assertThat(terminal.effect(terminal.type("queuectl skip emails -p 0"))).isEqualTo("wastes");
+      assertThat(terminal.damage())
+          .extracting(DamageEvent::action)
+          .containsExactly("skipped a valid message");
     }
   }
 }
