@@ -69,8 +69,11 @@ final class DisasterRecovery {
     onRebuilt = listener;
   }
 
-  Optional<EtcdImage> snapshot(String file) {
-    return Optional.ofNullable(snapshots.get(file));
+  /**
+   * The image is kept, so that deleting a backup does not make an empty cluster count as healthy.
+   */
+  void delete(String file) {
+    files.remove(file);
   }
 
   Map<String, SnapshotFile> snapshotFiles() {
@@ -204,7 +207,7 @@ final class DisasterRecovery {
   /** The latest restore if these nodes can still be part of it, or else a new one. */
   private Restore restoreFor(
       EtcdAction.RestoreSnapshot command, List<NodeId> nodes, List<NodeId> members) {
-    EtcdImage saved = snapshot(command.file()).orElseThrow();
+    EtcdImage saved = Objects.requireNonNull(snapshots.get(command.file()));
     Restore current = restore;
     if (current == null
         || !current.saved().equals(saved)

@@ -113,6 +113,14 @@ final class RecoveryFaults {
                   args -> new SnapshotStatus(args.get(FILE)))
               .apply(RecoveryFaults::describe)
               .answered(),
+          action("snapshot-delete", EtcdAction.DeleteSnapshot.class)
+              .withoutNodes()
+              .with(FILE, EtcdAction.DeleteSnapshot::file)
+              .make(
+                  "delete a snapshot and all its copies (rm)",
+                  args -> new EtcdAction.DeleteSnapshot(args.get(FILE)))
+              .refuse(active -> refuseMissing(active, active.fault().file()))
+              .apply(active -> etcd(active).recovery().delete(active.fault().file())),
           action("snapshot-restore", RestoreSnapshot.class)
               .onAllNodes()
               .with(FILE, RestoreSnapshot::file)
@@ -199,9 +207,16 @@ final class RecoveryFaults {
         Reason.verbatim(status.orElse("stat " + file + ": no such file or directory")));
   }
 
+  private static Optional<Reason> refuseMissing(ActiveFault<?> active, String file) {
+    return etcd(active).snapshots().containsKey(file)
+        ? Optional.empty()
+        : Optional.of(EtcdReason.NO_SNAPSHOT.with(file));
+  }
+
   private static Optional<Reason> refuseRestore(ActiveFault<RestoreSnapshot> active) {
-    if (etcd(active).recovery().snapshot(active.fault().file()).isEmpty()) {
-      return Optional.of(EtcdReason.NO_SNAPSHOT.with(active.fault().file()));
+    Optional<Reason> missing = refuseMissing(active, active.fault().file());
+    if (missing.isPresent()) {
+      return missing;
     }
     try {
       return refuseMembers(EtcdCommands.members(active), newMembers(active))

@@ -74,6 +74,18 @@ class ChangesTest {
     }
   }
 
+  @Test
+  void aRollingRestartNeedsAMachineWithPower() {
+    try (Terminal terminal = new Terminal("topology: { nodes: [{ role: etcd }] }")) {
+      terminal.type("chaos node crash --nodes etcd-0");
+
+      ShellAnswer answer = terminal.type("kubectl rollout restart statefulset/etcd");
+
+      assertThat(terminal.effect(answer)).isEqualTo("refused");
+      assertThat(answer.text()).contains("statefulset.apps/etcd has no pod");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"etcd", "mysql", "postgres", "store"})
   void eachCommandHasItsEffect(String system) throws IOException {

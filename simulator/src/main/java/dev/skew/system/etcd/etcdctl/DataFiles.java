@@ -86,7 +86,7 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
                 .anyMatch(each -> !each.equals(node) && cluster.site().software(each).hasData());
     return new ServerData(
         DIRECTORY,
-        !member.answers() && hasCopy,
+        member.process() == null && hasCopy,
         Optional.of(chaos(new EtcdAction.Wipe()).on(node)),
         "delete all of " + MEMBER + " on the member",
         List.of());

@@ -177,6 +177,9 @@ public sealed interface EtcdAction extends Fault {
   /** Describes a saved database. */
   record SnapshotStatus(String file) implements OperatorAction {}
 
+  /** Deletes a saved database. */
+  record DeleteSnapshot(String file) implements OperatorAction {}
+
   /**
    * Starts members of a new cluster from a saved database.
    *

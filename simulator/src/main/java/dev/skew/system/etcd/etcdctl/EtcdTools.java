@@ -106,6 +106,8 @@ public final class EtcdTools {
   public static List<FileSource> files(ToolSpec.Session session) {
     EtcdCluster cluster = new EtcdCluster(session.hosts());
     return List.of(
-        new DataFiles(cluster), new SnapshotFiles(cluster), new CertificateFiles(cluster));
+        new DataFiles(cluster),
+        new SnapshotFiles(cluster, session.files()),
+        new CertificateFiles(cluster));
   }
 }

@@ -1,16 +1,23 @@
 package dev.skew.system.etcd.etcdctl;
 
+import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Call;
+import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.Hazard;
+import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
+import dev.skew.rehearse.shell.VirtualFiles;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +33,29 @@ final class SnapshotFiles implements FileSource {
 
   private static final Pattern CONTENT = Pattern.compile("etcd database (\\S+) (\\S+)\n");
 
-  private final EtcdCluster cluster;
+  /** A file of the session to which a snapshot has been written. It may have changed since. */
+  private record Copy(Call call, String path) {}
 
-  /** The snapshots that this session has deleted or overwritten. */
+  /** The write or removal of a file. */
+  @FunctionalInterface
+  private interface Change {
+    Turn run() throws FileException;
+  }
+
+  private final EtcdCluster cluster;
+  private final VirtualFiles session;
+
+  /** The snapshots whose original files this session has moved, deleted or overwritten. */
   private final Set<String> hidden = new HashSet<>(); // never iterated
 
-  SnapshotFiles(EtcdCluster cluster) {
+  private final Map<String, Copy> copies = new TreeMap<>(); // by host and path
+
+  /** Whether it has passed a change on to the session, which calls its sources again. */
+  private boolean isChanging;
+
+  SnapshotFiles(EtcdCluster cluster, VirtualFiles session) {
     this.cluster = cluster;
+    this.session = session;
   }
 
   /** The name under which the run keeps a file of a host. */
@@ -48,7 +71,8 @@ final class SnapshotFiles implements FileSource {
     }
     SnapshotFile saved = site.snapshots().get(parts.group(1));
     if (saved == null || !content(parts.group(1), saved).equals(content)) {
-      throw CommandError.unsupported("a copy of a snapshot whose original has been overwritten");
+      throw CommandError.unsupported(
+          "a copy of a snapshot whose original has been overwritten or deleted");
     }
     return Optional.of(parts.group(1));
   }
@@ -78,36 +102,93 @@ final class SnapshotFiles implements FileSource {
   }
 
   @Override
-  public Optional<Turn> write(Call call, String path, String text, boolean isAppend) {
-    hide(call, path);
-    return Optional.empty();
+  public Optional<Turn> write(Call call, String path, String text, boolean isAppend)
+      throws FileException {
+    if (isAppend && text.isEmpty()) {
+      return original(call, path).map(unchanged -> Turn.print(""));
+    }
+    if (cluster.hasTools(null) && CONTENT.matcher(text).matches()) {
+      copies.put(prefix(call.host()) + path, new Copy(call, path));
+    }
+    return change(call, path, "overwrote", () -> session.write(call, path, text, isAppend));
   }
 
   @Override
-  public Optional<Turn> remove(Call call, String path) {
-    if (!hide(call, path)) {
-      return Optional.empty();
-    }
-    boolean wasLast =
-        path.startsWith(SHARED)
-            && !call.tool().equals("mv")
-            && files(call.host()).stream().allMatch(VirtualFile::isDirectory);
-    Hazard loss =
-        Hazard.minor("the backup volume", "deleted " + path, "no backup is left to restore from");
-    return Optional.of(wasLast ? loss.after(Turn.print("")) : Turn.print(""));
+  public Optional<Turn> remove(Call call, String path) throws FileException {
+    boolean isOriginal = original(call, path).isPresent();
+    return change(
+        call, path, "deleted", () -> isOriginal ? Turn.print("") : session.remove(call, path));
   }
 
-  private boolean hide(Call call, String path) {
-    Optional<VirtualFile> file =
-        files(call.host()).stream()
-            .filter(each -> !each.isDirectory() && each.path().equals(path))
-            .findFirst();
-    file.ifPresent(each -> hidden.add(each.content().get()));
-    return file.isPresent();
+  /** Makes a change that affects snapshots, and deletes those that no file holds afterwards. */
+  private Optional<Turn> change(Call call, String path, String verb, Change change)
+      throws FileException {
+    Optional<String> original = original(call, path);
+    String top = prefix(call.host()) + path;
+    if (isChanging
+        || (original.isEmpty()
+            && copies.keySet().stream().noneMatch(each -> VirtualFiles.isWithin(each, top)))) {
+      return Optional.empty();
+    }
+    List<String> before = kept();
+    original.ifPresent(hidden::add);
+    isChanging = true;
+    try {
+      Turn changed = change.run();
+      List<String> after = kept();
+      List<String> lost = before.stream().filter(name -> !after.contains(name)).toList();
+      Turn turn =
+          lost.isEmpty()
+              ? changed
+              : changed.andThen(done -> Steps.each(lost, SnapshotFiles::delete));
+      Hazard loss =
+          Hazard.minor("the backup volume", verb + " " + path, "no backup is left to restore from");
+      boolean wasLast = after.isEmpty() && lost.stream().anyMatch(SnapshotFiles::isShared);
+      return Optional.of(wasLast ? loss.after(turn) : turn);
+    } catch (FileException e) {
+      original.ifPresent(hidden::remove);
+      throw e;
+    } finally {
+      isChanging = false;
+      copies.values().removeIf(copy -> read(copy).isEmpty());
+    }
+  }
+
+  private static Turn delete(String name) {
+    return Acts.of(ChaosLine.chaos(new EtcdAction.DeleteSnapshot(name)), "", "");
+  }
+
+  /** The names of the snapshots that a file on any host holds. */
+  private List<String> kept() {
+    List<String> copied = copies.values().stream().flatMap(copy -> read(copy).stream()).toList();
+    return cluster.site().snapshots().entrySet().stream()
+        .filter(
+            each -> {
+              String content = content(each.getKey(), each.getValue());
+              return !hidden.contains(content) || copied.contains(content);
+            })
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private Optional<String> read(Copy copy) {
+    return session.find(copy.call(), copy.path()).map(file -> file.content().get());
+  }
+
+  /** The content of the file at a path, if a snapshot has been saved there. */
+  private Optional<String> original(Call call, String path) {
+    return files(call.host()).stream()
+        .filter(each -> !each.isDirectory() && each.path().equals(path))
+        .findFirst()
+        .map(each -> each.content().get());
+  }
+
+  private static boolean isShared(String name) {
+    return name.startsWith("/") || !name.contains(":/");
   }
 
   private static Optional<String> pathOf(@Nullable NodeId host, String name) {
-    if (name.contains(":/") && !name.startsWith("/")) {
+    if (!isShared(name)) {
       return name.startsWith(prefix(host))
           ? Optional.of(name.substring(prefix(host).length()))
           : Optional.empty();

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** {@code rm}, {@code truncate}, {@code touch}, {@code mkdir}, {@code cp} and {@code mv}. */
 final class FileChanges {
@@ -135,20 +136,30 @@ final class FileChanges {
       throw tool.args().error("target '" + target + "' is not a directory");
     }
     List<String> sources = operands.subList(0, operands.size() - 1);
-    Removal removal = new Removal(tool, isMove ? sources : List.of(), "moved");
-    return removal
+    if (!isMove) {
+      return tool.each(sources, "copy", path -> transfer(tool, path, target, false));
+    }
+    return new Removal(tool, sources, "moved")
         .refusal()
-        .orElseGet(
-            () ->
-                tool.each(
-                    sources,
-                    isMove ? "move" : "copy",
-                    path -> transfer(tool, path, target, isMove)))
-        .andThen(
-            copied ->
-                copied.exitCode() == 0
-                    ? removal.run().andThen(removed -> Turn.done(copied.then(removed)))
-                    : Turn.done(copied));
+        .orElseGet(() -> move(tool, sources, target));
+  }
+
+  /** Removes the sources that it has copied, even if others fail. */
+  private static Turn move(FileCall mv, List<String> sources, String target) {
+    List<String> copied = new ArrayList<>();
+    FileCall.Action copy =
+        path ->
+            transfer(mv, path, target, true)
+                .andThen(
+                    answer -> {
+                      if (answer.exitCode() == 0) {
+                        copied.add(path);
+                      }
+                      return Turn.done(answer);
+                    });
+    return Steps.<Supplier<Turn>>each(
+        List.of(() -> mv.each(sources, "move", copy), () -> new Removal(mv, copied, "moved").run()),
+        Supplier::get);
   }
 
   /** Copies a file or tree to a path, or into it if it is a directory. */

@@ -46,7 +46,10 @@ final class Removal {
     this.verb = verb;
     operands.forEach(path -> losses.putAll(hazards.ofTree(tool.call(), path, verb)));
     losses.keySet().removeIf(tool::belongsToFault);
-    this.wiped = hazards.data(tool.call()).filter(data -> data.wipe().isPresent() && covers(data));
+    this.wiped =
+        losses.isEmpty()
+            ? Optional.empty()
+            : hazards.data(tool.call()).filter(data -> data.wipe().isPresent() && covers(data));
   }
 
   private boolean covers(ServerData data) {

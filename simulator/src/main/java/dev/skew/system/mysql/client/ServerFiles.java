@@ -85,7 +85,7 @@ public record ServerFiles(Hosts hosts) implements FileSource {
     List<LogPosition> logs = software.node().view(hosts.premises().nowNanos()).logFiles();
     return new ServerData(
         DIRECTORY,
-        hasOtherPrimary && !hosts.machine(node).answers(),
+        hasOtherPrimary && hosts.machine(node).process() == null,
         Optional.empty(),
         "start the server, and replace its data with CLONE INSTANCE",
         logs.stream()

@@ -37,6 +37,9 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
       "(?:add (?:column )?(?!(?:k|v|index|key|unique|primary|foreign|constraint|fulltext)\\b)\\w+ (?:(?:tiny|small|big)?int|text|date|datetime|(?:var)?char\\(\\d{1,3}\\))(?: (?:default )?null)?"
           + "|comment\\s*=?\\s*'[^']*')(?:\\s*,\\s*algorithm\\s*=\\s*instant)?";
 
+  private static final String ONE_ROW =
+      "a statement can change one row of app.kv by k, or delete from heartbeat.heartbeat by server_id";
+
   List<StatementForm> forms() {
     return List.of(
         form("insert" + ROW, (match, server) -> write("insert", match, 1, 2, server)),
@@ -59,14 +62,18 @@ record WriteStatements(MysqlConnection connection, ClientSession session) {
             this::deleteHeartbeat),
         form("alter table " + KV + " " + INSTANT, (match, server) -> alter(server)),
         form(
-            "(?:drop (?:database|schema)(?: if exists)? `?(?:app|mysql)`?|(?:drop table(?: if exists)?|truncate(?: table)?|delete from) "
-                + (KV + ")|update " + KV + " set (?:(?! where ).)*"),
+            "(?:drop (?:database|schema)(?: if exists)? `?(?:app|mysql)`?|(?:drop table(?: if exists)?|truncate(?: table)?) "
+                + (KV + ")"),
             WriteStatements::destroy),
+        form(
+            "delete from " + KV + "(?: (?:where|order)\\b.*)?|update " + KV + " set .*",
+            (match, server) ->
+                AllRows.areChangedBy(match.group())
+                    ? destroy(match, server)
+                    : MysqlActions.unsupported(ONE_ROW)),
         StatementForm.unsupported(
             "alter table .*", "ALTER TABLE app.kv can ADD COLUMN or set a COMMENT"),
-        StatementForm.unsupported(
-            "(?:insert|replace|update|delete) .*",
-            "a statement can change one row of app.kv by k, or delete from heartbeat.heartbeat by server_id"));
+        StatementForm.unsupported("(?:insert|replace|update|delete) .*", ONE_ROW));
   }
 
   /** The statements that may follow {@code SET gtid_next}. */

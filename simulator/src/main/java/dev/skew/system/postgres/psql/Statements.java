@@ -32,7 +32,7 @@ record Statements(Session session, Statement sql, Function<Result, Turn> output)
 
   private static final Pattern DESTROYS_ORDERS =
       Pattern.compile(
-          "drop schema (if exists )?public cascade.*|(drop table( if exists)?|truncate( table)?|delete from|update)( only)? (public \\. )?orders\\b(?!.* where ).*");
+          "drop schema (if exists )?public cascade.*|(drop table( if exists)?|truncate( table)?|delete from|update)( only)? (public \\. )?orders\\b.*");
 
   Turn run() {
     Postgres server = session.connection().server();
@@ -79,7 +79,9 @@ record Statements(Session session, Statement sql, Function<Result, Turn> output)
     String text = sql.tokens().stream().map(Token::value).collect(Collectors.joining(" ")).strip();
     boolean destroys =
         text.matches("drop database (if exists )?app\\b.*")
-            || (connection.hasOrders() && DESTROYS_ORDERS.matcher(text).matches());
+            || (connection.hasOrders()
+                && DESTROYS_ORDERS.matcher(text).matches()
+                && AllRows.areChangedBy(sql.tokens()));
     boolean isAllowed = connection.isSuperuser() || connection.role() == Identifiers.OWNER;
     return Optional.of(
             Hazard.serious(
