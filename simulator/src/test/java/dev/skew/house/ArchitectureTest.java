@@ -117,6 +117,7 @@ class ArchitectureTest {
           "rehearse.course",
           "rehearse.incident",
           "rehearse.incident.read",
+          "rehearse.incident.impact",
           "rehearse.incident.metrics",
           "rehearse.incident.fit",
           "rehearse.incident.draft",

@@ -9,11 +9,18 @@ import java.util.Optional;
  *
  * @param incident its name; empty if the file has none
  * @param rows in time order
+ * @param prose the rest of its documents, in their order
  */
-public record Timeline(String incident, List<Row> rows) {
+public record Timeline(String incident, List<Row> rows, List<Passage> prose) {
 
   public Timeline {
     rows = List.copyOf(rows);
+    prose = List.copyOf(prose);
+  }
+
+  /** A timeline without prose. */
+  public Timeline(String incident, List<Row> rows) {
+    this(incident, rows, List.of());
   }
 
   /** The ID of the entry that a drafted scenario has for the row with this index. */

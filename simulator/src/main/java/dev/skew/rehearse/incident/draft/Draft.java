@@ -1,7 +1,11 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.kernel.text.Problem;
+import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Scenario;
@@ -11,6 +15,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -164,6 +169,49 @@ public final class Draft {
       throw new IllegalArgumentException(problem.message());
     }
     planner.reject(row, problem.message());
+  }
+
+  /**
+   * Replaces facts of the impact with the user's answers.
+   *
+   * @throws IllegalArgumentException if an answer is invalid; the message starts with its topic
+   */
+  public Draft withAnswers(Map<Topic, String> answers) {
+    return this;
+  }
+
+  /**
+   * Replays the incident on the system and workloads of the user's scenario.
+   *
+   * @param text a scenario without a {@code base}
+   * @throws IllegalArgumentException if the scenario is invalid
+   */
+  public Draft on(String file, String text) {
+    return this;
+  }
+
+  /** The impact that the run must reproduce. */
+  public Impact impact() {
+    return Impact.UNKNOWN;
+  }
+
+  /** One for each topic. */
+  public List<FactSummary> facts() {
+    return FactSummary.of(impact(), inputs.timeline());
+  }
+
+  public ReplayKind kind() {
+    return ReplayKind.CAUSE;
+  }
+
+  /** The rows that contradict the state which earlier rows imply. */
+  public List<String> contradictions() {
+    return List.of();
+  }
+
+  /** The impact in virtual time; empty if its start is unknown. */
+  public Optional<RecordedImpact> recorded() {
+    return Optional.empty();
   }
 
   /** One per row of the timeline. */

@@ -1,0 +1,22 @@
+package dev.skew.rehearse.incident;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+
+/**
+ * The impact that a replay must reproduce, in virtual time.
+ *
+ * @param service the affected service; empty if the record says nothing about users, so that the
+ *     times are only those of its faults
+ * @param endNanos empty if the record has no end
+ * @param failedShare of the requests to the service; empty unless the record states it
+ * @param latency of those requests; empty unless the record states it
+ */
+public record RecordedImpact(
+    String service,
+    long startNanos,
+    OptionalLong endNanos,
+    OptionalDouble failedShare,
+    Optional<Duration> latency) {}

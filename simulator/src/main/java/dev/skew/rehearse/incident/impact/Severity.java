@@ -1,0 +1,13 @@
+package dev.skew.rehearse.incident.impact;
+
+import java.time.Duration;
+
+/** How badly users were affected. */
+public sealed interface Severity {
+
+  /** A share of the requests failed, above 0 and up to 1. */
+  record Errors(double share) implements Severity {}
+
+  /** Requests succeeded, but took this long. */
+  record Latency(Duration typical) implements Severity {}
+}
