@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes.kubectl;
 
+import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
@@ -22,7 +23,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** A simulated cluster. */
-record ClusterView(KubernetesCluster cluster, Times times) implements View {
+record ClusterView(KubernetesCluster cluster, Hosts hosts, Times times) implements View {
 
   static final String VERSION = "v1.34.3";
 
@@ -86,7 +87,9 @@ record ClusterView(KubernetesCluster cluster, Times times) implements View {
 
   @Override
   public List<Resource> list(Kind kind) {
-    return new ClusterObjects(cluster.store(), times).list(kind);
+    return kind == Kind.INGRESS
+        ? new Ingresses(cluster.store(), hosts, times).list()
+        : new ClusterObjects(cluster.store(), times).list(kind);
   }
 
   @Override

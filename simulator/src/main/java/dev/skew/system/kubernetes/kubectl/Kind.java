@@ -26,6 +26,7 @@ enum Kind {
   REPLICA_SET(ObjectKind.REPLICA_SET, "NAME,DESIRED,CURRENT,READY,AGE|CONTAINERS,IMAGES,SELECTOR"),
   SERVICE(ObjectKind.SERVICE, "NAME,TYPE,CLUSTER-IP,EXTERNAL-IP,PORT(S),AGE|SELECTOR"),
   ENDPOINTS("Endpoints", "v1", "ep", "NAME,ENDPOINTS,AGE"),
+  INGRESS("Ingress", "networking.k8s.io/v1", "ing", "NAME,CLASS,HOSTS,ADDRESS,PORTS,AGE"),
   DISRUPTION_BUDGET(
       ObjectKind.DISRUPTION_BUDGET, "NAME,MIN AVAILABLE,MAX UNAVAILABLE,ALLOWED DISRUPTIONS,AGE"),
   QUOTA(ObjectKind.QUOTA, "NAME,REQUEST,LIMIT,AGE"),
@@ -70,7 +71,9 @@ enum Kind {
             .orElse(typed.toLowerCase(Locale.ROOT).replaceFirst("\\.(v1\\.)?apps$", ""));
     for (Kind kind : known) {
       if (!name.isEmpty()
-          && List.of(kind.singular(), kind.plural(), kind.shortName).contains(name)) {
+          && List.of(
+                  kind.singular(), kind.plural(), kind.shortName, kind.qualified(), kind.resource())
+              .contains(name)) {
         return kind;
       }
     }
@@ -107,7 +110,7 @@ enum Kind {
   }
 
   String plural() {
-    return this == ENDPOINTS ? singular() : singular() + "s";
+    return singular() + (this == ENDPOINTS ? "" : this == INGRESS ? "es" : "s");
   }
 
   /** As in {@code deployment.apps/web}. */

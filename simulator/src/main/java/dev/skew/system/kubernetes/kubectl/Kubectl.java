@@ -70,7 +70,7 @@ final class Kubectl implements Tool {
     Premises premises = session.hosts().premises();
     return premises
         .find(KubernetesCluster.class)
-        .<View>map(cluster -> new ClusterView(cluster, new Times(premises)))
+        .<View>map(cluster -> new ClusterView(cluster, session.hosts(), new Times(premises)))
         .orElseGet(() -> new MachineView(session.hosts(), restarted));
   }
 

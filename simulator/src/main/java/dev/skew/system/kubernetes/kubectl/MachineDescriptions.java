@@ -21,6 +21,7 @@ record MachineDescriptions(Request request) {
               AUTOSCALER,
               DISRUPTION_BUDGET,
               QUOTA,
+              INGRESS,
               CONFIG_MAP,
               SECRET ->
               "";

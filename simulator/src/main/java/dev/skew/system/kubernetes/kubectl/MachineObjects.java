@@ -43,6 +43,7 @@ record MachineObjects(Hosts hosts, Times times) {
               AUTOSCALER,
               DISRUPTION_BUDGET,
               QUOTA,
+              INGRESS,
               CONFIG_MAP,
               SECRET ->
               Stream.empty();

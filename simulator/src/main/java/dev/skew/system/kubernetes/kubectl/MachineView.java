@@ -55,7 +55,7 @@ record MachineView(Hosts hosts, Map<NodeId, Integer> restarted) implements View 
   @Override
   public List<Kind> kinds() {
     return Stream.of(Kind.values())
-        .filter(kind -> kind != Kind.CONFIG_MAP && kind != Kind.SECRET)
+        .filter(kind -> !List.of(Kind.CONFIG_MAP, Kind.SECRET, Kind.INGRESS).contains(kind))
         .toList();
   }
 
