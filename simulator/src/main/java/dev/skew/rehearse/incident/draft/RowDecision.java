@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
  *
  * @param parts its commands; empty for an annotation
  * @param reason the assumptions, or why there is no command; can be empty
+ * @param contradiction a sentence on how the row contradicts earlier rows; empty if it does not
  */
-record RowDecision(List<Part> parts, Origin origin, String reason) {
+record RowDecision(List<Part> parts, Origin origin, String reason, String contradiction) {
 
   static final RowDecision NONE = annotation("");
 
@@ -20,8 +21,19 @@ record RowDecision(List<Part> parts, Origin origin, String reason) {
    *
    * @param isAction whether it is a responder's action
    * @param isAssumed whether the nodes are assumed because the row names none
+   * @param isFoundLater whether the row reports a fault that began earlier, such as "found the disk
+   *     of db-1 full"
    */
-  record Part(String command, boolean isAction, boolean isAssumed) {}
+  record Part(String command, boolean isAction, boolean isAssumed, boolean isFoundLater) {
+
+    Part(String command, boolean isAction, boolean isAssumed) {
+      this(command, isAction, isAssumed, false);
+    }
+  }
+
+  RowDecision(List<Part> parts, Origin origin, String reason) {
+    this(parts, origin, reason, "");
+  }
 
   static RowDecision annotation(String reason) {
     return new RowDecision(List.of(), Origin.SUGGESTED, reason);
