@@ -39,7 +39,8 @@ public final class DrillTraffic {
         scenario.model(),
         scenario.monitoring(),
         scenario.baseline(),
-        scenario.history());
+        scenario.history(),
+        scenario.assumptions());
   }
 
   private static List<Expectation> toleratingDataLoss(List<Expectation> expected) {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param monitoring the Prometheus configuration
  * @param baseline weekly rates of routine events, where they differ from the defaults
  * @param history how much healthy history the monitoring system has at the start
+ * @param assumptions what the scenario takes for granted, as sentences; they do not affect a run
  */
 public record Scenario(
     String name,
@@ -47,12 +48,20 @@ public record Scenario(
     Model model,
     MonitoringProfile monitoring,
     Map<String, Double> baseline,
-    Duration history) {
+    Duration history,
+    List<String> assumptions) {
 
   /** The longest {@link #history}. */
   public static final Duration MAX_HISTORY = Duration.ofDays(30);
 
+  /** The most {@link #assumptions} in a file. */
+  public static final int MAX_ASSUMPTIONS = 50;
+
+  /** The most characters of one of them. */
+  public static final int MAX_ASSUMPTION_LENGTH = 500;
+
   public Scenario {
+    assumptions = List.copyOf(assumptions);
     workloads = List.copyOf(workloads);
     timeline = List.copyOf(timeline);
     remedies = List.copyOf(remedies);
@@ -61,6 +70,44 @@ public record Scenario(
     if (history.isNegative() || history.compareTo(MAX_HISTORY) > 0) {
       throw new IllegalArgumentException("history must be between 0 and 30 days, got " + history);
     }
+  }
+
+  /** A scenario without assumptions. */
+  public Scenario(
+      String name,
+      String description,
+      String teaches,
+      Instant start,
+      Duration duration,
+      Topology topology,
+      Machinery machinery,
+      List<Workload> workloads,
+      List<TimelineEntry> timeline,
+      List<Remedy> remedies,
+      List<Expectation> expect,
+      Optional<DrillPart> drill,
+      Model model,
+      MonitoringProfile monitoring,
+      Map<String, Double> baseline,
+      Duration history) {
+    this(
+        name,
+        description,
+        teaches,
+        start,
+        duration,
+        topology,
+        machinery,
+        workloads,
+        timeline,
+        remedies,
+        expect,
+        drill,
+        model,
+        monitoring,
+        baseline,
+        history,
+        List.of());
   }
 
   /** A scenario without history. */
@@ -200,7 +247,8 @@ public record Scenario(
         model,
         profile,
         baseline,
-        past);
+        past,
+        assumptions);
   }
 
   /**

@@ -35,6 +35,13 @@ final class ScenarioTable {
           Scalars.text(300),
           Scenario::teaches,
           "One-line takeaway, shown in scenario lists.");
+  private static final Field<Scenario, List<String>> ASSUMPTIONS =
+      Field.of(
+          "assumptions",
+          Shapes.list(Scalars.text(Scenario.MAX_ASSUMPTION_LENGTH), 0, Scenario.MAX_ASSUMPTIONS),
+          Scenario::assumptions,
+          "Unconfirmed assumptions, one sentence each. Results and debriefs list them; they do not affect the run.");
+
   static final Field<Scenario, Integer> MODEL =
       Field.of(
           "model",
@@ -129,7 +136,7 @@ final class ScenarioTable {
 
   static final ObjectShape<Scenario> SCENARIO =
       ObjectShape.of("scenario", TEMPLATE, "Top-level keys of a scenario file.")
-          .with(NAME, DESCRIPTION, TEACHES, MODEL, START, DURATION, HISTORY, TOPOLOGY)
+          .with(NAME, DESCRIPTION, TEACHES, ASSUMPTIONS, MODEL, START, DURATION, HISTORY, TOPOLOGY)
           .withAll(SECTIONS)
           .with(
               CLOCKS,
@@ -202,7 +209,8 @@ final class ScenarioTable {
         Model.of(values.get(MODEL)),
         values.get(MONITORING),
         values.get(BASELINE),
-        values.get(HISTORY));
+        values.get(HISTORY),
+        values.get(ASSUMPTIONS));
   }
 
   private static String routineEvent(String name) {

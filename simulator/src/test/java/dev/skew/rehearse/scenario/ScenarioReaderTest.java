@@ -1,6 +1,7 @@
 package dev.skew.rehearse.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.rehearse.scenario.ConsensusSettings.Unsafe;
 import dev.skew.rehearse.scenario.Expectation.Comparator;
@@ -47,6 +48,18 @@ class ScenarioReaderTest {
     assertThat(scenario.topology().nodes())
         .extracting(node -> node.id().name() + "@" + node.region())
         .containsExactly("etcd-0@local", "etcd-1@local", "etcd-2@local");
+  }
+
+  @Test
+  void assumptionsAreSentencesInEveryModel() throws ScenarioException {
+    String text = SMALL + "model: 1\nassumptions: [The load is 5 requests/s.]\n";
+
+    assertThat(ScenarioReader.read("small.yaml", text).withTimeline(List.of()).assumptions())
+        .containsExactly("The load is 5 requests/s.");
+    assertThatThrownBy(
+            () ->
+                ScenarioReader.read("small.yaml", SMALL + "assumptions: [" + "x".repeat(501) + "]"))
+        .hasMessageContaining("must have 1 to 500 characters");
   }
 
   @Test

@@ -147,7 +147,8 @@ public record Experiment(
             scenario.model(),
             scenario.monitoring(),
             scenario.baseline(),
-            scenario.history())
+            scenario.history(),
+            scenario.assumptions())
         .withoutMeasuredExpectations();
   }
 }
