@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param file the file name; empty if the row was not read from a file
  * @param line the line number, from 1
  * @param datetime null if only an offset is known
+ * @param isDateOnly whether the source gives no time of day, so that only the date is reliable
  * @param offsetNanos the time since the incident started; negative for earlier events
  * @param kind the event type, such as {@code detect} or {@code resolve}
  * @param fault a fault or repair command
@@ -20,6 +21,7 @@ public record Row(
     int line,
     String incident,
     @Nullable Instant datetime,
+    boolean isDateOnly,
     long offsetNanos,
     String kind,
     String actor,
@@ -32,9 +34,51 @@ public record Row(
   /** A PromQL expression and its value during the incident. */
   public record Measurement(String expression, double value) {}
 
+  /** A row whose time of day is known. */
+  public Row(
+      String file,
+      int line,
+      String incident,
+      @Nullable Instant datetime,
+      long offsetNanos,
+      String kind,
+      String actor,
+      String message,
+      String fault,
+      @Nullable Measurement measured,
+      String grade,
+      String source) {
+    this(
+        file,
+        line,
+        incident,
+        datetime,
+        false,
+        offsetNanos,
+        kind,
+        actor,
+        message,
+        fault,
+        measured,
+        grade,
+        source);
+  }
+
   /** The same row at another time, and possibly in another incident. */
   public Row moved(String name, @Nullable Instant time, long nanos) {
     return new Row(
-        file, line, name, time, nanos, kind, actor, message, fault, measured, grade, source);
+        file,
+        line,
+        name,
+        time,
+        isDateOnly,
+        nanos,
+        kind,
+        actor,
+        message,
+        fault,
+        measured,
+        grade,
+        source);
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.read;
 
 import dev.skew.kernel.text.Problems;
+import dev.skew.rehearse.incident.Passage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,8 @@ final class FileRecords {
 
   private final List<SourceRecord> all = new ArrayList<>();
   private final Set<String> warned = new HashSet<>();
+  private final List<Passage> prose = new ArrayList<>();
+  private final String file;
   private final int limit;
   private final Problems problems;
   private final Problems warnings;
@@ -21,6 +24,7 @@ final class FileRecords {
   }
 
   FileRecords(String file, int limit) {
+    this.file = file;
     this.limit = limit;
     this.problems = new Problems(file);
     this.warnings = new Problems(file);
@@ -41,6 +45,17 @@ final class FileRecords {
 
   List<SourceRecord> all() {
     return all;
+  }
+
+  /** Adds a passage, unless it repeats the first, as a title repeats that of the front matter. */
+  void addPassage(int line, String section, String text) {
+    if (prose.isEmpty() || !prose.get(0).text().equals(text)) {
+      prose.add(new Passage(file, line, section, text));
+    }
+  }
+
+  List<Passage> prose() {
+    return prose;
   }
 
   Problems problems() {

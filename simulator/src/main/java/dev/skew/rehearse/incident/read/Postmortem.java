@@ -4,6 +4,7 @@ import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.WrittenDate;
 import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -61,19 +62,19 @@ final class Postmortem {
         (level > 0 ? inside : outside).add(line);
       }
     }
-    if (inside.isEmpty()) {
-      new TimelineSection(TimeContext.NONE, records).read(lines);
-      return;
-    }
-    int start = inside.get(0).number();
-    new TimelineSection(
-            context(outside.stream().filter(line -> line.number() < start).toList()), records)
-        .read(inside);
+    int start = inside.isEmpty() ? 0 : inside.get(0).number();
+    TimeContext context = context(outside.stream().filter(line -> line.number() < start).toList());
+    BitSet rows = new TimelineSection(context, records).read(inside.isEmpty() ? lines : inside);
     outside.stream()
-        .filter(TimelineSection::startsWithTime)
+        .filter(line -> start > 0 && TimelineSection.startsWithTime(line))
         .forEach(
             line ->
                 records.warn(line.number(), "line is outside the timeline section and is ignored"));
+    Prose.read(lines, rows, records);
+  }
+
+  static boolean isSectionName(String text) {
+    return OTHER_TITLE.matcher(text).matches() || TIMELINE_TITLE.matcher(text).matches();
   }
 
   private static boolean startsSection(PostmortemLine line) {

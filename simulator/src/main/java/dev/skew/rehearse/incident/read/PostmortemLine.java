@@ -29,6 +29,8 @@ record PostmortemLine(int number, Kind kind, int level, int indent, String raw) 
     TEXT,
     CODE,
     TABLE_ROW,
+    /** A line of the front matter. */
+    METADATA,
     /** A code fence, a horizontal rule or the rule below a table's header. */
     RULE
   }
@@ -47,11 +49,16 @@ record PostmortemLine(int number, Kind kind, int level, int indent, String raw) 
   static List<PostmortemLine> split(String text) {
     List<PostmortemLine> lines = new ArrayList<>();
     boolean isInCode = false;
+    int frontMatter = frontMatterLength(text);
     for (String source : text.lines().toList()) {
       int number = lines.size() + 1;
       String content = source.strip();
       int indent = source.length() - source.stripLeading().length();
-      if (content.startsWith("```") || content.startsWith("~~~")) {
+      if (number <= frontMatter) {
+        lines.add(
+            new PostmortemLine(
+                number, Kind.METADATA, 0, indent, content.replaceFirst("^(\\w+) = ", "$1: ")));
+      } else if (content.startsWith("```") || content.startsWith("~~~")) {
         isInCode = !isInCode;
         lines.add(new PostmortemLine(number, Kind.RULE, 0, indent, ""));
       } else if (isInCode && !content.isEmpty()) {
@@ -65,6 +72,17 @@ record PostmortemLine(int number, Kind kind, int level, int indent, String raw) 
       }
     }
     return lines;
+  }
+
+  /** The number of lines of YAML or TOML front matter, with its delimiters. */
+  private static int frontMatterLength(String text) {
+    List<String> head = text.lines().limit(200).map(String::strip).toList();
+    boolean starts =
+        head.size() > 2
+            && head.get(0).matches("---|\\+\\+\\+")
+            && head.get(1).matches("#.*|[a-zA-Z][\\w -]*(:| =).*");
+    int end = starts ? head.subList(1, head.size()).indexOf(head.get(0)) : -1;
+    return end < 0 ? 0 : end + 2;
   }
 
   private static PostmortemLine of(
@@ -107,6 +125,10 @@ record PostmortemLine(int number, Kind kind, int level, int indent, String raw) 
   boolean isInTable() {
     return kind == Kind.TABLE_ROW
         || (kind == Kind.RULE && (raw.contains("|") || raw.startsWith("+")));
+  }
+
+  boolean isBoldOnly() {
+    return raw.matches("(\\*\\*|__)[^*_]+\\1:?");
   }
 
   /** The content without inline markup. */

@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.Timestamp;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
@@ -74,6 +75,9 @@ final class RowReader {
             fields.line(),
             text(fields, "incident"),
             datetime,
+            Timestamp.parse(fields.text("datetime"))
+                .filter(written -> written.time() == null)
+                .isPresent(),
             0,
             text(fields, "timestamp_desc"),
             text(fields, "actor"),

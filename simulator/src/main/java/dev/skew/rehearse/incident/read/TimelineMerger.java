@@ -91,7 +91,8 @@ final class TimelineMerger {
       rows.subList(before, rows.size()).forEach(row -> seen.add(Identity.of(row)));
     }
     rows.sort(Comparator.comparingLong(Row::offsetNanos));
-    return new Timeline(name, rows);
+    return new Timeline(
+        name, rows, parts.stream().flatMap(part -> part.timeline().prose().stream()).toList());
   }
 
   private static Optional<Instant> earliestStart(List<Part> parts) {

@@ -120,7 +120,8 @@ public final class TimelineReader {
     List<Timeline> timelines = new ArrayList<>();
     if (records.problems().count() == 0) {
       byIncident.forEach(
-          (name, rows) -> timelines.add(new Timeline(name, RowOrder.sort(rows, records))));
+          (name, rows) ->
+              timelines.add(new Timeline(name, RowOrder.sort(rows, records), records.prose())));
     }
     return timelines;
   }

@@ -5,6 +5,7 @@ import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -40,6 +41,7 @@ final class TimelineSection {
   private final List<List<Cell>> table = new ArrayList<>();
   private final List<PostmortemLine> preamble = new ArrayList<>();
   private final StringBuilder message = new StringBuilder();
+  private final BitSet used = new BitSet();
   private TimeContext context;
   private @Nullable SourceRecord entry;
 
@@ -66,7 +68,8 @@ final class TimelineSection {
     return opening.lookingAt() ? text.substring(opening.end()) : text;
   }
 
-  void read(List<PostmortemLine> lines) {
+  /** Adds the rows, and returns the numbers of their lines. */
+  BitSet read(List<PostmortemLine> lines) {
     for (PostmortemLine line : lines) {
       if (!line.isInTable()) {
         endTable();
@@ -74,12 +77,17 @@ final class TimelineSection {
       switch (line.kind()) {
         case TABLE_ROW -> table.add(line.cells());
         case BLANK, RULE -> {}
+        case METADATA -> preamble.add(line);
         default -> readText(line);
+      }
+      if (entry != null && !line.isInTable()) {
+        used.set(line.number());
       }
       isAfterBlank = line.kind() == Kind.BLANK;
     }
     endTable();
     endEntry();
+    return used;
   }
 
   private void readText(PostmortemLine line) {
@@ -189,6 +197,7 @@ final class TimelineSection {
     if (layout == null) {
       records.warn(table.get(0).get(0).line(), "table has no time column and is ignored");
     } else {
+      table.forEach(row -> used.set(row.get(0).line()));
       table.replaceAll(row -> joinExcess(row, layout.columns()));
       TableRecords.read(table, layout, currentContext(), records);
     }

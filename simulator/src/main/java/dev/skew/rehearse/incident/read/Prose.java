@@ -1,0 +1,122 @@
+package dev.skew.rehearse.incident.read;
+
+import dev.skew.kernel.text.CsvSource.Cell;
+import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
+import java.util.BitSet;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Collects the passages of a postmortem that are not rows, each with its heading or label. */
+final class Prose {
+  private static final Pattern LABEL =
+      Pattern.compile("(\\p{L}[\\p{L}\\d/&'() -]{0,39}?) ?:(?: +|$)");
+
+  /** Labels that start a section. Below a heading, any other can be the subject of its text. */
+  private static final Pattern TOPIC =
+      Pattern.compile(
+          "(?i)\\b(impact(ed)?|summary|causes?|trigger|resolution|recovery|mitigation|detection"
+              + "|affected|duration|severity|status|date|context|background|actions?)\\b");
+
+  private static final Pattern EMOJI = Pattern.compile("^(:[\\w+-]+:|[^\\p{L}\\d\"'(\\[])+");
+  private static final Pattern NO_TEXT = Pattern.compile("<[!%].*|\\[[^]]+]: \\S+|!\\[.*\\)");
+
+  private final FileRecords records;
+  private final StringBuilder text = new StringBuilder();
+  private int firstLine;
+  private String passageSection = "";
+  private String heading = "";
+  private String label = "";
+  private int labelIndent;
+  private boolean hasTitle;
+
+  private Prose(FileRecords records) {
+    this.records = records;
+  }
+
+  /** Adds the passages of all lines except those whose numbers are in {@code rows}. */
+  static void read(List<PostmortemLine> lines, BitSet rows, FileRecords records) {
+    Prose prose = new Prose(records);
+    for (PostmortemLine line : lines) {
+      if (rows.get(line.number()) || NO_TEXT.matcher(line.raw()).matches()) {
+        prose.end();
+      } else {
+        prose.read(line);
+      }
+    }
+    prose.end();
+  }
+
+  private void read(PostmortemLine line) {
+    switch (line.kind()) {
+      case HEADING -> readHeading(line);
+      case METADATA -> readMetadata(line);
+      case TABLE_ROW -> {
+        List<String> cells =
+            line.cells().stream().map(Cell::text).filter(cell -> !cell.isEmpty()).toList();
+        end();
+        readText(line, String.join(cells.size() == 2 ? ": " : "; ", cells).replace(":: ", ": "));
+      }
+      case ITEM, TEXT -> readText(line, line.text());
+      default -> end();
+    }
+  }
+
+  private void readHeading(PostmortemLine line) {
+    String name = EMOJI.matcher(line.text()).replaceFirst("").replaceFirst(":$", "");
+    boolean isTitle = !hasTitle && heading.isEmpty() && !Postmortem.isSectionName(name);
+    hasTitle = true;
+    label = "";
+    heading = isTitle ? "" : name;
+    start(line, "", isTitle ? name : "");
+    end();
+  }
+
+  private void readMetadata(PostmortemLine line) {
+    String[] pair = line.raw().split(": +", 2);
+    if (pair.length == 2) {
+      String value = pair[1].replaceFirst("^([\"'])(.*)\\1$", "$2");
+      start(line, pair[0].equalsIgnoreCase("title") ? "" : pair[0], value);
+    }
+    end();
+  }
+
+  private void readText(PostmortemLine line, String content) {
+    boolean isBold = line.isBoldOnly() && content.length() <= 40;
+    Matcher named = LABEL.matcher(isBold && !content.endsWith(":") ? content + ":" : content);
+    boolean isSibling = label.isEmpty() ? heading.isEmpty() : line.indent() <= labelIndent;
+    boolean startsBlock = text.isEmpty() || line.kind() != Kind.TEXT;
+    if (named.lookingAt()
+        && (TOPIC.matcher(named.group(1)).find()
+            || (isSibling && (startsBlock || line.raw().startsWith("**"))))) {
+      String rest = content.substring(Math.min(named.end(), content.length()));
+      if (rest.isEmpty() || line.kind() == Kind.ITEM) {
+        label = named.group(1);
+        labelIndent = line.indent();
+      }
+      start(line, named.group(1), rest);
+    } else if (line.indent() == 0
+        && line.kind() == Kind.TEXT
+        && Postmortem.isSectionName(content)) {
+      readHeading(line);
+    } else if (startsBlock) {
+      start(line, label.isEmpty() ? heading : label, content);
+    } else {
+      text.append(' ').append(content);
+    }
+  }
+
+  private void start(PostmortemLine line, String section, String content) {
+    end();
+    firstLine = line.number();
+    passageSection = section;
+    text.append(content);
+  }
+
+  private void end() {
+    if (!text.isEmpty()) {
+      records.addPassage(firstLine, passageSection, text.toString());
+    }
+    text.setLength(0);
+  }
+}
