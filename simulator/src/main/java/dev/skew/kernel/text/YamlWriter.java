@@ -61,6 +61,11 @@ public final class YamlWriter extends YamlEntries<YamlWriter> {
     return line("- " + mapping);
   }
 
+  /** A list item that is a string. */
+  public YamlWriter item(String text) {
+    return line("- " + scalar(text));
+  }
+
   /** Makes the key that has just begun an empty list. Only comments can follow until its end. */
   public YamlWriter emptyList() {
     text.insert(text.length() - 1, " []");

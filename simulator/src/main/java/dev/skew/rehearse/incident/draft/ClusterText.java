@@ -1,8 +1,5 @@
 package dev.skew.rehearse.incident.draft;
 
-import static dev.skew.kernel.text.YamlWriter.oneLine;
-import static dev.skew.rehearse.incident.draft.DraftInventory.ENTRY_SERVICE;
-
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
@@ -17,8 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Writes the topology, settings and workloads of an inventory. */
-record ClusterText(DraftInventory inventory, Duration duration) {
+/**
+ * Writes the topology, settings and workloads of an inventory.
+ *
+ * @param application empty if clients use the data stores directly
+ */
+record ClusterText(
+    DraftInventory inventory, Optional<ApplicationText> application, Duration duration) {
 
   static final int SERVICE_WORK_MILLIS = 20;
 
@@ -35,12 +37,10 @@ record ClusterText(DraftInventory inventory, Duration duration) {
 
   List<String> assumptions() {
     List<String> assumptions = new ArrayList<>(inventory.assumptions());
+    application.map(ApplicationText::assumption).ifPresent(assumptions::add);
     assumptions.add(
-        "Node counts and the load (%s per system) are assumed%s."
+        "Node counts and the load (%s simulated requests) are assumed%s."
             .formatted(rate(), isRateReduced() ? "; the load is low to keep a long run fast" : ""));
-    if (!inventory.services().isEmpty()) {
-      assumptions.add("The call graph is assumed: one entry service calls each of the others.");
-    }
     slowedSystem()
         .ifPresent(
             system ->
@@ -82,42 +82,36 @@ record ClusterText(DraftInventory inventory, Duration duration) {
     topology(yaml);
     slowedSystem().ifPresent(system -> timing(yaml, system));
     inventory.sections().forEach(each -> yaml.blankLine().source(each + "\n"));
-    if (!inventory.services().isEmpty()) {
-      services(yaml);
-    }
+    application.ifPresent(each -> each.sections(yaml));
     yaml.blankLine().begin("workloads");
-    for (SystemTerms system : inventory.systems()) {
-      String target = SystemSchema.of(system.role()).target().orElseThrow().name();
-      workload(yaml, target, system.text(Setting.READ));
-    }
-    if (!inventory.services().isEmpty()) {
-      workload(yaml, "services", "read");
-    }
+    application.ifPresentOrElse(
+        each -> users(yaml, each), () -> inventory.systems().forEach(each -> clients(yaml, each)));
     yaml.end();
   }
 
   private void topology(YamlWriter yaml) {
     yaml.blankLine().begin("topology").begin("nodes");
-    inventory.sizes().forEach((group, size) -> group(yaml, group, size));
-    if (!inventory.services().isEmpty()) {
-      yaml.item(new YamlFlow().put("role", "service").put("service", ENTRY_SERVICE));
-    }
+    inventory.services().forEach(group -> hostNames(yaml, group));
+    application.ifPresent(each -> each.nodes(yaml));
+    inventory.sizes().keySet().stream()
+        .filter(SystemTerms::isRole)
+        .forEach(role -> group(yaml, role));
     yaml.item(new YamlFlow().put("role", "client")).end().end();
   }
 
-  private void group(YamlWriter yaml, String group, int size) {
+  private void group(YamlWriter yaml, String role) {
+    hostNames(yaml, role);
+    yaml.item(new YamlFlow().put("role", role).put("count", inventory.nodes(role).size()));
+    if (SystemTerms.of(role).has(Setting.PRIMARY)) {
+      yaml.remark(role + "-0 starts as the primary");
+    }
+  }
+
+  private void hostNames(YamlWriter yaml, String group) {
     for (String node : inventory.nodes(group)) {
       inventory.hosts().entrySet().stream()
           .filter(host -> host.getValue().equals(node) && !host.getKey().equals(node))
           .forEach(host -> yaml.comment(node + " is your " + host.getKey()));
-    }
-    YamlFlow nodes =
-        SystemTerms.isRole(group)
-            ? new YamlFlow().put("role", group)
-            : new YamlFlow().put("role", "service").quoted("service", oneLine(group, 63));
-    yaml.item(nodes.put("count", size));
-    if (SystemTerms.of(group).has(Setting.PRIMARY)) {
-      yaml.remark(group + "-0 starts as the primary");
     }
   }
 
@@ -130,35 +124,29 @@ record ClusterText(DraftInventory inventory, Duration duration) {
     yaml.blankLine().put(system.text(Setting.TIMING), timing);
   }
 
-  private void services(YamlWriter yaml) {
-    List<String> names = inventory.services().stream().map(name -> oneLine(name, 63)).toList();
-    yaml.blankLine()
-        .begin("services")
-        .begin("graph")
-        .item(new YamlFlow().put("name", ENTRY_SERVICE));
-    for (String name : names) {
-      yaml.item(
-          new YamlFlow()
-              .quoted("name", name)
-              .put("concurrency", 8)
-              .put("work", SERVICE_WORK_MILLIS + "ms"));
-    }
-    yaml.end().begin("edges");
-    for (String name : names) {
-      yaml.item(new YamlFlow().put("from", ENTRY_SERVICE).quoted("to", name).put("timeout", "1s"));
-    }
-    yaml.end().end();
+  private void users(YamlWriter yaml, ApplicationText users) {
+    yaml.beginItem()
+        .put("name", "users")
+        .put("target", "services")
+        .put("open", users.load(rate()).put("sessions", 20))
+        .put("requests", new YamlFlow().put("timeout", "60s"))
+        .put("start", firstElection())
+        .end();
   }
 
-  private void workload(YamlWriter yaml, String target, String read) {
-    Duration firstElection =
-        slowedSystem().isPresent() ? heartbeat().multipliedBy(21) : Duration.ofSeconds(5);
+  private void clients(YamlWriter yaml, SystemTerms system) {
+    String target = SystemSchema.of(system.role()).target().orElseThrow().name();
     yaml.beginItem()
         .put("name", target + "-clients")
         .put("target", target)
         .put("open", new YamlFlow().put("rate", rate()).put("sessions", 20))
-        .put("mix", new YamlFlow().put(read, 1).put("write", 1))
-        .put("start", Quantities.duration(firstElection))
+        .put("mix", new YamlFlow().put(system.text(Setting.READ), 1).put("write", 1))
+        .put("start", firstElection())
         .end();
+  }
+
+  private String firstElection() {
+    return Quantities.duration(
+        slowedSystem().isPresent() ? heartbeat().multipliedBy(21) : Duration.ofSeconds(5));
   }
 }

@@ -158,7 +158,7 @@ public final class Draft {
     Matcher path = ENTRY_PATH.matcher(problem.path());
     int index = path.matches() ? Integer.parseInt(path.group(1)) - plan.setup().size() : -1;
     int row = index < 0 ? -1 : ScenarioText.inOrder(plan).get(index).row();
-    if (row < 0) {
+    if (row < 0 || ScenarioText.inOrder(plan).get(index).id().equals(ImpactReplay.ID)) {
       throw new IllegalArgumentException(
           index >= 0
               ? "cannot run `%s`: %s"
@@ -177,7 +177,7 @@ public final class Draft {
    * @throws IllegalArgumentException if an answer is invalid; the message starts with its topic
    */
   public Draft withAnswers(Map<Topic, String> answers) {
-    return this;
+    return answers.isEmpty() ? this : build(inputs.answered(answers));
   }
 
   /**
@@ -187,12 +187,12 @@ public final class Draft {
    * @throws IllegalArgumentException if the scenario is invalid
    */
   public Draft on(String file, String text) {
-    return this;
+    return build(inputs.on(TeamScenario.read(file, text)));
   }
 
   /** The impact that the run must reproduce. */
   public Impact impact() {
-    return Impact.UNKNOWN;
+    return plan.impact().impact();
   }
 
   /** One for each topic. */
@@ -201,17 +201,28 @@ public final class Draft {
   }
 
   public ReplayKind kind() {
-    return ReplayKind.CAUSE;
+    return plan.impact().kind();
+  }
+
+  /** The facts to ask for. There are none if rows or metrics give the fault. */
+  public List<FactSummary> questions() {
+    boolean isNeeded = kind() == ReplayKind.NONE || plan.impact().entry().isPresent();
+    return facts().stream().filter(fact -> isNeeded && fact.isOpen()).toList();
+  }
+
+  /** The command that replays the impact; empty if rows or metrics give the fault. */
+  public Optional<String> impactCommand() {
+    return plan.impact().entry().map(DraftEntry::command);
   }
 
   /** The rows that contradict the state which earlier rows imply. */
   public List<String> contradictions() {
-    return List.of();
+    return DraftAssumptions.contradictions(plan.decisions());
   }
 
   /** The impact in virtual time; empty if its start is unknown. */
   public Optional<RecordedImpact> recorded() {
-    return Optional.empty();
+    return plan.impact().recorded(plan.window());
   }
 
   /** One per row of the timeline. */
@@ -233,7 +244,7 @@ public final class Draft {
     return scenario;
   }
 
-  /** The virtual time of a row. In a timeline of more than a week, it can be outside the run. */
+  /** The virtual time of a row. It can be outside the run. */
   public long virtualNanos(int row) {
     return plan.window().virtualNanos(plan.rows().get(row).offsetNanos());
   }
@@ -241,12 +252,12 @@ public final class Draft {
   /** The faults and actions that only the metrics show, as commands. */
   public List<String> commandsWithoutRow() {
     return plan.entries().stream()
-        .filter(entry -> entry.row() < 0)
+        .filter(entry -> entry.row() < 0 && !entry.id().equals(ImpactReplay.ID))
         .map(DraftEntry::command)
         .toList();
   }
 
-  /** The assumptions of the draft as a whole. Each step also has its own. */
+  /** What the draft rests on and nobody has confirmed. */
   public List<String> warnings() {
     return plan.assumptions();
   }
@@ -257,9 +268,8 @@ public final class Draft {
 
   /** Whether {@link #shiftActions} has anything to move. */
   public boolean hasActions() {
-    return plan.decisions().stream()
-        .flatMap(each -> each.parts().stream())
-        .anyMatch(RowDecision.Part::isAction);
+    return plan.entries().stream()
+        .anyMatch(each -> each.part().isAction() || (each.end() != null && each.end().isAction()));
   }
 
   /**

@@ -3,6 +3,10 @@ package dev.skew.rehearse.incident.draft;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.rehearse.incident.impact.ImpactAnswers;
+import dev.skew.rehearse.incident.impact.ImpactReader;
+import dev.skew.rehearse.incident.impact.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param inventory the nodes that the rows mention
  * @param suggestions one per row
  * @param overrides the user's decisions, by row
+ * @param impact as read, with the user's answers
+ * @param team null if the draft has its own system
  * @param sooner how much earlier the responders act
  */
 record DraftInputs(
@@ -29,6 +35,8 @@ record DraftInputs(
     DraftInventory inventory,
     List<RowDecision> suggestions,
     SortedMap<Integer, RowDecision> overrides,
+    Impact impact,
+    @Nullable TeamScenario team,
     Duration sooner,
     @Nullable AlignedMetrics metrics) {
 
@@ -49,6 +57,8 @@ record DraftInputs(
         inventory,
         suggestions,
         new TreeMap<>(),
+        ImpactReader.read(timeline),
+        null,
         Duration.ZERO,
         null);
   }
@@ -62,7 +72,16 @@ record DraftInputs(
 
   DraftInputs named(String text) {
     return new DraftInputs(
-        slug(text), timeline, parsedRows, inventory, suggestions, overrides, sooner, metrics);
+        slug(text),
+        timeline,
+        parsedRows,
+        inventory,
+        suggestions,
+        overrides,
+        impact,
+        team,
+        sooner,
+        metrics);
   }
 
   /** The recorded cluster replaces the one in the rows, so the suggestions change too. */
@@ -71,12 +90,44 @@ record DraftInputs(
         Suggester.suggest(
             timeline.rows(), parsedRows, recorded.inventory(inventory.hosts().keySet()));
     return new DraftInputs(
-        name, timeline, parsedRows, inventory, revised, overrides, sooner, recorded);
+        name, timeline, parsedRows, inventory, revised, overrides, impact, team, sooner, recorded);
+  }
+
+  DraftInputs answered(Map<Topic, String> answers) {
+    Impact answered = ImpactAnswers.apply(impact, answers, timeline);
+    return new DraftInputs(
+        name,
+        timeline,
+        parsedRows,
+        inventory,
+        suggestions,
+        overrides,
+        answered,
+        team,
+        sooner,
+        metrics);
+  }
+
+  /** The user's nodes replace those in the rows, so the suggestions change too. */
+  DraftInputs on(TeamScenario own) {
+    DraftInventory nodes = own.inventory(inventory);
+    List<RowDecision> revised = Suggester.suggest(timeline.rows(), parsedRows, nodes);
+    return new DraftInputs(
+        name, timeline, parsedRows, nodes, revised, overrides, impact, own, sooner, metrics);
   }
 
   DraftInputs shifted(Duration more) {
     return new DraftInputs(
-        name, timeline, parsedRows, inventory, suggestions, overrides, sooner.plus(more), metrics);
+        name,
+        timeline,
+        parsedRows,
+        inventory,
+        suggestions,
+        overrides,
+        impact,
+        team,
+        sooner.plus(more),
+        metrics);
   }
 
   /** A command that equals the row's current one is confirmed; it stays a fault or an action. */
@@ -89,7 +140,8 @@ record DraftInputs(
       throw new IllegalArgumentException(Suggester.LIMIT_REACHED);
     }
     DraftInputs changed =
-        new DraftInputs(name, timeline, parsedRows, inventory, suggestions, all, sooner, metrics);
+        new DraftInputs(
+            name, timeline, parsedRows, inventory, suggestions, all, impact, team, sooner, metrics);
     commands.keySet().stream().sorted().forEach(row -> changed.checkEnds(row, current));
     return changed;
   }

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.Row;
 import java.time.Duration;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param decisions one per row
  * @param setup entries that put the cluster in its initial state, at virtual times
  * @param cluster writes the topology, settings and workloads
+ * @param drillCluster the same for a drill
+ * @param expectations those that compare the run with the record
  */
 record DraftPlan(
     String name,
@@ -26,6 +29,9 @@ record DraftPlan(
     IncidentWindow window,
     DraftInventory inventory,
     Consumer<YamlWriter> cluster,
+    Consumer<YamlWriter> drillCluster,
+    ImpactReplay impact,
+    List<YamlFlow> expectations,
     List<String> assumptions) {
 
   record Setup(Duration at, String command, String reason) {}

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 final class DrillText {
 
   /** The scorer extends a drill; this sets the load of its cluster. */
-  private static final Duration NOMINAL_DURATION = Duration.ofHours(1);
+  static final Duration NOMINAL_DURATION = Duration.ofHours(1);
 
   private static final int MAX_FAULTS = 5;
   private static final int MAX_DEBRIEF_ROWS = 30;
@@ -39,7 +39,7 @@ final class DrillText {
     List<DraftEntry> faults = faults(plan);
     if (faults.isEmpty()) {
       throw new IllegalArgumentException(
-          "a drill needs a fault; give at least one row a fault command");
+          "a drill needs a fault; give the start of the impact, or a fault command for a row");
     }
     List<Duration> times = new ArrayList<>(List.of(FIRST_FAULT));
     for (int i = 1; i < faults.size(); i++) {
@@ -52,7 +52,8 @@ final class DrillText {
             .put("name", "incident-drill")
             .put("description", "A drill based on a real incident.")
             .put("duration", Quantities.duration(times.get(times.size() - 1).plus(MAX_GAP)));
-    new ClusterText(plan.inventory(), NOMINAL_DURATION).write(yaml);
+    ScenarioText.assumptions(yaml, plan);
+    plan.drillCluster().accept(yaml);
     yaml.blankLine().begin("timeline");
     for (DraftPlan.Setup setup : plan.setup().stream().limit(1).toList()) {
       yaml.beginItem().put("at", Quantities.duration(FIRST_FAULT.dividedBy(4)));
@@ -62,15 +63,17 @@ final class DrillText {
       yaml.beginItem().put("id", "fault-" + (i + 1)).put("at", Quantities.duration(times.get(i)));
       ScenarioText.fault(yaml, Commands.withoutDuration(faults.get(i).command()));
     }
-    yaml.end()
-        .blankLine()
-        .begin("drill")
-        .put("title", "An incident from your own history")
+    yaml.end().blankLine().begin("drill");
+    if (plan.impact().concernsUsers()) {
+      // Alerts on users' requests take minutes, so the clock must start with the page.
+      yaml.put("level", 1);
+    }
+    yaml.put("title", "An incident from your own history")
         .put(
             "briefing", "You are on call. When something goes wrong, find the cause and repair it.")
         .quoted("debrief", YamlWriter.oneLine(debrief(plan), 9_000))
         .end();
-    ScenarioText.expectations(yaml, plan);
+    ScenarioText.expectations(yaml, plan, List.of());
     return yaml.toString();
   }
 
@@ -85,7 +88,7 @@ final class DrillText {
             .map(row -> event(row, firstNanos))
             .collect(Collectors.joining());
     return events.isEmpty()
-        ? "The faults were derived from the metrics of the real incident."
+        ? "The faults were derived from the records of the real incident."
         : "The real incident, from its first fault." + events;
   }
 

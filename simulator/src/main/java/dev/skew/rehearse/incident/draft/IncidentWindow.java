@@ -1,6 +1,8 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.impact.Fact;
+import dev.skew.rehearse.incident.impact.Impact;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -17,39 +19,54 @@ record IncidentWindow(long originNanos, Duration duration) {
   private static final long WARM_UP_NANOS = 2 * MINUTE;
   private static final long COOL_DOWN_NANOS = 5 * MINUTE;
 
-  /** In a longer timeline, annotations more than this long after the first command are omitted. */
-  private static final long MAX_ANNOTATED_NANOS = Duration.ofDays(7).toNanos();
+  /** Enough healthy time for the rules of an application, and for charts to show a baseline. */
+  private static final long MIN_MARGIN_NANOS = 5 * MINUTE;
+
+  private static final long MAX_MARGIN_NANOS = 60 * MINUTE;
+
+  /** How long an impact without an end is replayed. */
+  private static final long OPEN_END_NANOS = 30 * MINUTE;
+
+  /** The limit for the rows with measurements, from the first command. */
+  private static final long MAX_MEASURED_NANOS = Duration.ofDays(7).toNanos();
 
   private static final long MAX_DURATION_NANOS = Duration.ofDays(30).toNanos();
 
-  /** Covers the rows and the entries, with time for a first election and for the last effects. */
-  static IncidentWindow of(List<Row> rows, List<DraftEntry> entries) {
+  /**
+   * Covers the impact, the entries and the measurements. Other rows have no effect on it. The
+   * impact on users is in its middle.
+   */
+  static IncidentWindow of(List<Row> rows, List<DraftEntry> entries, ImpactReplay replay) {
     LongSummaryStatistics needed =
         entries.stream()
             .flatMapToLong(entry -> LongStream.of(entry.atNanos(), entry.lastNanos()))
             .summaryStatistics();
-    LongSummaryStatistics all = rows.stream().mapToLong(Row::offsetNanos).summaryStatistics();
-    all.combine(needed);
-    if (all.getCount() == 0) {
-      return covering(0, 0);
+    Impact impact = replay.impact();
+    if (replay.concernsUsers() && impact.start().isPresent()) {
+      long start = impact.start().get().value();
+      needed.accept(start);
+      needed.accept(impact.end().map(Fact::value).orElse(start + OPEN_END_NANOS));
     }
-    if (all.getMax() - all.getMin() <= MAX_ANNOTATED_NANOS) {
-      return covering(all.getMin(), all.getMax());
+    if (needed.getCount() == 0) {
+      needed.accept(rows.isEmpty() ? 0 : rows.get(0).offsetNanos());
     }
-    long first = entries.isEmpty() ? all.getMin() : needed.getMin();
-    long lastRow =
-        rows.stream()
-            .mapToLong(Row::offsetNanos)
-            .filter(at -> at - first <= MAX_ANNOTATED_NANOS)
-            .max()
-            .orElse(first);
-    return covering(
-        first, Math.min(first + MAX_DURATION_NANOS, Math.max(lastRow, needed.getMax())));
+    long anchor = needed.getMin();
+    rows.stream()
+        .filter(row -> row.measured() != null)
+        .mapToLong(Row::offsetNanos)
+        .filter(at -> Math.abs(at - anchor) <= MAX_MEASURED_NANOS)
+        .forEach(needed);
+    long length = Math.min(needed.getMax() - needed.getMin(), MAX_DURATION_NANOS);
+    long margin =
+        Math.max(MIN_MARGIN_NANOS, Math.min(length / 5 / MINUTE * MINUTE, MAX_MARGIN_NANOS));
+    return replay.concernsUsers()
+        ? covering(needed.getMin(), length, margin, margin)
+        : covering(needed.getMin(), length, WARM_UP_NANOS, COOL_DOWN_NANOS);
   }
 
-  private static IncidentWindow covering(long firstNanos, long lastNanos) {
-    long minutes = (lastNanos - firstNanos + WARM_UP_NANOS + COOL_DOWN_NANOS + MINUTE - 1) / MINUTE;
-    return new IncidentWindow(firstNanos - WARM_UP_NANOS, Duration.ofMinutes(minutes));
+  private static IncidentWindow covering(long firstNanos, long length, long before, long after) {
+    long minutes = (before + length + after + MINUTE - 1) / MINUTE;
+    return new IncidentWindow(firstNanos - before, Duration.ofMinutes(minutes));
   }
 
   long virtualNanos(long offsetNanos) {

@@ -3,11 +3,13 @@ package dev.skew.rehearse.incident.draft;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
-import dev.skew.world.fault.Quantities;
+import dev.skew.rehearse.incident.impact.Cause;
+import dev.skew.rehearse.incident.impact.Impact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,8 +17,6 @@ import java.util.stream.Collectors;
 
 /** Combines a draft's inputs into a plan. */
 final class Planner {
-
-  private static final int MAX_LISTED = 10;
 
   private final DraftInputs inputs;
   private final List<Row> rows;
@@ -40,13 +40,20 @@ final class Planner {
   }
 
   private DraftPlan fromRows() {
+    rejectUnrelated();
     List<RowDecision> decisions = decisions(inputs.suggestions());
-    List<DraftEntry> entries = Schedule.entries(rows, decisions);
+    ImpactPlanner impact = new ImpactPlanner(inputs, decisions);
+    List<DraftEntry> entries = new ArrayList<>(impact.rowEntries());
     dropOrphanedEnds(decisions, entries);
-    IncidentWindow window = IncidentWindow.of(rows, entries);
-    DraftInventory inventory =
-        inputs.inventory().including(entries.stream().map(DraftEntry::command).toList());
-    ClusterText cluster = new ClusterText(inventory, window.duration());
+    ImpactReplay replay = impact.replay();
+    replay.entry().ifPresent(entries::add);
+    impact.showIn(decisions);
+    IncidentWindow window = IncidentWindow.of(rows, entries, replay);
+    DraftInventory inventory = impact.inventory();
+    TeamScenario team = inputs.team();
+    ClusterText cluster = new ClusterText(inventory, impact.application(), window.duration());
+    ClusterText drill =
+        new ClusterText(inventory, impact.application(), DrillText.NOMINAL_DURATION);
     return new DraftPlan(
         inputs.name(),
         inputs.timeline().start().orElse(null),
@@ -56,8 +63,43 @@ final class Planner {
         setup(inventory),
         window,
         inventory,
-        cluster::write,
-        assumptions(cluster.assumptions(), decisions, entries, window));
+        team == null ? cluster::write : team::write,
+        team == null ? drill::write : team::write,
+        replay,
+        inputs.sooner().isZero() ? ImpactExpectations.of(replay, window, team == null) : List.of(),
+        new DraftAssumptions(inputs)
+            .addImpact(replay)
+            .addRows(decisions, entries)
+            .addRejected(rejected.keySet(), decisions)
+            .add(team == null ? cluster.assumptions() : team.assumptions(window.duration()))
+            .list());
+  }
+
+  /** Leaves out the suggestions that are far from the stated impact, or that the user declined. */
+  private void rejectUnrelated() {
+    Impact impact = inputs.impact();
+    boolean isSymptomOnly =
+        impact
+            .cause()
+            .filter(each -> each.isConfirmed() && each.value() == Cause.UNKNOWN)
+            .isPresent();
+    long from =
+        impact.start().map(each -> each.value() - ImpactReplay.LEAD_NANOS).orElse(Long.MIN_VALUE);
+    long to =
+        impact.end().map(each -> each.value() + ImpactReplay.LEAD_NANOS).orElse(Long.MAX_VALUE);
+    List<RowDecision> decisions = decisions(inputs.suggestions());
+    for (DraftEntry entry : Schedule.alignedWith(impact, Schedule.entries(rows, decisions))) {
+      boolean isOver = entry.end() != null || !Commands.canEnd(entry.command());
+      boolean isOutside = entry.atNanos() > to || (isOver && entry.lastNanos() < from);
+      if (decisions.get(entry.row()).origin() != Origin.SUGGESTED) {
+        continue;
+      }
+      if (isSymptomOnly) {
+        reject(entry.row(), "only the symptom is replayed");
+      } else if (isOutside && impact.severity().isPresent()) {
+        reject(entry.row(), "it is more than an hour outside the impact");
+      }
+    }
   }
 
   private DraftPlan fromMetrics(AlignedMetrics metrics) {
@@ -78,6 +120,7 @@ final class Planner {
     List<DraftEntry> entries = merge.apply(stated, Schedule.entries(rows, revised));
     IncidentWindow window = metrics.window(entries);
     DraftInventory inventory = metrics.inventory(inputs.inventory().hosts().keySet());
+    ImpactReplay replay = ImpactReplay.without(inputs.impact(), "", !entries.isEmpty());
     return new DraftPlan(
         inputs.name(),
         metrics.start(),
@@ -88,7 +131,15 @@ final class Planner {
         window,
         inventory,
         metrics::writeCluster,
-        assumptions(inventory.assumptions(), decisions, entries, window));
+        new ClusterText(inventory, Optional.empty(), DrillText.NOMINAL_DURATION)::write,
+        replay,
+        inputs.sooner().isZero() ? ImpactExpectations.of(replay, window, false) : List.of(),
+        new DraftAssumptions(inputs)
+            .addImpact(replay)
+            .addRows(decisions, entries)
+            .addRejected(rejected.keySet(), decisions)
+            .add(inventory.assumptions())
+            .list());
   }
 
   /**
@@ -130,53 +181,5 @@ final class Planner {
     String command = SystemTerms.of(DraftInventory.groupOf(leader)).text(Setting.LEADER);
     String reason = "the rows call this member the leader";
     return List.of(new DraftPlan.Setup(Duration.ofSeconds(110), command + " " + leader, reason));
-  }
-
-  /** The draft's assumptions and the gaps in the rows. */
-  private List<String> assumptions(
-      List<String> clusterAssumptions,
-      List<RowDecision> decisions,
-      List<DraftEntry> entries,
-      IncidentWindow window) {
-    List<String> gaps = new ArrayList<>(clusterAssumptions);
-    List<DraftEntry> faults = entries.stream().filter(entry -> !entry.part().isAction()).toList();
-    if (faults.isEmpty()) {
-      gaps.add(
-          "No fault was recognized, so the run is healthy. Add faults to the timeline (docs/faults.md).");
-    }
-    List<String> endless =
-        faults.stream()
-            .filter(entry -> entry.end() == null && Commands.canEnd(entry.command()))
-            .map(DraftEntry::id)
-            .limit(MAX_LISTED)
-            .toList();
-    if (!endless.isEmpty()) {
-      gaps.add(
-          "These faults last to the end of the run, because no row ends them: "
-              + String.join(", ", endless)
-              + ".");
-    }
-    long outside = rows.stream().filter(row -> !window.contains(row.offsetNanos())).count();
-    if (outside > 0) {
-      gaps.add(
-          "Rows outside the run, which covers %s: %d."
-              .formatted(
-                  inputs.metrics() == null ? "a week from the first command" : "the metrics",
-                  outside));
-    }
-    if (!inputs.sooner().isZero()) {
-      gaps.add(
-          "Operator actions are up to "
-              + Quantities.duration(inputs.sooner())
-              + " earlier than in the rows.");
-    }
-    rejected.keySet().stream()
-        .limit(MAX_LISTED)
-        .forEach(row -> gaps.add("Row %d: %s.".formatted(row + 1, decisions.get(row).reason())));
-    if (decisions.stream()
-        .anyMatch(decision -> decision.reason().equals(Suggester.LIMIT_REACHED))) {
-      gaps.add("Later rows are annotations, because " + Suggester.LIMIT_REACHED + ".");
-    }
-    return List.copyOf(gaps);
   }
 }

@@ -5,6 +5,7 @@ import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,12 +48,9 @@ final class ScenarioText {
   }
 
   private String write() {
-    yaml.comment("Drafted by skew import. Review each suggestion before you rely on the results.");
-    if (!plan.assumptions().isEmpty()) {
-      yaml.comment("").comment("Assumptions:");
-    }
-    plan.assumptions().forEach(assumption -> yaml.comment("- " + assumption));
+    yaml.comment("Drafted by skew import. Delete each assumption once you have confirmed it.");
     yaml.quoted("name", plan.name()).put("description", DESCRIPTION);
+    assumptions(yaml, plan);
     Instant start = plan.start();
     if (start != null) {
       yaml.put("start", start.plusNanos(plan.window().originNanos()));
@@ -60,8 +58,16 @@ final class ScenarioText {
     yaml.put("duration", Quantities.duration(plan.window().duration()));
     plan.cluster().accept(yaml);
     timeline();
-    expectations(yaml, plan);
+    expectations(yaml, plan, plan.expectations());
     return yaml.toString();
+  }
+
+  static void assumptions(YamlWriter yaml, DraftPlan plan) {
+    if (!plan.assumptions().isEmpty()) {
+      yaml.begin("assumptions");
+      plan.assumptions().forEach(yaml::item);
+      yaml.end();
+    }
   }
 
   private void timeline() {
@@ -109,7 +115,7 @@ final class ScenarioText {
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; "));
     yaml.comment(
-        Quantities.duration(Duration.ofNanos(atNanos))
+        (atNanos < 0 ? "before the run" : Quantities.duration(Duration.ofNanos(atNanos)))
             + ", "
             + source(row)
             + (remark.isEmpty() ? "" : " [" + YamlWriter.oneLine(remark, MAX_TEXT) + "]"));
@@ -130,7 +136,9 @@ final class ScenarioText {
   }
 
   private void entry(DraftEntry entry) {
-    if (entry.row() >= 0) {
+    if (entry.id().equals(ImpactReplay.ID)) {
+      facts();
+    } else if (entry.row() >= 0) {
       RowDecision decision = plan.decisions().get(entry.row());
       yaml.comment(label(decision.origin()) + " " + source(entry.row()));
       if (!decision.reason().isEmpty() && entry.evidence().isEmpty()) {
@@ -147,6 +155,20 @@ final class ScenarioText {
       yaml.put("for", Quantities.duration(Duration.ofNanos(entry.lastNanos() - entry.atNanos())));
     }
     fault(yaml, entry.command());
+  }
+
+  private void facts() {
+    yaml.comment("The impact, as a replay of its " + plan.impact().kind().label() + ".");
+    for (Topic topic : Topic.values()) {
+      plan.impact()
+          .impact()
+          .fact(topic)
+          .filter(fact -> !fact.isConfirmed())
+          .ifPresent(
+              fact ->
+                  yaml.comment(
+                      "- %s, %s: %s".formatted(topic.label(), fact.place(), fact.sentence())));
+    }
   }
 
   /** Ends a timeline entry with its command. An unusual command is quoted and put on one line. */
@@ -167,17 +189,22 @@ final class ScenarioText {
   }
 
   /** A violation is a result of the incident; it must not stop the run. */
-  static void expectations(YamlWriter yaml, DraftPlan plan) {
+  static void expectations(YamlWriter yaml, DraftPlan plan, List<YamlFlow> recorded) {
     List<String> invariants =
         plan.inventory().systems().stream()
             .flatMap(each -> each.words(Setting.INVARIANTS).stream())
             .distinct()
             .toList();
-    if (!invariants.isEmpty()) {
-      yaml.blankLine().comment("Violations are reported, but do not stop the run.").begin("expect");
-      invariants.forEach(
-          name -> yaml.item(new YamlFlow().put("invariant", name).put("verdict", "open")));
-      yaml.end();
+    if (invariants.isEmpty() && recorded.isEmpty()) {
+      return;
     }
+    yaml.blankLine().begin("expect");
+    recorded.forEach(yaml::item);
+    if (!invariants.isEmpty()) {
+      yaml.comment("Violations are reported, but do not stop the run.");
+    }
+    invariants.forEach(
+        name -> yaml.item(new YamlFlow().put("invariant", name).put("verdict", "open")));
+    yaml.end();
   }
 }

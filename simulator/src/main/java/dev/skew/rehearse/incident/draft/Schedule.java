@@ -2,7 +2,10 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
+import dev.skew.rehearse.incident.impact.Fact;
+import dev.skew.rehearse.incident.impact.Impact;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +51,36 @@ final class Schedule {
     }
     long endNanos = atNanos > entry.atNanos() ? atNanos : entry.atNanos() + SHORTEST_FAULT;
     return entry.withTimes(entry.atNanos(), new DraftEntry.End(endNanos, part.isAction()));
+  }
+
+  /**
+   * Dates the faults that were found later at the start of the impact, and ends with it those that
+   * no row ends. A fault that an action follows stays, as a replaced primary must.
+   */
+  static List<DraftEntry> alignedWith(Impact impact, List<DraftEntry> entries) {
+    long lastAction =
+        entries.stream()
+            .filter(entry -> entry.part().isAction())
+            .mapToLong(DraftEntry::atNanos)
+            .max()
+            .orElse(Long.MIN_VALUE);
+    DraftEntry.End end = impact.severity().isPresent() ? ImpactReplay.end(impact) : null;
+    List<DraftEntry> aligned = new ArrayList<>();
+    for (DraftEntry entry : entries) {
+      long atNanos =
+          entry.part().isFoundLater()
+              ? Math.min(entry.atNanos(), impact.start().map(Fact::value).orElse(Long.MAX_VALUE))
+              : entry.atNanos();
+      boolean endsWithImpact =
+          end != null
+              && entry.end() == null
+              && !entry.part().isAction()
+              && Commands.canEnd(entry.command())
+              && lastAction < atNanos
+              && atNanos < end.atNanos();
+      aligned.add(entry.withTimes(atNanos, endsWithImpact ? end : entry.end()));
+    }
+    return aligned;
   }
 
   /** Actions keep their order, and none moves before the fault that precedes it. */

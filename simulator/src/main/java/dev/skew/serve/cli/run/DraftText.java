@@ -4,6 +4,9 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.ReplayKind;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.result.DisplayText;
@@ -26,6 +29,7 @@ record DraftText(Console console) {
   }
 
   void scenario(Path file, Timeline timeline, Draft draft) {
+    impact(draft);
     List<Draft.Step> commands = withCommand(draft);
     for (Draft.Step step : commands.subList(0, Math.min(commands.size(), MAX_STEPS))) {
       Row row = timeline.rows().get(step.row());
@@ -44,18 +48,54 @@ record DraftText(Console console) {
           (commands.isEmpty() ? "" : "\n") + console.paint(Paint.STRONG, "Assumptions"));
       draft.warnings().forEach(warning -> line("  - " + warning));
     }
+    questions(draft);
     line("");
     int extra = draft.commandsWithoutRow().size();
     line(
-        "Wrote %s: %s with commands, %s%s."
+        "Wrote %s: %s, %s with commands, %s%s."
             .formatted(
                 file,
+                draft.kind() == ReplayKind.NONE
+                    ? "no fault"
+                    : "a " + draft.kind().label() + " replay",
                 DisplayText.count(commands.size(), "row"),
                 DisplayText.count(timeline.rows().size() - commands.size(), "annotation"),
                 extra == 0
                     ? ""
                     : ", " + DisplayText.count(extra, "command") + " from the metrics alone"));
-    line("Review the suggestions, then: skew run " + DisplayText.quoted(file.toString()));
+    line(
+        draft.kind() == ReplayKind.NONE
+            ? "It does not reproduce the incident, so its run fails."
+            : "Review the assumptions, then: skew run " + DisplayText.quoted(file.toString()));
+  }
+
+  private void impact(Draft draft) {
+    List<FactSummary> known =
+        draft.facts().stream().filter(each -> !each.value().isEmpty()).toList();
+    if (known.isEmpty()) {
+      return;
+    }
+    console.println(console.paint(Paint.STRONG, "Impact"));
+    for (FactSummary fact : known) {
+      line("  %-9s %s (%s)".formatted(fact.topic().label(), fact.value(), fact.status().label()));
+      if (!fact.place().isEmpty()) {
+        line("  %-9s %s  %s".formatted("", fact.place(), fact.sentence()));
+      }
+    }
+    draft.impactCommand().ifPresent(command -> line("  %-9s %s".formatted("replay", command)));
+    line("");
+  }
+
+  private void questions(Draft draft) {
+    if (!draft.questions().isEmpty()) {
+      console.paragraph(console.paint(Paint.STRONG, "Questions"));
+    }
+    for (FactSummary fact : draft.questions()) {
+      Topic topic = fact.topic();
+      line(
+          "  - %s Give %s: %s."
+              .formatted(topic.question(), ImpactOptions.flag(topic), topic.form()));
+    }
   }
 
   static void json(JsonObject json, Path file, Timeline timeline, Draft draft) {
@@ -71,6 +111,22 @@ record DraftText(Console console) {
                 .put("origin", origin(step))
                 .put("reason", step.reason())
                 .put("action", step.isAction()));
+    json.put("replay", draft.kind().label());
+    json.putUnlessEmpty("impactCommand", draft.impactCommand().orElse(""));
+    json.putObjects(
+        "facts",
+        draft.facts(),
+        (out, fact) ->
+            out.put("topic", fact.topic().label())
+                .put("value", fact.value())
+                .put("status", fact.status().label())
+                .put("place", fact.place())
+                .put("sentence", fact.sentence())
+                .put("doubt", fact.doubt()));
+    json.put(
+        "questions",
+        draft.questions().stream().map(each -> ImpactOptions.flag(each.topic())).toList());
+    json.put("contradictions", draft.contradictions());
     json.put("assumptions", draft.warnings());
   }
 

@@ -66,6 +66,8 @@ public final class ImportCommand extends CliCommand {
 
   @Mixin private DraftOptions output = new DraftOptions();
 
+  @Mixin private ImpactOptions impact = new ImpactOptions();
+
   @Mixin private MetricsOptions metrics = new MetricsOptions();
 
   @Mixin private MonitoringOptions options = new MonitoringOptions();
@@ -77,6 +79,8 @@ public final class ImportCommand extends CliCommand {
     boolean writes = output.isGiven();
     if (writes) {
       metrics.addFiles(files.takeQueryResults(console));
+    } else {
+      impact.requireAbsent();
     }
     boolean hasMetrics = metrics.isGiven();
     if (files.isEmpty() && !hasMetrics) {
@@ -111,7 +115,9 @@ public final class ImportCommand extends CliCommand {
 
   private void draft(Timeline timeline, boolean writes, boolean hasMetrics) {
     try {
-      Draft draft = Draft.of(timeline);
+      Draft read = impact.applyTo(Draft.of(timeline));
+      boolean mayAsk = !hasMetrics && !format.isJson() && !output.isDrill();
+      Draft draft = mayAsk ? impact.complete(read, console) : read;
       Fitted fitted = hasMetrics ? fit(timeline, draft) : null;
       Draft merged =
           fitted == null ? draft : draft.withMetrics(fitted.analysis(), fitted.fit().findings());

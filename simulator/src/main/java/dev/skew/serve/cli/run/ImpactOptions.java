@@ -1,0 +1,151 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.Topic;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.input.InputFiles;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Scanner;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options and prompts with which {@code skew import} completes the impact of a draft. */
+final class ImpactOptions {
+
+  /** A longer line is no answer. */
+  private static final int MAX_ANSWER_LENGTH = 1_000;
+
+  @Option(
+      names = "--affected",
+      paramLabel = "SERVICE",
+      description = "Service that the incident affected.")
+  private @Nullable String affected;
+
+  @Option(
+      names = "--severity",
+      paramLabel = "SIZE",
+      description = "Share of its requests that failed, or their latency, such as 35%% or 2s.")
+  private @Nullable String severity;
+
+  @Option(
+      names = "--impact-start",
+      paramLabel = "TIME",
+      description = "When the impact started: a time such as 09:00, or a row such as row-2.")
+  private @Nullable String start;
+
+  @Option(
+      names = "--impact-end",
+      paramLabel = "TIME",
+      description = "When it ended: a time, a row, or its length such as 25m.")
+  private @Nullable String end;
+
+  @Option(
+      names = "--ended-by",
+      paramLabel = "ACTION",
+      description = "What ended it: rollback, restart, scaling, failover, fix, provider or itself.")
+  private @Nullable String ending;
+
+  @Option(
+      names = "--cause",
+      paramLabel = "CAUSE",
+      description =
+          "What caused it: release, setting, dependency, certificate, dns, memory, deletion or machine. With unknown, only the symptom is replayed.")
+  private @Nullable String cause;
+
+  @Option(
+      names = "--on",
+      paramLabel = "SCENARIO",
+      description = "Replay the incident on the system and workloads of this scenario.")
+  private @Nullable Path system;
+
+  @Option(names = "--no-input", description = "Never ask for a missing fact.")
+  private boolean isSilent;
+
+  static String flag(Topic topic) {
+    return switch (topic) {
+      case START, END -> "--impact-" + topic.label();
+      case ENDING -> "--ended-by";
+      default -> "--" + topic.label();
+    };
+  }
+
+  private Map<Topic, String> answers() {
+    List<@Nullable String> given = Arrays.asList(affected, severity, start, end, ending, cause);
+    Map<Topic, String> answers = new EnumMap<>(Topic.class);
+    for (Topic topic : Topic.values()) {
+      Optional.ofNullable(given.get(topic.ordinal())).ifPresent(text -> answers.put(topic, text));
+    }
+    return answers;
+  }
+
+  /** Rejects the options that only a draft uses. */
+  void requireAbsent() {
+    Stream.concat(
+            answers().keySet().stream().map(ImpactOptions::flag),
+            Stream.ofNullable(system).map(any -> "--on"))
+        .findFirst()
+        .ifPresent(
+            flag -> {
+              throw new BadInputException(flag + " requires --write FILE");
+            });
+  }
+
+  Draft applyTo(Draft draft) {
+    Path file = system;
+    Draft based = file == null ? draft : draft.on(file.toString(), InputFiles.scenarioText(file));
+    try {
+      return based.withAnswers(answers());
+    } catch (IllegalArgumentException e) {
+      String message = String.valueOf(e.getMessage());
+      for (Topic topic : Topic.values()) {
+        message = message.replaceFirst("^" + topic.label() + ":", flag(topic) + ":");
+      }
+      throw new BadInputException(message);
+    }
+  }
+
+  /** On a terminal, asks once for each fact that is missing or doubtful. */
+  Draft complete(Draft first, Console console) {
+    if (isSilent || !console.isInteractive() || !console.isTerminal()) {
+      return first;
+    }
+    Scanner in = new Scanner(console.in(), StandardCharsets.UTF_8);
+    Draft draft = first;
+    for (Topic topic : Topic.values()) {
+      for (FactSummary fact : draft.questions()) {
+        draft = fact.topic() == topic ? ask(fact, draft, in, console) : draft;
+      }
+    }
+    return draft;
+  }
+
+  private static Draft ask(FactSummary fact, Draft draft, Scanner in, Console console) {
+    console.println(console.paint(Console.Paint.STRONG, fact.topic().question()));
+    if (!fact.value().isEmpty()) {
+      console.println(Console.printable("  %s: %s".formatted(fact.place(), fact.sentence())));
+      console.println(Console.printable("  Read as %s. %s".formatted(fact.value(), fact.doubt())));
+    }
+    console.println("  Type " + fact.topic().form() + ", or press Enter to skip.");
+    while (true) {
+      console.printf("> ");
+      String line = in.findWithinHorizon(".*\\R?", MAX_ANSWER_LENGTH);
+      if (line == null || line.isBlank()) {
+        return draft;
+      }
+      try {
+        return draft.withAnswers(Map.of(fact.topic(), line.strip()));
+      } catch (IllegalArgumentException e) {
+        console.println(Console.printable("  " + e.getMessage()));
+      }
+    }
+  }
+}
