@@ -3,8 +3,8 @@ description: Some requests of the shop wait for a second or more, and then fail.
 base: online-shop.yaml
 
 timeline:
-  - { id: release, cause: leaking-release, at: [2m, 150s], fault: chaos service release --service orders --version v2.2.0 --leak-connections 2% }
-  - { benign: true, cause: leaking-release, at: [185s, 200s], fault: chaos service configure --service orders --set LOG_LEVEL=debug }
+  - { id: release, cause: leaking-release, at: [2m, 150s], fault: chaos service release --service cart --version v2.2.0 --leak-connections 2% }
+  - { benign: true, cause: leaking-release, at: [185s, 200s], fault: chaos service configure --service cart --set LOG_LEVEL=debug }
   - { id: cart, cause: cart-leak, at: [2m, 3m], fault: chaos service pool-leak --service cart --share 2% }
   - { id: stock, cause: stock-leak, at: [2m, 3m], fault: chaos service pool-leak --service stock --share 2% }
   - { id: rows, cause: open-transaction, at: [2m, 3m], fault: chaos postgres idle-transaction --rows 100% }
@@ -30,7 +30,7 @@ drill:
   causes:
     - name: leaking-release
       debrief: >
-        Release v2.2.0 of orders did not return some connections. The latest revision only changed the log
+        Release v2.2.0 of cart did not return some connections. The latest revision only changed the log
         level, so a plain `rollout undo` kept the leak, although its new pods worked for a moment. Compare
         the images of the revisions, and return to one from before the errors.
     - name: cart-leak

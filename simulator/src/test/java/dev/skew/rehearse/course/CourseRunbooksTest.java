@@ -311,7 +311,7 @@ class CourseRunbooksTest {
           new Walkthrough(
                   "requests-hang",
                   "leaking-release",
-                  "SERVICE=orders REVISION=$(kubectl rollout history deployment/orders | awk '/^[0-9]/ {print $1}' | tail -3 | head -1)",
+                  "SERVICE=cart REVISION=$(kubectl rollout history deployment/cart | awk '/^[0-9]/ {print $1}' | tail -3 | head -1)",
                   "new revision")
               .in("pool-exhaustion"),
           new Walkthrough("requests-hang", "cart-leak", "SERVICE=cart", "leak")
