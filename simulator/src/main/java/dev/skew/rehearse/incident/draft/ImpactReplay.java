@@ -69,6 +69,8 @@ record ImpactReplay(
                       ? "the cause is not simulated"
                       : "the cause (%s) cannot be simulated at this size and length"
                           .formatted(cause.label())));
+    } else {
+      assumptions.add("The cause (%s) is simulated as `%s`.".formatted(cause.label(), line));
     }
     assumptions.add("The impact is assumed to begin at once and to stay constant until it ends.");
     return new ImpactReplay(impact, service, Optional.of(entry), command.kind(), assumptions);
