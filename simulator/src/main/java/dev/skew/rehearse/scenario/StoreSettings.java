@@ -15,6 +15,7 @@ import java.util.List;
  * @param uncertainty the clock error bounds that commit-wait assumes
  * @param byzantine the defenses against Byzantine nodes
  * @param software the available releases, and how they propagate
+ * @param clientFailover whether clients skip the nodes that are reported down
  */
 public record StoreSettings(
     List<Keyspace> keyspaces,
@@ -26,7 +27,8 @@ public record StoreSettings(
     Uncertainty uncertainty,
     Byzantine byzantine,
     Software software,
-    Storage storage) {
+    Storage storage,
+    boolean clientFailover) {
 
   public static final StoreSettings DEFAULT =
       new StoreSettings(
@@ -67,6 +69,32 @@ public record StoreSettings(
         Storage.DEFAULT);
   }
 
+  /** Without client failover. */
+  public StoreSettings(
+      List<Keyspace> keyspaces,
+      int vnodes,
+      Duration writeTimeout,
+      Duration readTimeout,
+      Repair repair,
+      CommitLog commitLog,
+      Uncertainty uncertainty,
+      Byzantine byzantine,
+      Software software,
+      Storage storage) {
+    this(
+        keyspaces,
+        vnodes,
+        writeTimeout,
+        readTimeout,
+        repair,
+        commitLog,
+        uncertainty,
+        byzantine,
+        software,
+        storage,
+        false);
+  }
+
   public StoreSettings {
     keyspaces = List.copyOf(keyspaces);
   }
@@ -82,7 +110,8 @@ public record StoreSettings(
         uncertainty,
         byzantine,
         software,
-        other);
+        other,
+        clientFailover);
   }
 
   /**

@@ -165,7 +165,12 @@ final class StoreDeployment extends Deployment implements DeployTargets {
 
   @Override
   public Endpoints endpoints(Topology.Node client, Endpoints configured) {
-    return new StoreEndpoints(client.id(), configured, cluster, store);
+    return new StoreEndpoints(
+        client.id(),
+        configured,
+        cluster,
+        store,
+        cluster.scenario().machinery().store().clientFailover());
   }
 
   @Override

@@ -183,6 +183,13 @@ final class StoreTable {
           StoreSettings::uncertainty,
           "Clock error bounds assumed by commit-wait.");
 
+  private static final Field<StoreSettings, Boolean> CLIENT_FAILOVER =
+      Field.of(
+          "clientFailover",
+          Scalars.BOOLEAN,
+          StoreSettings::clientFailover,
+          "Let clients skip nodes that they cannot reach once gossip reports them down, as Cassandra drivers do.");
+
   static final ObjectShape<StoreSettings> STORE =
       ObjectShape.of("store", StoreSettings.DEFAULT, "Quorum store settings.")
           .with(
@@ -196,7 +203,8 @@ final class StoreTable {
               ByzantineTable.BYZANTINE,
               SoftwareTable.BEACONS,
               SoftwareTable.VERSIONS,
-              StorageTable.STORAGE)
+              StorageTable.STORAGE,
+              CLIENT_FAILOVER)
           .check(StoreTable::checkIntervals, REPAIR_FIELD, StorageTable.STORAGE)
           .check(StoreTable::checkStore, KEYSPACES)
           .check(ByzantineTable::checkMasking, ByzantineTable.BYZANTINE, KEYSPACES)
@@ -213,7 +221,8 @@ final class StoreTable {
                       values.get(UNCERTAINTY_FIELD),
                       values.get(ByzantineTable.BYZANTINE),
                       SoftwareTable.software(values),
-                      values.get(StorageTable.STORAGE)));
+                      values.get(StorageTable.STORAGE),
+                      values.get(CLIENT_FAILOVER)));
 
   private StoreTable() {}
 
