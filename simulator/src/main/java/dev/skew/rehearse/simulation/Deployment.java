@@ -143,6 +143,11 @@ public abstract class Deployment {
     return null;
   }
 
+  /** Starts to follow the requests of users to one of its services; empty if it has no such one. */
+  public Optional<RequestTracker> trackRequestsTo(String service) {
+    return Optional.empty();
+  }
+
   /** The measures that every report includes. */
   public List<MeasureType> reportedMeasures() {
     return List.of();

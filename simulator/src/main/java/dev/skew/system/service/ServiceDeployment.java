@@ -25,6 +25,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RequestTracker;
 import dev.skew.rehearse.simulation.StorePorts;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.world.application.Component;
@@ -325,6 +326,13 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
                 services, context.exactSamples(), () -> context.scope().trackRequests(history))
             .of(measure)
         : null;
+  }
+
+  @Override
+  public Optional<RequestTracker> trackRequestsTo(String service) {
+    return graph.instances().containsKey(service)
+        ? Optional.of(new ServiceRequestTracker(service, services, cluster))
+        : Optional.empty();
   }
 
   @Override

@@ -1,0 +1,295 @@
+package dev.skew.rehearse.incident;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.incident.UserRequests.Period;
+import dev.skew.rehearse.meter.Units;
+import dev.skew.rehearse.scenario.Labelled;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a run reproduces the recorded impact of an incident.
+ *
+ * @param summary one sentence
+ * @param rows for start, end and size; empty if neither the record nor the run has an impact
+ */
+public record ReplayCheck(Result result, String summary, List<Comparison> rows) {
+
+  /** Records give whole minutes, and a rollout or a failover takes up to a minute. */
+  private static final long MIN_TOLERANCE_NANOS = 60 * SimTime.SECOND;
+
+  private static final long MAX_TOLERANCE_NANOS = 300 * SimTime.SECOND;
+  private static final double DURATION_TOLERANCE = 0.05;
+  private static final double SHARE_TOLERANCE = 0.1;
+  private static final double LATENCY_TOLERANCE = 0.25;
+
+  /** With fewer affected requests, chance decides the comparison. */
+  private static final int MIN_AFFECTED = 20;
+
+  /** From this expected number on, chance leaves every request unaffected in under 1 % of runs. */
+  private static final int MIN_EXPECTED = 5;
+
+  private static final String NOT_STATED = "not stated";
+
+  /** The overall result. */
+  public enum Result implements Labelled.ByName {
+    /** Everything that the record states agrees with the run. */
+    MATCHES,
+    DIFFERS,
+    /** The run has no fault, or no user is affected although the record says so. */
+    NOT_REPRODUCED,
+    /** There is nothing to compare with, or the run has too few requests. */
+    UNCHECKED
+  }
+
+  /**
+   * One aspect of the impact, as text.
+   *
+   * @param aspect {@code start}, {@code end} or {@code size}
+   * @param tolerance the largest difference that agrees; empty if it was not compared
+   * @param agrees null if it was not compared
+   */
+  public record Comparison(
+      String aspect, String recorded, String replayed, String tolerance, @Nullable Boolean agrees) {
+
+    private static Comparison skipped(String aspect, String recorded, String replayed) {
+      return new Comparison(aspect, recorded, replayed, "", null);
+    }
+  }
+
+  /** A comparison, and the clause that describes it if it disagrees. */
+  private record Finding(Comparison row, String difference) {}
+
+  public ReplayCheck {
+    rows = List.copyOf(rows);
+  }
+
+  /**
+   * Checks a finished run.
+   *
+   * @param recorder a listener of that run
+   * @param hasFault whether its scenario replays a fault, and not only the responders' actions
+   * @param time formats a virtual time in nanoseconds
+   */
+  public static ReplayCheck of(
+      ImpactRecorder recorder, boolean hasFault, LongFunction<String> time) {
+    Optional<RecordedImpact> recorded = recorder.recorded();
+    String service = recorded.map(RecordedImpact::service).orElse("");
+    Optional<Duration> latency = recorded.flatMap(RecordedImpact::latency);
+    List<ImpactRecorder.Request> all = recorder.requests();
+    Optional<UserRequests> own = UserRequests.toService(all, latency);
+    UserRequests users = own.orElseGet(() -> UserRequests.ofClients(all, latency));
+    Optional<Period> period = users.period();
+    List<Comparison> skipped = sideBySide(recorded, period, time);
+    String subject = own.isPresent() ? "requests to " + service : "client requests";
+    if (!hasFault || !recorder.isFaultInjected()) {
+      String summary = "The replay has no fault, so it does not reproduce the incident.";
+      return new ReplayCheck(Result.NOT_REPRODUCED, summary, skipped);
+    }
+    if (service.isEmpty()) {
+      String summary =
+          "The record does not say how users were affected; in the replay, %s."
+              .formatted(all.isEmpty() ? "no client sends requests" : describe(period, subject));
+      return new ReplayCheck(Result.UNCHECKED, summary, skipped);
+    }
+    RecordedImpact impact = recorded.orElseThrow();
+    double expected = expectedAffected(impact, users, recorder.endNanos());
+    if (period.isPresent()
+        ? Math.max(expected, period.get().affected()) < MIN_AFFECTED
+        : expected < MIN_EXPECTED) {
+      String summary =
+          "The replay has too few %s (%d) to show the recorded impact; raise the request rate."
+              .formatted(subject, users.count());
+      return new ReplayCheck(Result.UNCHECKED, summary, skipped);
+    }
+    if (period.isEmpty()) {
+      String summary =
+          "The replay does not reproduce the incident: %s.".formatted(describe(period, subject));
+      return new ReplayCheck(Result.NOT_REPRODUCED, summary, skipped);
+    }
+    return compare(impact, period.get(), recorder.endNanos(), skipped, subject);
+  }
+
+  private static double expectedAffected(RecordedImpact impact, UserRequests users, long runNanos) {
+    double part = (double) (impact.endNanos().orElse(runNanos) - impact.startNanos()) / runNanos;
+    return users.count() * (part > 0 ? part : 1) * impact.failedShare().orElse(1);
+  }
+
+  private static List<Comparison> sideBySide(
+      Optional<RecordedImpact> recorded, Optional<Period> period, LongFunction<String> time) {
+    if (recorded.isEmpty() && period.isEmpty()) {
+      return List.of();
+    }
+    String none = "no impact";
+    return List.of(
+        Comparison.skipped(
+            "start",
+            recorded.map(each -> time.apply(each.startNanos())).orElse(NOT_STATED),
+            period.map(each -> time.apply(each.startNanos())).orElse(none)),
+        Comparison.skipped(
+            "end",
+            recorded
+                .filter(each -> each.endNanos().isPresent())
+                .map(each -> time.apply(each.endNanos().getAsLong()))
+                .orElse(NOT_STATED),
+            period
+                .map(each -> each.isOver() ? time.apply(each.endNanos()) : "not within the run")
+                .orElse(none)),
+        Comparison.skipped(
+            "size",
+            recorded.map(ReplayCheck::size).orElse(NOT_STATED),
+            period
+                .map(each -> size(each, recorded.flatMap(RecordedImpact::latency).isPresent()))
+                .orElse(none)));
+  }
+
+  private static String size(RecordedImpact impact) {
+    return impact.failedShare().isPresent()
+        ? percent(impact.failedShare().getAsDouble()) + " fail"
+        : impact.latency().map(each -> "latency " + duration(each.toNanos())).orElse(NOT_STATED);
+  }
+
+  private static String size(Period period, boolean prefersLatency) {
+    return showsLatency(period, prefersLatency)
+        ? "latency " + duration(period.medianNanos().getAsLong())
+        : percent(period.failedShare()) + " fail" + onlyKind(period);
+  }
+
+  private static boolean showsLatency(Period period, boolean prefersLatency) {
+    return period.medianNanos().isPresent() && (prefersLatency || period.failedShare() == 0);
+  }
+
+  private static String onlyKind(Period period) {
+    return period.failedKind().isEmpty() ? "" : " (only " + period.failedKind() + ")";
+  }
+
+  private static String describe(Optional<Period> impact, String subject) {
+    if (impact.isEmpty()) {
+      return subject + " are not affected";
+    }
+    Period period = impact.get();
+    String length =
+        " for " + seconds(Math.max(SimTime.SECOND, period.endNanos() - period.startNanos()));
+    return showsLatency(period, false)
+        ? subject + " take " + duration(period.medianNanos().getAsLong()) + length
+        : percent(period.failedShare()) + " of " + subject + " fail" + onlyKind(period) + length;
+  }
+
+  private static ReplayCheck compare(
+      RecordedImpact impact, Period period, long runNanos, List<Comparison> rows, String subject) {
+    long lengthNanos = impact.endNanos().orElse(runNanos) - impact.startNanos();
+    long toleranceNanos =
+        Math.max(
+                MIN_TOLERANCE_NANOS,
+                Math.min(MAX_TOLERANCE_NANOS, (long) (DURATION_TOLERANCE * lengthNanos)))
+            + Math.min(5 * period.spacingNanos(), Math.abs(lengthNanos) / 4);
+    List<Finding> findings =
+        List.of(
+            shift(rows.get(0), period.startNanos() - impact.startNanos(), toleranceNanos),
+            end(rows.get(1), impact, period, toleranceNanos),
+            size(rows.get(2), impact, period, subject));
+    List<Comparison> compared = findings.stream().map(Finding::row).toList();
+    List<String> differences =
+        findings.stream()
+            .filter(each -> Boolean.FALSE.equals(each.row().agrees()))
+            .map(Finding::difference)
+            .toList();
+    if (!differences.isEmpty()) {
+      String summary = "The replay differs from the record: %s.";
+      return new ReplayCheck(
+          Result.DIFFERS, summary.formatted(String.join("; ", differences)), compared);
+    }
+    List<String> open =
+        compared.stream().filter(each -> each.agrees() == null).map(Comparison::aspect).toList();
+    String summary =
+        "The replay matches the record: %s%s."
+            .formatted(
+                showsLatency(period, impact.latency().isPresent())
+                    ? subject + " take " + duration(period.medianNanos().getAsLong())
+                    : describe(Optional.of(period), subject),
+                open.isEmpty() ? "" : " (not compared: " + String.join(", ", open) + ")");
+    return new ReplayCheck(Result.MATCHES, summary, compared);
+  }
+
+  private static Finding shift(Comparison row, long shiftNanos, long toleranceNanos) {
+    return judge(
+        row,
+        seconds(toleranceNanos),
+        Math.abs(shiftNanos) <= toleranceNanos,
+        "the impact %ss %s %s"
+            .formatted(
+                row.aspect(), seconds(Math.abs(shiftNanos)), shiftNanos < 0 ? "earlier" : "later"));
+  }
+
+  private static Finding end(
+      Comparison row, RecordedImpact impact, Period period, long toleranceNanos) {
+    if (impact.endNanos().isEmpty()) {
+      return new Finding(row, "");
+    }
+    long shiftNanos = period.endNanos() - impact.endNanos().getAsLong();
+    if (period.isOver()) {
+      return shift(row, shiftNanos, toleranceNanos);
+    }
+    return shiftNanos > toleranceNanos
+        ? judge(row, seconds(toleranceNanos), false, "the impact does not end")
+        : new Finding(row, "");
+  }
+
+  private static Finding size(
+      Comparison row, RecordedImpact impact, Period period, String subject) {
+    String failures = percent(period.failedShare()) + " of " + subject + " fail" + onlyKind(period);
+    if (impact.failedShare().isPresent()) {
+      double share = impact.failedShare().getAsDouble();
+      double requests = Math.max(MIN_AFFECTED, period.requests());
+      double noise = 3 * Math.sqrt(share * (1 - share) / requests);
+      double tolerance = SHARE_TOLERANCE * share + noise;
+      return judge(
+          row,
+          percent(tolerance).replace("%", " points"),
+          Math.abs(period.failedShare() - share) <= tolerance,
+          failures + ", not " + percent(share));
+    }
+    if (impact.latency().isEmpty()) {
+      return new Finding(row, "");
+    }
+    long nanos = impact.latency().get().toNanos();
+    long toleranceNanos = (long) (LATENCY_TOLERANCE * nanos);
+    OptionalLong median = period.medianNanos();
+    return judge(
+        row,
+        duration(toleranceNanos),
+        median.isPresent() && Math.abs(median.getAsLong() - nanos) <= toleranceNanos,
+        median.isPresent()
+            ? "%s take %s, not %s".formatted(subject, duration(median.getAsLong()), duration(nanos))
+            : failures + " instead of taking " + duration(nanos));
+  }
+
+  private static Finding judge(
+      Comparison row, String tolerance, boolean agrees, String difference) {
+    return new Finding(
+        new Comparison(row.aspect(), row.recorded(), row.replayed(), tolerance, agrees),
+        difference);
+  }
+
+  private static String percent(double share) {
+    return BigDecimal.valueOf(100 * share)
+            .round(new MathContext(share > 0.99 ? 3 : 2))
+            .stripTrailingZeros()
+            .toPlainString()
+        + "%";
+  }
+
+  private static String duration(long nanos) {
+    return Units.duration((double) nanos / SimTime.SECOND);
+  }
+
+  private static String seconds(long nanos) {
+    return Units.duration(Math.rint((double) nanos / SimTime.SECOND));
+  }
+}

@@ -1,0 +1,182 @@
+package dev.skew.rehearse.incident;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.incident.ImpactRecorder.Request;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+
+/** The requests on which a replay is judged, and the period in which they were affected. */
+final class UserRequests {
+
+  /** A request is slow if it takes this multiple of the healthy median, and a second. */
+  private static final int SLOW_FACTOR = 3;
+
+  private final List<Request> requests;
+  private final ToDoubleFunction<Request> weight;
+  private final long slowNanos;
+
+  /**
+   * The period in which requests failed or were slow.
+   *
+   * @param requests the number of requests in it
+   * @param affected those of them that failed or were slow
+   * @param medianNanos their median latency; empty if most of them failed
+   * @param failedKind {@code reads} or {@code writes} if the other kind succeeded; otherwise empty
+   * @param isOver whether requests succeeded again before the run ended
+   */
+  record Period(
+      long startNanos,
+      long endNanos,
+      double requests,
+      long affected,
+      double failedShare,
+      OptionalLong medianNanos,
+      String failedKind,
+      boolean isOver) {
+
+    /** The mean time between two affected requests, which limits the precision of both ends. */
+    long spacingNanos() {
+      return (endNanos - startNanos) / affected;
+    }
+  }
+
+  private UserRequests(
+      List<Request> requests, ToDoubleFunction<Request> weight, Optional<Duration> latency) {
+    this.requests = requests;
+    this.weight = weight;
+    long healthyNanos = median(requests.stream().filter(Request::isHealthy).toList()).orElse(0);
+    long usualNanos = Math.max(SimTime.SECOND, SLOW_FACTOR * healthyNanos);
+    // A recorded latency can be below the usual limit.
+    this.slowNanos =
+        latency
+            .map(Duration::toNanos)
+            .filter(nanos -> nanos > healthyNanos)
+            .map(nanos -> Math.min(usualNanos, (healthyNanos + nanos) / 2))
+            .orElse(usualNanos);
+  }
+
+  /**
+   * The requests that needed the recorded service; empty if none did. A request that failed on its
+   * way counts with the probability that a successful one calls the service.
+   */
+  static Optional<UserRequests> toService(List<Request> all, Optional<Duration> latency) {
+    int target =
+        all.stream()
+            .filter(each -> each.use().share() > 0)
+            .mapToInt(Request::target)
+            .min()
+            .orElse(-1);
+    double reach =
+        all.stream()
+            .filter(each -> each.isHealthy() && each.isServed())
+            .filter(each -> each.target() == target)
+            .mapToDouble(each -> each.use().share())
+            .average()
+            .orElse(1);
+    ToDoubleFunction<Request> weight = each -> each.use().isBlocked() ? reach : each.use().share();
+    List<Request> own = all.stream().filter(each -> weight.applyAsDouble(each) > 0).toList();
+    return own.isEmpty() ? Optional.empty() : Optional.of(new UserRequests(own, weight, latency));
+  }
+
+  /** The requests to the most affected target, such as one of two data stores. */
+  static UserRequests ofClients(List<Request> all, Optional<Duration> latency) {
+    return all.stream()
+        .collect(Collectors.groupingBy(Request::target, TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(own -> new UserRequests(own, each -> 1, latency))
+        .max(Comparator.comparingDouble(own -> own.affectedShare(own.requests)))
+        .orElseGet(() -> new UserRequests(List.of(), each -> 1, latency));
+  }
+
+  int count() {
+    return requests.size();
+  }
+
+  /** The period of the impact; empty if requests fared no worse than before the first fault. */
+  Optional<Period> period() {
+    List<Request> later = requests.stream().filter(each -> !each.isHealthy()).toList();
+    double usual = affectedShare(requests.stream().filter(Request::isHealthy).toList());
+    List<Request> rough = worstRun(later, usual + Math.max(0, affectedShare(later) - usual) / 2);
+    List<Request> worst = worstRun(later, usual + Math.max(0, affectedShare(rough) - usual) / 4);
+    long affected = worst.stream().filter(this::isAffected).count();
+    // Background errors cluster by chance, and the search picks the densest cluster.
+    double expected = usual * worst.size();
+    if (affected == 0 || (usual > 0 && affected < 1.5 * expected + 5 * Math.sqrt(expected) + 5)) {
+      return Optional.empty();
+    }
+    Request last = worst.get(worst.size() - 1);
+    double total = worst.stream().mapToDouble(weight).sum();
+    // The user of a request that stands for many sees one of them, whatever part called the
+    // service.
+    double failed =
+        worst.stream()
+            .filter(each -> !each.isServed())
+            .mapToDouble(each -> each.use().isBlocked() ? weight.applyAsDouble(each) : 1)
+            .sum();
+    int after = later.size() - 1 - later.lastIndexOf(last);
+    return Optional.of(
+        new Period(
+            worst.get(0).startNanos(),
+            last.startNanos(),
+            total,
+            affected,
+            Math.min(1, failed / total),
+            median(worst),
+            failedKind(worst),
+            after > 5.0 * worst.size() / affected));
+  }
+
+  /** The consecutive requests in which the affected ones most exceed a share (Kadane's method). */
+  private List<Request> worstRun(List<Request> all, double share) {
+    List<Request> worst = List.of();
+    double best = 0;
+    double sum = 0;
+    int from = 0;
+    for (int i = 0; i < all.size(); i++) {
+      sum += (isAffected(all.get(i)) ? 1 : 0) - share;
+      if (sum <= 0) {
+        sum = 0;
+        from = i + 1;
+      } else if (sum > best) {
+        best = sum;
+        worst = all.subList(from, i + 1);
+      }
+    }
+    return worst;
+  }
+
+  private boolean isAffected(Request request) {
+    return !request.isServed() || request.latencyNanos() > slowNanos;
+  }
+
+  private double affectedShare(List<Request> some) {
+    return some.stream().filter(this::isAffected).count() / Math.max(1.0, some.size());
+  }
+
+  /** A failed request counts as slower than any other. */
+  private static OptionalLong median(List<Request> some) {
+    return some.stream()
+        .filter(Request::isServed)
+        .mapToLong(Request::latencyNanos)
+        .sorted()
+        .skip(some.size() / 2)
+        .findFirst();
+  }
+
+  private static String failedKind(List<Request> some) {
+    long writes = some.stream().filter(Request::isWrite).count();
+    long failed = some.stream().filter(each -> !each.isServed()).count();
+    long failedWrites = some.stream().filter(each -> !each.isServed() && each.isWrite()).count();
+    if (failed < 10 || writes == 0 || writes == some.size()) {
+      return "";
+    }
+    return failedWrites == failed ? "writes" : failedWrites == 0 ? "reads" : "";
+  }
+}

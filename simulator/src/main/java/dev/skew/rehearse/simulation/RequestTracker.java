@@ -1,0 +1,22 @@
+package dev.skew.rehearse.simulation;
+
+import dev.skew.world.workload.Completion;
+import dev.skew.world.workload.Invocation;
+
+/** Tells which requests of users needed a service. */
+public interface RequestTracker {
+
+  /**
+   * How one request relates to the service.
+   *
+   * @param share the part of it that called the service: 0 or 1, unless it stands for many requests
+   * @param isBlocked whether it failed on the way to the service, and might have called it
+   * @param lastResponseNanos when the last call to the service ended; 0 if there was none
+   */
+  record Use(double share, boolean isBlocked, long lastResponseNanos) {
+    public static final Use NONE = new Use(0, false, 0);
+  }
+
+  /** Call once for each operation of a workload, when it completes. */
+  Use onCompleted(Invocation invocation, Completion completion);
+}
