@@ -2,8 +2,8 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -77,6 +77,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
           found finds find identified identifies identify discovered discovers confirmed confirms
           notices noticed realize realizes realized realised determined determines traced cause
           shows show showed reveals revealed sees saw spots spotted diagnosed observed observes
+          finding learned learns uncovered
           """);
   private static final Set<String> CONTINUING =
       Words.of("still remains remain remained continues continue continuing persists ongoing");
@@ -199,8 +200,22 @@ record Clause(List<RowToken> tokens, Mood mood) {
         .toList();
   }
 
-  /** The role of the first system that it names. */
-  Optional<String> system() {
-    return tokens.stream().flatMap(token -> HostNames.systemOf(token.word()).stream()).findFirst();
+  /** The roles of the systems that it names. */
+  List<String> systems() {
+    return tokens.stream().flatMap(token -> HostNames.systemOf(token.word()).stream()).toList();
+  }
+
+  /** The part between two positions, which can lie outside it. */
+  Clause slice(int from, int to) {
+    return new Clause(tokens.subList(Math.max(0, from), Math.min(tokens.size(), to)), mood);
+  }
+
+  Clause without(BitSet positions) {
+    return new Clause(
+        IntStream.range(0, tokens.size())
+            .filter(index -> !positions.get(index))
+            .mapToObj(tokens::get)
+            .toList(),
+        mood);
   }
 }

@@ -33,6 +33,16 @@ record ClauseTarget(String group, List<String> nodes, List<String> peers, boolea
             || !Collections.disjoint(nodes, other.peers));
   }
 
+  /** Whether both certainly have a node in common. */
+  boolean shares(ClauseTarget other) {
+    return isIdentified() && other.isIdentified() && !Collections.disjoint(nodes, other.nodes);
+  }
+
+  /** Whether the row says which servers of a data store it means. */
+  boolean isIdentified() {
+    return isStated && isNamed() && SystemTerms.isRole(group);
+  }
+
   /** Whether it has names, and no selector. */
   boolean isNamed() {
     return nodes.stream().allMatch(node -> DraftInventory.groupOf(node).equals(group));

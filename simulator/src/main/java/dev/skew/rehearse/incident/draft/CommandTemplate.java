@@ -8,13 +8,17 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Fills the placeholders of a rule's command from a clause, and records its assumptions. */
 final class CommandTemplate {
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z-]+)(?::([^}]+))?}");
+  private static final Pattern LAST_FLAG = Pattern.compile(".*--([a-z-]+) ");
+
+  /** That of {@code chaos host reboot}. */
+  private static final String REBOOT_TIME = "45s";
+
   private static final Set<String> LASTING = Words.of("for lasting lasts lasted");
   private static final Set<String> NOT_A_LENGTH =
       Words.of("after within in every to from than by at ago later earlier");
@@ -42,19 +46,29 @@ final class CommandTemplate {
 
   /** Empty if the clause lacks a size that has no default, or has one that is out of range. */
   Optional<String> fill(PhraseRule rule) {
+    String template = rule.template();
     String command =
         PLACEHOLDER
-            .matcher(rule.template())
-            .replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), found.group(2))));
-    boolean hasSize = rule.template().matches(".*\\{(duration|signed|slowdown).*");
-    String lasting =
+            .matcher(template)
+            .replaceAll(
+                found -> {
+                  Matcher flag = LAST_FLAG.matcher(template.substring(0, found.start()));
+                  String subject = flag.matches() ? flag.group(1) : "";
+                  return Matcher.quoteReplacement(value(found.group(1), subject, found.group(2)));
+                });
+    boolean hasSize = template.matches(".*\\{(duration|signed).*");
+    Optional<String> lasting =
         lasting(hasSize || !rule.isFault())
             .map(length -> command + " --duration " + length)
-            .orElse(command);
-    return Stream.of(lasting, command).filter(Commands::isValid).findFirst();
+            .filter(Commands::isValid);
+    if (lasting.isEmpty() && rule.isReboot()) {
+      String length = " --duration " + assume("duration", REBOOT_TIME);
+      lasting = Optional.of(command + length).filter(Commands::isValid);
+    }
+    return lasting.or(() -> Optional.of(command).filter(Commands::isValid));
   }
 
-  private String value(String name, @Nullable String fallback) {
+  private String value(String name, String flag, @Nullable String fallback) {
     SystemTerms system = SystemTerms.of(target.group());
     return switch (name) {
       case "nodes" -> nodes(target.selector());
@@ -64,14 +78,9 @@ final class CommandTemplate {
               !target.isStated() && system.has(Setting.SUCCESSOR)
                   ? system.text(Setting.SUCCESSOR)
                   : target.nodes().get(0));
-      case "all" ->
-          target.isStated()
-              ? target.selector()
-              : nodes(
-                  SystemTerms.isRole(target.group()) ? "role:" + target.group() : "role:service");
+      case "all" -> target.isStated() ? target.selector() : nodes("role:" + target.group());
       case "old-primary" -> target.isStated() ? target.selector() : nodes(targets.formerPrimary());
       case "primary" -> targets.primary();
-      case "service" -> target.isStated() ? target.group() : assume("service", target.group());
       case "edge" ->
           clause.has(RowToken.SERVICE)
               ? " --edge " + DraftInventory.ENTRY_SERVICE + ":" + target.group()
@@ -80,7 +89,13 @@ final class CommandTemplate {
           target.peers().isEmpty() ? "" : " --peers " + String.join(",", target.peers());
       case "clients" -> target.peers().isEmpty() && !system.has(Setting.LEADER) ? " --clients" : "";
       case "force" -> isPrimaryLost || clause.has("forced") ? " --force" : "";
-      default -> size(name).orElseGet(() -> fallback == null ? "" : assume("size", fallback));
+      default ->
+          size(name)
+              .orElseGet(
+                  () ->
+                      fallback == null
+                          ? ""
+                          : assume(flag.matches("by|error|takes") ? "size" : flag, fallback));
     };
   }
 
@@ -103,11 +118,9 @@ final class CommandTemplate {
               .or(() -> last(RowToken.PERCENT_ALL))
               .map(CommandTemplate::unsigned);
       case "factor" -> factor();
-      case "slowdown" ->
-          factor().or(() -> last(RowToken.DURATION).flatMap(CommandTemplate::slowdown));
+      case "assumed" -> Optional.empty();
       case "count" -> last(RowToken.NUMBER);
       case "bandwidth" -> last(RowToken.BANDWIDTH);
-      case "rate" -> last(RowToken.RATE);
       default -> throw new IllegalStateException("unknown placeholder " + name);
     };
   }
@@ -153,15 +166,6 @@ final class CommandTemplate {
   private Optional<String> multiple(String stem, String factor) {
     return Optional.of(factor)
         .filter(any -> clause.tokens().stream().anyMatch(token -> token.word().startsWith(stem)));
-  }
-
-  private static Optional<String> slowdown(String latency) {
-    double amount = Double.parseDouble(latency.replaceAll("[^0-9.]", ""));
-    double millis = latency.endsWith("ms") ? amount : amount * 1000;
-    long factor = Math.round(millis / ClusterText.SERVICE_WORK_MILLIS);
-    return latency.endsWith("s") && factor > 1
-        ? Optional.of(Long.toString(factor))
-        : Optional.empty();
   }
 
   private String signed(String size) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The inputs of a draft.
  *
  * @param parsedRows one per row
- * @param inventory the nodes that the rows mention
+ * @param inventory the nodes that the document names
  * @param suggestions one per row
  * @param overrides the user's decisions, by row
  * @param impact as read, with the user's answers
@@ -41,10 +42,11 @@ record DraftInputs(
     @Nullable AlignedMetrics metrics) {
 
   static DraftInputs of(Timeline timeline) {
-    InventoryBuilder builder = new InventoryBuilder();
+    InventoryBuilder builder = new InventoryBuilder(timeline);
+    Set<String> people = People.actorsOf(timeline);
     List<ParsedRow> parsedRows = new ArrayList<>();
     for (Row row : timeline.rows()) {
-      ParsedRow parsed = row.message().isEmpty() ? ParsedRow.EMPTY : ParsedRow.of(row);
+      ParsedRow parsed = row.message().isEmpty() ? ParsedRow.EMPTY : ParsedRow.of(row, people);
       builder.add(parsed);
       parsedRows.add(parsed.mentions().isEmpty() ? ParsedRow.EMPTY : parsed);
     }

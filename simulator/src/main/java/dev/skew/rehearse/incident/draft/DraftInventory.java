@@ -2,34 +2,34 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The simulated nodes of a draft.
+ * The simulated nodes of a draft, or the candidates for them that a document names.
  *
  * @param sizes the number of nodes of each role or service, the most mentioned first
- * @param hosts the node that represents each of the timeline's hosts
+ * @param hosts the node that represents each of the timeline's hosts; empty if none does
  * @param leader the node that the timeline calls the leader; empty if it names none
- * @param assumptions shown to the user
+ * @param assumptions shown to the user; one about a group starts with "The" and its name
  * @param sections the settings of systems, each a line of YAML
+ * @param subject the data store that the incident is about; empty if there is none
  */
 record DraftInventory(
     Map<String, Integer> sizes,
     Map<String, String> hosts,
     String leader,
     List<String> assumptions,
-    List<String> sections) {
+    List<String> sections,
+    String subject) {
 
   /** The service that receives the clients' requests and calls the others. */
   static final String ENTRY_SERVICE = "entry";
@@ -39,9 +39,28 @@ record DraftInventory(
   private static final int MAX_NAMED_NODES = 200;
   private static final Pattern NODES =
       Pattern.compile("--(?:nodes?|peers|replicas|to|source|via|donor|candidate)[ =](\\S+)");
-  private static final Pattern NODE = Pattern.compile("([a-z][a-z0-9-]*)-(\\d{1,3})");
+  private static final Pattern NODE = Pattern.compile("[a-z][a-z0-9-]*-\\d{1,3}");
   private static final Pattern GROUPS =
       Pattern.compile("(?:role:|--role[ =]|--service[ =]|--edge[ =][a-z0-9-]+:)([a-z][a-z0-9-]*)");
+
+  /** Services that a command can name by a node alone. */
+  private static final Set<String> TIERS = Words.of("web api app frontend backend gateway proxy");
+
+  /** A recorded cluster, whose first data store is the subject. */
+  DraftInventory(
+      Map<String, Integer> sizes,
+      Map<String, String> hosts,
+      String leader,
+      List<String> assumptions,
+      List<String> sections) {
+    this(
+        sizes,
+        hosts,
+        leader,
+        assumptions,
+        sections,
+        sizes.keySet().stream().filter(SystemTerms::isRole).findFirst().orElse(""));
+  }
 
   static int defaultSize(String group) {
     return SystemTerms.isRole(group) ? 3 : 2;
@@ -62,8 +81,23 @@ record DraftInventory(
         .toList();
   }
 
-  String mainGroup() {
-    return sizes.keySet().stream().findFirst().orElse(SystemTerms.defaultRole());
+  /** The groups that a command names, with the number of nodes that it needs of each. */
+  static Map<String, Integer> groupsIn(String command) {
+    Map<String, Integer> groups = new LinkedHashMap<>();
+    SystemTerms.all().stream()
+        .filter(each -> command.matches(each.text(Setting.COMMANDS)))
+        .forEach(each -> groups.put(each.role(), 0));
+    GROUPS.matcher(command).results().forEach(found -> groups.put(found.group(1), 0));
+    for (String node : nodesIn(command)) {
+      int size = Integer.parseInt(node.substring(node.lastIndexOf('-') + 1)) + 1;
+      groups.merge(groupOf(node), size, Math::max);
+    }
+    return groups;
+  }
+
+  /** Empty if the host has no node. */
+  String groupOfHost(String host) {
+    return groupOf(hosts.getOrDefault(host, ""));
   }
 
   /** In the order of the plugins. */
@@ -86,34 +120,61 @@ record DraftInventory(
         .toList();
   }
 
-  /** With the systems and nodes that commands need, and with at least one system. */
+  /** Exactly the systems and nodes that commands need, or a service if they need none. */
   DraftInventory including(List<String> commands) {
-    Map<String, Integer> grown = new LinkedHashMap<>(sizes);
+    Map<String, Integer> needed = new LinkedHashMap<>();
     for (String command : commands) {
-      SystemTerms.all().stream()
-          .filter(each -> command.matches(each.text(Setting.COMMANDS)))
-          .forEach(each -> grow(grown, each.role(), 0));
-      GROUPS.matcher(command).results().forEach(found -> grow(grown, found.group(1), 0));
-      nodesIn(command).stream()
-          .map(NODE::matcher)
-          .filter(Matcher::matches)
-          .filter(node -> SystemTerms.isRole(node.group(1)) || grown.containsKey(node.group(1)))
-          .forEach(node -> grow(grown, node.group(1), Integer.parseInt(node.group(2)) + 1));
-      if (command.startsWith("chaos service")
-          && grown.keySet().stream().allMatch(SystemTerms::isRole)) {
-        grow(grown, DEFAULT_SERVICE, 0);
-      }
+      groupsIn(command)
+          .forEach(
+              (group, size) -> {
+                boolean isKnown = SystemTerms.isRole(group) || TIERS.contains(group);
+                if (size == 0 || isKnown || sizes.containsKey(group) || needed.containsKey(group)) {
+                  grow(needed, group, size);
+                }
+              });
+    }
+    if (commands.isEmpty()
+        || (commands.stream().anyMatch(command -> command.startsWith("chaos service"))
+            && needed.keySet().stream().allMatch(SystemTerms::isRole))) {
+      grow(
+          needed,
+          commands.isEmpty() || services().isEmpty() ? DEFAULT_SERVICE : services().get(0),
+          0);
     }
     List<String> all = new ArrayList<>(assumptions);
-    if (sizes.isEmpty()) {
-      grow(grown, grown.isEmpty() ? SystemTerms.defaultRole() : "", 0);
-      all.add(assumedSystems(grown.keySet()));
+    if (needed.isEmpty()) {
+      String role = SystemTerms.all().get(0).role();
+      grow(needed, sizes.keySet().stream().findFirst().orElse(role), 0);
+      all.add(
+          "The commands name no system; the draft uses %s."
+              .formatted(String.join("", needed.keySet())));
     }
     Set<String> words =
         commands.stream()
             .flatMap(each -> Stream.of(each.split("[ -]")))
             .collect(Collectors.toSet());
-    return new DraftInventory(grown, hosts, leader, all, sections).calledFor(words);
+    return only(needed, all).calledFor(words);
+  }
+
+  /** Without the groups that are not needed, and without what is assumed about them. */
+  private DraftInventory only(Map<String, Integer> needed, List<String> allAssumptions) {
+    Set<String> used =
+        needed.keySet().stream()
+            .map(group -> SystemTerms.of(group).text(Setting.USES))
+            .collect(Collectors.toSet());
+    Map<String, Integer> kept = new LinkedHashMap<>(sizes);
+    List<String> stated = new ArrayList<>(allAssumptions);
+    List<String> settings = new ArrayList<>(sections);
+    for (String group : sizes.keySet()) {
+      if (!needed.containsKey(group) && !used.contains(group)) {
+        kept.remove(group);
+        stated.removeIf(each -> each.startsWith("The " + group + " "));
+        settings.remove(SystemTerms.of(group).text(Setting.SECTION));
+      }
+    }
+    needed.forEach((group, size) -> kept.merge(group, size, Math::max));
+    String first = kept.containsKey(groupOf(leader)) ? leader : "";
+    return new DraftInventory(kept, hosts, first, stated, settings, subject);
   }
 
   /**
@@ -134,12 +195,7 @@ record DraftInventory(
         settings.add(system.text(Setting.SECTION));
       }
     }
-    return new DraftInventory(grown, hosts, leader, all, List.copyOf(settings));
-  }
-
-  static String assumedSystems(Collection<String> groups) {
-    return "The rows name no system that Skew simulates; the draft uses %s."
-        .formatted(String.join(" and ", groups));
+    return new DraftInventory(grown, hosts, leader, all, List.copyOf(settings), subject);
   }
 
   private static void grow(Map<String, Integer> sizes, String group, int size) {

@@ -2,7 +2,6 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -11,7 +10,6 @@ import java.util.stream.Stream;
 /** Recognizes the names of hosts, services and systems. */
 final class HostNames {
 
-  private static final Set<String> TIERS = Words.of("web api app frontend backend gateway proxy");
   private static final Set<String> MACHINES =
       Words.of("node host server srv vm ip member worker master cp replica primary");
 
@@ -37,7 +35,7 @@ final class HostNames {
           """);
 
   private static final Pattern SERVICE =
-      Pattern.compile("svc-[a-z-]{1,30}[a-z]|[a-z][a-z-]{0,30}-(?:svc|service|api|gw|gateway)|api");
+      Pattern.compile("svc-[a-z-]{1,30}[a-z]|[a-z][a-z-]{0,30}-(?:svc|service|api|gw|gateway)");
   private static final Pattern PARTS = Pattern.compile("[^a-z]+");
 
   private HostNames() {}
@@ -97,14 +95,18 @@ final class HostNames {
         each -> each.isCalled(part) || each.words(Setting.HOST_NAMES).contains(part));
   }
 
-  /** The role or service that a host's name implies. */
+  /** What the hosts of one cluster have in common, such as "kv" in kv-7; empty for "node-7". */
+  static String stem(String host) {
+    String stem = host.replaceFirst("-[a-z]\\d*$|[-.\\d]+[a-z]?$", "");
+    return MACHINES.contains(stem) ? "" : stem;
+  }
+
+  /** The role that a host's name implies, or {@link SystemTerms#DATABASE}. */
   static Optional<String> groupOf(String host) {
-    List<String> parts = List.of(PARTS.split(host));
-    return parts.stream()
+    return Stream.of(PARTS.split(host))
         .flatMap(part -> systemInHostName(part).stream())
         .min(Comparator.comparing(each -> each.has(Setting.WEAK_HOST_NAMES)))
-        .map(SystemTerms::role)
-        .or(() -> parts.stream().filter(TIERS::contains).findFirst());
+        .map(SystemTerms::role);
   }
 
   /** Whether a word or host name belongs to a system that Skew does not simulate. */

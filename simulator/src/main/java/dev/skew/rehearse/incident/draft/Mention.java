@@ -2,16 +2,16 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * A rule that matches a clause.
  *
+ * @param matched the positions of the phrase's words
  * @param skipReason why it suggests no command, such as a negation; empty if it can suggest one
  */
-record Mention(PhraseRule rule, Clause clause, String skipReason) {
+record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason) {
 
   private static final Set<String> NEGATIONS =
       Words.of("no not never nothing none neither nor unable");
@@ -24,6 +24,8 @@ record Mention(PhraseRule rule, Clause clause, String skipReason) {
           recovers recovered normal baseline stops stopped ceases ceased disappears disappeared
           finishes finished completes completed
           """);
+  private static final Set<String> HEALTHY = Words.of("up healthy online");
+  private static final Set<String> RETURNING = Words.of("back again comes came now");
   private static final Set<String> USER_FACING =
       Words.of("login email password url dashboard download button ui css");
   private static final Set<String> SERVER_TIMEOUTS = Words.of("election heartbeat lock lease");
@@ -36,16 +38,10 @@ record Mention(PhraseRule rule, Clause clause, String skipReason) {
    * ignored.
    */
   static Mention of(PhraseRule rule, Clause clause, BitSet matched) {
-    List<RowToken> others =
-        IntStream.range(0, clause.tokens().size())
-            .filter(index -> !matched.get(index))
-            .mapToObj(clause.tokens()::get)
-            .toList();
-    Clause rest = new Clause(others, clause.mood());
-    boolean isNoLonger = rest.has("no") && (rest.has("longer") || rest.has("more"));
+    Clause rest = clause.without(matched);
     PhraseRule effective = rule;
     if (rule.isFault()
-        && (isNoLonger
+        && (isNoLonger(rest)
             || clause.word(0).equals("end")
             || hasEnded(clause, matched)
             || isFalling(clause)
@@ -54,36 +50,69 @@ record Mention(PhraseRule rule, Clause clause, String skipReason) {
     } else if (rule.isFault() && rest.hasAny(REPAIRED) && !rule.topic().equals("crash")) {
       effective = rule.ending(PhraseRule.Kind.ACTION);
     }
+    return new Mention(effective, clause, matched, skipReason(rule, effective, clause, matched));
+  }
+
+  private static String skipReason(
+      PhraseRule rule, PhraseRule effective, Clause clause, BitSet matched) {
+    Clause rest = clause.without(matched);
     if (clause.hasAny(USER_FACING)
         && rule.scope() != Scope.SERVICE
         && !rule.topic().equals("load")
         && !clause.has(RowToken.HOST)) {
-      return new Mention(effective, clause, "about the product, not its infrastructure");
+      return "about the product, not its infrastructure";
     }
     if (clause.tokens().stream()
         .anyMatch(token -> !token.is(RowToken.SERVICE) && HostNames.isUnsimulated(token.value()))) {
-      return new Mention(effective, clause, "about a system that Skew does not simulate");
+      return "about a system that Skew does not simulate";
     }
     if (rule.topic().equals("timeout") && clause.hasAny(SERVER_TIMEOUTS)) {
-      return new Mention(effective, clause, "a server setting, which a run cannot change");
+      return "a server setting, which a run cannot change";
     }
     if (clause.word(clause.indexOf("full") - 1).matches("almost|nearly")
         || (rule.topic().equals("crash")
             && clause.word(clause.indexOf("down") + 1).equals("to")
             && clause.has("down"))) {
-      return new Mention(effective, clause, "a level, not a failure");
+      return "a level, not a failure";
     }
     int without = clause.indexOf("without");
-    if ((rest.hasAny(NEGATIONS) && !(isNoLonger && rule.isFault()))
+    if ((rest.hasAny(NEGATIONS) && !(isNoLonger(rest) && rule.isFault()))
         || (without >= 0 && without < matched.length())) {
-      return new Mention(effective, clause, "a negation");
+      return "a negation";
     }
     if (effective.kind() == PhraseRule.Kind.ACTION
         && rest.hasAny(UNSUCCESSFUL)
         && !isAttribute(clause)) {
-      return new Mention(effective, clause, "an attempt that may not have succeeded");
+      return "an attempt that may not have succeeded";
     }
-    return new Mention(effective, clause, clause.mood().skipReason());
+    return clause.mood().skipReason();
+  }
+
+  boolean matches(String tokenClass) {
+    return matched.stream().anyMatch(index -> clause.word(index).equals(tokenClass));
+  }
+
+  boolean isFinding() {
+    return clause.mood() == Clause.Mood.FINDING;
+  }
+
+  /** Whether it reports that a node has just come back, as opposed to confirming its health. */
+  boolean isReturn() {
+    return rule.kind() == PhraseRule.Kind.RECOVERY
+        && rule.ends().contains("crash")
+        && skipReason.isEmpty()
+        && !isFinding()
+        && (clause.hasAny(RETURNING) || !clause.hasAny(HEALTHY));
+  }
+
+  /** Whether it starts a new outage of a node. */
+  boolean interrupts() {
+    boolean isOutage = rule.kind() == PhraseRule.Kind.FAULT && rule.topic().matches("crash|pause");
+    return skipReason.isEmpty() && !isFinding() && (isOutage || rule.isRestart());
+  }
+
+  private static boolean isNoLonger(Clause rest) {
+    return rest.has("no") && (rest.has("longer") || rest.has("more"));
   }
 
   /** Not "over 200 ms" or "5x normal", which are sizes. */

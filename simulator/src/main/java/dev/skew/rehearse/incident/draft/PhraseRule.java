@@ -50,6 +50,27 @@ record PhraseRule(
     return scope == Scope.SERVER || scope == Scope.REPLICA ? Optional.of(system) : Optional.empty();
   }
 
+  /** Whether it changes the clients, and no node. */
+  boolean isAboutClients() {
+    return scope == Scope.ANY && !template.isEmpty() && !template.contains("--nodes");
+  }
+
+  boolean isReboot() {
+    return topic.equals("reboot");
+  }
+
+  /** Of a machine or of its server. */
+  boolean isRestart() {
+    return isReboot() || topic.equals("restart");
+  }
+
+  /** This reboot or restart as an outage that a later row ends. */
+  PhraseRule untilBack() {
+    String crash = "chaos node crash --kind %s --nodes {nodes}";
+    String command = crash.formatted(topic.equals("restart") ? "kill" : "power");
+    return new PhraseRule(kind, "crash", scope, system, ends, after, with, command);
+  }
+
   /** The rule for the end of this fault. */
   PhraseRule ending(Kind endKind) {
     return new PhraseRule(endKind, "-", scope, system, List.of(topic), "", "", "");

@@ -20,7 +20,7 @@ final class Schedule {
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
   /** For a fault whose start and end have the same timestamp, which is usually a whole minute. */
-  private static final long SHORTEST_FAULT = 30 * SECOND;
+  static final Duration SHORTEST_FAULT = Duration.ofSeconds(30);
 
   private Schedule() {}
 
@@ -49,7 +49,8 @@ final class Schedule {
     if (entry.end() != null || !Commands.canEnd(entry.command())) {
       return entry;
     }
-    long endNanos = atNanos > entry.atNanos() ? atNanos : entry.atNanos() + SHORTEST_FAULT;
+    long endNanos =
+        atNanos > entry.atNanos() ? atNanos : entry.atNanos() + SHORTEST_FAULT.toNanos();
     return entry.withTimes(entry.atNanos(), new DraftEntry.End(endNanos, part.isAction()));
   }
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The settings in a system's vocabulary. {@code vocabulary.txt} describes them. */
 record SystemTerms(String role, Map<SystemTerms.Setting, List<String>> settings) {
@@ -60,20 +59,9 @@ record SystemTerms(String role, Map<SystemTerms.Setting, List<String>> settings)
     return of(group).has(Setting.READ);
   }
 
-  static String defaultRole() {
-    return all().get(0).role;
-  }
-
-  /**
-   * The role that "database", "primary" and "replica" mean: the first of these with a primary, or
-   * else of all.
-   */
+  /** The first of these with a primary, which "the database" means; empty if there is none. */
   static String databaseAmong(Collection<String> groups) {
-    return Stream.concat(groups.stream().map(SystemTerms::of), all().stream())
-        .filter(each -> each.has(Setting.PRIMARY))
-        .map(SystemTerms::role)
-        .findFirst()
-        .orElse(defaultRole());
+    return groups.stream().filter(group -> of(group).has(Setting.PRIMARY)).findFirst().orElse("");
   }
 
   List<String> words(Setting setting) {

@@ -9,7 +9,7 @@ import java.util.Set;
 /** Finds the simulated nodes that a clause refers to, and follows the primary through failovers. */
 final class TargetResolver {
 
-  private static final Set<String> PRIMARY = Words.of("primary master leader database db");
+  private static final Set<String> PRIMARY = Words.of("primary master leader database db cluster");
   private static final Set<String> REPLICA = Words.of("replica standby secondary slave");
   private static final Set<String> ALL = Words.of("all every each rolling fleet");
   private static final Set<String> FORMER = Words.of("old former original");
@@ -18,16 +18,19 @@ final class TargetResolver {
   private static final Set<String> LINK_WORDS = Words.of("from to reach and");
 
   private final DraftInventory inventory;
+  private final SystemResolver systems;
 
   /** The role whose primary it follows. */
   private final String replicated;
 
   private String primary;
   private String formerPrimary;
+  private boolean hasFault;
 
   TargetResolver(DraftInventory inventory) {
     this.inventory = inventory;
-    this.replicated = SystemTerms.databaseAmong(inventory.sizes().keySet());
+    this.systems = new SystemResolver(inventory);
+    this.replicated = systems.database();
     this.primary = replicated + "-0";
     this.formerPrimary = primary;
   }
@@ -45,22 +48,43 @@ final class TargetResolver {
     primary = node;
   }
 
-  /** Empty if the clause is about another system than the rule, or about a host without a node. */
+  /** Records the group of a fault. */
+  void setAffected(String group) {
+    hasFault = true;
+    systems.setAffected(group);
+  }
+
+  String whyNone(Clause clause) {
+    return systems.whyNone(clause);
+  }
+
+  /**
+   * Empty unless the clause is about a system of the inventory that fits the rule. A change of the
+   * clients matters only after a fault.
+   */
   Optional<ClauseTarget> of(Mention mention, ParsedRow parsed) {
     Clause clause = mention.clause();
     PhraseRule rule = mention.rule();
-    List<String> clauseHosts = clause.values(RowToken.HOST);
-    String group = group(rule, clause);
-    Optional<ClauseTarget> described =
-        clauseHosts.isEmpty() ? described(clause, rule, group) : Optional.empty();
-    List<String> hosts = described.isPresent() ? List.of() : parsed.hostsNear(clause);
+    List<String> hosts = parsed.hostsNear(clause);
     Optional<ClauseTarget> target =
-        hosts.isEmpty()
-            ? described.or(() -> Optional.of(assumed(rule, group)))
-            : named(hosts, clause, rule);
+        clause.has(RowToken.HOST)
+            ? named(hosts, clause, rule)
+            : systems.of(mention, hosts).flatMap(group -> within(group, mention, hosts));
     return target
-        .filter(found -> fits(rule, found.group()))
+        .filter(found -> fits(rule, found.group()) && (hasFault || !rule.isAboutClients()))
         .filter(found -> rule.with().isEmpty() || inventory.sizes().containsKey(rule.with()));
+  }
+
+  /** For a clause without hosts, given those elsewhere in its row. */
+  private Optional<ClauseTarget> within(String group, Mention mention, List<String> nearHosts) {
+    List<String> hosts =
+        nearHosts.stream().filter(host -> inventory.groupOfHost(host).equals(group)).toList();
+    return described(mention.clause(), mention.rule(), group)
+        .or(
+            () ->
+                hosts.isEmpty()
+                    ? Optional.of(assumed(mention.rule(), group))
+                    : named(hosts, mention.clause(), mention.rule()));
   }
 
   private static boolean fits(PhraseRule rule, String group) {
@@ -69,42 +93,8 @@ final class TargetResolver {
         : rule.role().map(group::equals).orElse(true);
   }
 
-  private String group(PhraseRule rule, Clause clause) {
-    Optional<String> service = clause.values(RowToken.SERVICE).stream().findFirst();
-    if (rule.scope() == Scope.SERVICE) {
-      boolean isFault = rule.isFault() || rule.topic().equals("timeout");
-      Optional<String> other =
-          isFault && inventory.services().isEmpty() && !inventory.sizes().isEmpty()
-              ? Optional.of(inventory.mainGroup())
-              : Optional.empty();
-      return service
-          .or(() -> other)
-          .or(() -> inventory.services().stream().findFirst())
-          .orElse(DraftInventory.DEFAULT_SERVICE);
-    }
-    boolean hasOwnWord =
-        SystemTerms.of(rule.role().orElse("")).words(Setting.OWN_WORDS).stream()
-            .anyMatch(clause::has);
-    boolean isDatabase = clause.hasAny(REPLICA) || clause.has("primary");
-    return clause
-        .system()
-        .map(system -> system.equals(SystemTerms.DATABASE) ? replicated : system)
-        .filter(system -> !hasOwnWord)
-        .or(() -> service)
-        .or(() -> rule.role().filter(role -> isPlausible(rule, role)))
-        .orElse(
-            isDatabase && inventory.sizes().containsKey(replicated)
-                ? replicated
-                : inventory.mainGroup());
-  }
-
-  /** "Failed over" or "the certificate expired" adds no system to a timeline about another one. */
-  private boolean isPlausible(PhraseRule rule, String role) {
-    return inventory.sizes().containsKey(role) || (inventory.sizes().isEmpty() && rule.isFault());
-  }
-
   private Optional<ClauseTarget> named(List<String> hosts, Clause clause, PhraseRule rule) {
-    if (!inventory.hosts().keySet().containsAll(hosts)) {
+    if (hosts.stream().map(inventory::groupOfHost).anyMatch(String::isEmpty)) {
       return Optional.empty();
     }
     List<String> nodes = hosts.stream().map(inventory.hosts()::get).distinct().toList();
@@ -180,7 +170,7 @@ final class TargetResolver {
     if (group.equals(replicated) && clause.hasAny(REPLICA)) {
       return Optional.of(new ClauseTarget(group, candidates.subList(0, 1), List.of(), false));
     }
-    return clause.has(RowToken.SERVICE)
+    return clause.values(RowToken.SERVICE).contains(group)
         ? Optional.of(ClauseTarget.stated(group, nodes))
         : Optional.empty();
   }
@@ -192,10 +182,7 @@ final class TargetResolver {
     }
     for (int i = 0; i < clause.tokens().size(); i++) {
       String value = clause.tokens().get(i).value();
-      Clause next =
-          new Clause(
-              clause.tokens().subList(i, Math.min(i + 6, clause.tokens().size())), clause.mood());
-      if (value.matches("[1-9]") && next.hasAny(PLURAL)) {
+      if (value.matches("[1-9]") && clause.slice(i, i + 6).hasAny(PLURAL)) {
         return Math.min(size, Integer.parseInt(value));
       }
     }

@@ -17,7 +17,8 @@ final class Tokenizer {
 
   private static final Pattern TOKEN =
       Pattern.compile(
-          "(?<skip>https?://\\S+|\\d{1,2}:\\d\\d(?::\\d\\d)?|v\\d+(?:\\.\\d+){1,3}|'s\\b)"
+          "(?<skip>https?://\\S+|(?<!\\w)@[\\w-]+(?:\\.[\\w-]+){0,3}|"
+              + "\\d{1,2}:\\d\\d(?::\\d\\d)?|v\\d+(?:\\.\\d+){1,3}|'s\\b)"
               + "|(?<address>\\d{1,3}(?:\\.\\d{1,3}){3})(?::\\d+)?"
               + "|(?<status>5(?:xx|0[0234])s?\\b(?![ -]?(?:ms|milli|sec|min|rps|qps|req|ppm|[mk]b|%)))"
               + "|(?<number>(?:(?<![\\w%])[+-])?\\d{1,9}(?:,\\d{3}){0,2}(?:\\.\\d{1,6})?)"
@@ -47,6 +48,10 @@ final class Tokenizer {
 
   /** So would "plan". */
   private static final Pattern QUERY_PLAN = Pattern.compile("\\b(query|execution) plans?\\b");
+
+  /** "Monitoring" alone would make the clause an alert. */
+  private static final Pattern MONITORING =
+      Pattern.compile("\\bmonitoring (?:shows|showed|detects|detected|reports|reported)\\b");
 
   private static final Set<String> NUMBERED = Words.of("node member host server replica");
 
@@ -79,12 +84,11 @@ final class Tokenizer {
             .replace('\u00a0', ' ')
             .replace("can't", "cannot")
             .replace("won't", "will not");
+    String renamed =
+        PROBE.matcher(QUERY_PLAN.matcher(lower).replaceAll("queryplan")).replaceAll("probe");
     String plain =
         SPELLED
-            .matcher(
-                PROBE
-                    .matcher(QUERY_PLAN.matcher(lower).replaceAll("queryplan"))
-                    .replaceAll("probe"))
+            .matcher(MONITORING.matcher(renamed).replaceAll(""))
             .replaceAll(found -> respell(found.group()));
     return APPOSITION.matcher(plain).replaceAll(" $1");
   }

@@ -68,7 +68,7 @@ class DraftTest {
 
   @Test
   void aFaultThatEndedByItselfDoesNotMove() {
-    Draft draft = draft("A switch fails", "The switch recovers");
+    Draft draft = draft("The switch of etcd-1 fails", "The switch recovers");
 
     assertThat(entries(draft.shiftActions(Duration.ofMinutes(5)))).isEqualTo(entries(draft));
   }

@@ -3,6 +3,8 @@ package dev.skew.rehearse.incident.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.skew.rehearse.incident.Passage;
+import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -18,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VocabularyTest {
+
+  private static final Pattern PROSE = Pattern.compile("[#>] .*");
 
   static Stream<List<String>> timelines() throws IOException {
     try (InputStream in = VocabularyTest.class.getResourceAsStream("timelines.txt")) {
@@ -37,17 +43,20 @@ class VocabularyTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("timelines")
   void suggestsTheExpectedCommands(List<String> lines) {
-    List<String> suggested =
-        draft(lines).steps().stream()
-            .map(
-                step ->
-                    text(lines.get(step.row()))
-                        + (step.command().isEmpty()
-                            ? ""
-                            : " => " + step.command().replace("chaos ", "")))
-            .toList();
+    List<String> rows = rows(lines);
+    DraftInputs inputs = DraftInputs.of(timeline(lines));
 
-    assertThat(suggested).containsExactlyElementsOf(lines);
+    assertThat(
+            IntStream.range(0, rows.size())
+                .mapToObj(row -> line(rows.get(row), inputs.suggestions().get(row))))
+        .containsExactlyElementsOf(rows);
+    assertThat(draft(lines).steps()).noneMatch(step -> step.reason().startsWith("cannot run"));
+  }
+
+  private static String line(String expected, RowDecision decision) {
+    return text(expected)
+        + (decision.parts().isEmpty() ? "" : " => " + decision.command().replace("chaos ", ""))
+        + (decision.contradiction().isEmpty() ? "" : " !! " + decision.contradiction());
   }
 
   @Tag("soak")
@@ -68,16 +77,18 @@ class VocabularyTest {
   }
 
   @Test
-  void everyRuleHasAValidCommand() {
+  void everyRuleHasAValidCommandWithoutASilentSize() {
     Clause clause = Clause.split("for a while, at 2 s").get(1);
     TargetResolver targets =
-        new TargetResolver(new DraftInventory(Map.of(), Map.of(), "", List.of(), List.of()));
+        new TargetResolver(
+            new DraftInventory(Map.of("mysql", 3), Map.of(), "", List.of(), List.of()));
     CommandTemplate template =
         new CommandTemplate(clause, ClauseTarget.stated("etcd", List.of("etcd-1")), targets, false);
 
     assertThat(Vocabulary.STANDARD.rules())
         .filteredOn(rule -> !rule.template().isEmpty())
-        .allSatisfy(rule -> assertThat(template.fill(rule)).as(rule.template()).isPresent());
+        .allSatisfy(rule -> assertThat(template.fill(rule)).as(rule.template()).isPresent())
+        .noneMatch(rule -> rule.template().matches(".* v?[1-9].*"));
   }
 
   private record Source(String name, String vocabulary) implements VocabularySource {}
@@ -115,11 +126,27 @@ class VocabularyTest {
   }
 
   private static Draft draft(List<String> lines) {
-    return Draft.of(
-        Timelines.every(Duration.ofMinutes(2), lines.stream().map(VocabularyTest::text).toList()));
+    return Draft.of(timeline(lines));
+  }
+
+  private static Timeline timeline(List<String> lines) {
+    List<String> messages = rows(lines).stream().map(VocabularyTest::text).toList();
+    List<Passage> prose =
+        lines.stream()
+            .filter(PROSE.asMatchPredicate())
+            .map(
+                line ->
+                    new Passage(
+                        "notes.md", 1, line.startsWith("#") ? "" : "Summary", line.substring(2)))
+            .toList();
+    return new Timeline("", Timelines.every(Duration.ofMinutes(2), messages).rows(), prose);
+  }
+
+  private static List<String> rows(List<String> lines) {
+    return lines.stream().filter(PROSE.asMatchPredicate().negate()).toList();
   }
 
   private static String text(String line) {
-    return line.replaceFirst(" => .*", "");
+    return line.replaceFirst(" (=>|!!) .*", "");
   }
 }

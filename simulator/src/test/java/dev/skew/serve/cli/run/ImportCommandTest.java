@@ -23,7 +23,7 @@ class ImportCommandTest {
 
   private static final String POSTMORTEM =
       """
-      # Timeline, 2024-03-05
+      # etcd outage, 2024-03-05
 
       - 14:32 UTC A switch fails
       - 14:35 UTC The network team replaces the switch
