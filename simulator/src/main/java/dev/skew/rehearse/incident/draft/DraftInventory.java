@@ -120,7 +120,7 @@ record DraftInventory(
         .toList();
   }
 
-  /** Exactly the systems and nodes that commands need, or a service if they need none. */
+  /** Exactly the systems and nodes that commands need. */
   DraftInventory including(List<String> commands) {
     Map<String, Integer> needed = new LinkedHashMap<>();
     for (String command : commands) {
@@ -133,16 +133,12 @@ record DraftInventory(
                 }
               });
     }
-    if (commands.isEmpty()
-        || (commands.stream().anyMatch(command -> command.startsWith("chaos service"))
-            && needed.keySet().stream().allMatch(SystemTerms::isRole))) {
-      grow(
-          needed,
-          commands.isEmpty() || services().isEmpty() ? DEFAULT_SERVICE : services().get(0),
-          0);
+    if (commands.stream().anyMatch(command -> command.startsWith("chaos service"))
+        && needed.keySet().stream().allMatch(SystemTerms::isRole)) {
+      grow(needed, services().stream().findFirst().orElse(DEFAULT_SERVICE), 0);
     }
     List<String> all = new ArrayList<>(assumptions);
-    if (needed.isEmpty()) {
+    if (needed.isEmpty() && !commands.isEmpty()) {
       String role = SystemTerms.all().get(0).role();
       grow(needed, sizes.keySet().stream().findFirst().orElse(role), 0);
       all.add(

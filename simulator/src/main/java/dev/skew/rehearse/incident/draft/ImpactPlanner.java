@@ -166,9 +166,7 @@ final class ImpactPlanner {
 
   DraftInventory inventory() {
     List<String> used = rowEntries.stream().map(DraftEntry::command).toList();
-    return inputs.team() != null || used.isEmpty()
-        ? inputs.inventory()
-        : inputs.inventory().including(used);
+    return inputs.team() != null ? inputs.inventory() : inputs.inventory().including(used);
   }
 
   /** Empty if clients use the data stores directly. */

@@ -76,6 +76,8 @@ class SuggesterTest {
 
     assertThat(needed.sizes()).containsOnlyKeys("etcd");
     assertThat(needed.assumptions()).containsExactly("The etcd nodes stand in for consul.");
+    assertThat(Timelines.draft("MySQL is fine", "The idle service is fine").yaml())
+        .doesNotContain("role: mysql", "service: idle");
     assertThat(named.including(unspecific).sizes()).containsOnlyKeys("mysql");
     assertThat(inputs("A node crashed").inventory().including(unspecific).assumptions())
         .containsExactly("The commands name no system; the draft uses etcd.");
