@@ -18,4 +18,13 @@ public record Fact<T>(T value, int row, String place, String sentence, String do
   public boolean isConfirmed() {
     return place.isEmpty();
   }
+
+  Fact<T> inRow(int index) {
+    return new Fact<>(value, index, place, sentence, doubt);
+  }
+
+  /** Keeps an earlier doubt. */
+  Fact<T> doubted(String reason) {
+    return doubt.isEmpty() ? new Fact<>(value, row, place, sentence, reason) : this;
+  }
 }

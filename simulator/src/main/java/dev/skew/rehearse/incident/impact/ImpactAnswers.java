@@ -1,78 +1,246 @@
 package dev.skew.rehearse.incident.impact;
 
 import dev.skew.kernel.text.Keyword;
+import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.world.fault.Quantities;
-import java.time.DateTimeException;
+import java.math.BigDecimal;
+import java.text.Normalizer;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Facts as the text that a user reads and enters. */
 public final class ImpactAnswers {
 
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
-  private static final Pattern ROW = Pattern.compile("row-(\\d{1,7})");
+  static final Duration MAX_LENGTH = Duration.ofDays(30);
 
-  private ImpactAnswers() {}
+  private static final int MAX_ANSWER = 200;
+  private static final int MAX_NAME = 40;
+  private static final Duration MAX_DISTANCE = Duration.ofDays(366);
+  private static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder()
+          .appendPattern("uuuu-MM-dd HH:mm:ss")
+          .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
+          .appendLiteral(" UTC")
+          .toFormatter(Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+  private static final Pattern ROW = Pattern.compile("(?i)row[- ]?(\\d{1,9})");
+  private static final Pattern OFFSET = Pattern.compile("(?i)t ?([-+]) ?(.+)");
+  private static final Pattern SHARE = Pattern.compile("(-?\\d*[.,]?\\d+) ?(%|percent)?");
+  private static final Set<String> OUTAGE = Set.of("down", "outage", "all", "total", "unavailable");
+
+  private final Map<Topic, String> answers;
+  private final Timeline timeline;
+  private final Clock clock;
+
+  private ImpactAnswers(Map<Topic, String> answers, Timeline timeline) {
+    this.answers = answers;
+    this.timeline = timeline;
+    this.clock = new Clock(timeline);
+  }
 
   /**
-   * Replaces facts with the user's answers.
+   * Replaces facts with the user's answers. A start or end that was read is dropped if it does not
+   * fit the other one as given.
    *
    * @throws IllegalArgumentException if an answer is invalid; the message starts with its topic
    */
   public static Impact apply(Impact read, Map<Topic, String> answers, Timeline timeline) {
-    return new Impact(
-        answer(answers, Topic.AFFECTED, text -> Fact.given(text, -1)).or(read::affected),
-        answer(answers, Topic.SEVERITY, text -> Fact.given(severity(text), -1)).or(read::severity),
-        answer(answers, Topic.START, text -> time(text, timeline)).or(read::start),
-        answer(answers, Topic.END, text -> time(text, timeline)).or(read::end),
-        answer(answers, Topic.ENDING, text -> Fact.given(Ending.valueOf(upper(text)), -1))
-            .or(read::ending),
-        answer(answers, Topic.CAUSE, text -> Fact.given(Cause.valueOf(upper(text)), -1))
-            .or(read::cause));
+    return new ImpactAnswers(answers, timeline).applyTo(read);
   }
 
-  private static <T> Optional<Fact<T>> answer(
-      Map<Topic, String> answers, Topic topic, Function<String, Fact<T>> parser) {
+  private Impact applyTo(Impact read) {
+    Optional<Fact<Long>> start = time(Topic.START, read.start(), this::instant);
+    Optional<Long> from = start.map(Fact::value);
+    Optional<Fact<Long>> end = time(Topic.END, read.end(), text -> end(text, from));
+    Optional<String> misfit = end.flatMap(to -> from.flatMap(at -> misfit(at, to.value())));
+    if (misfit.isPresent() && !answers.containsKey(Topic.END)) {
+      end = Optional.empty();
+    } else if (misfit.isPresent() && !answers.containsKey(Topic.START)) {
+      start = Optional.empty();
+    } else if (misfit.isPresent()) {
+      throw new IllegalArgumentException(Topic.END.label() + ": " + misfit.get());
+    }
+    return new Impact(
+        answer(
+            Topic.AFFECTED,
+            read.affected(),
+            text -> Optional.of(serviceName(text)).filter(name -> !name.isEmpty())),
+        answer(Topic.SEVERITY, read.severity(), ImpactAnswers::severity),
+        start,
+        end,
+        answer(Topic.ENDING, read.ending(), text -> keyword(text, Ending.values())),
+        answer(Topic.CAUSE, read.cause(), text -> keyword(text, Cause.values())));
+  }
+
+  private Optional<String> misfit(long start, long end) {
+    if (end > start && end - start <= MAX_LENGTH.toNanos()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s is %s after the start, %s"
+            .formatted(
+                text(end, timeline),
+                end > start ? "more than 30 days" : "not",
+                text(start, timeline)));
+  }
+
+  /** The parser returns nothing for an unknown form, and throws for a value out of range. */
+  private <T> Optional<Fact<T>> answer(
+      Topic topic, Optional<Fact<T>> read, Function<String, Optional<T>> parser) {
+    String text = answers.get(topic);
+    if (text == null) {
+      return read;
+    }
     try {
-      return Optional.ofNullable(answers.get(topic)).map(String::strip).map(parser);
-    } catch (IllegalArgumentException | DateTimeException e) {
-      throw new IllegalArgumentException(topic.label() + ": expected " + topic.form(), e);
+      T value =
+          Optional.of(text.strip())
+              .filter(answer -> answer.length() <= MAX_ANSWER)
+              .flatMap(parser)
+              .orElseThrow(() -> new IllegalArgumentException("expected " + topic.form()));
+      return Optional.of(
+          Fact.given(
+              value, read.filter(fact -> fact.value().equals(value)).map(Fact::row).orElse(-1)));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(topic.label() + ": " + e.getMessage(), e);
     }
   }
 
-  private static String upper(String text) {
-    return text.toUpperCase(Locale.ROOT);
+  /** A given time has the row that it names, or that was read, or the first at that time. */
+  private Optional<Fact<Long>> time(
+      Topic topic, Optional<Fact<Long>> read, Function<String, Optional<Long>> parser) {
+    Matcher named = ROW.matcher(answers.getOrDefault(topic, "").strip());
+    return answer(topic, read, parser)
+        .map(
+            fact ->
+                named.matches()
+                    ? fact.inRow(Integer.parseInt(named.group(1)) - 1)
+                    : fact.row() < 0 ? fact.inRow(clock.rowAt(fact.value())) : fact);
   }
 
-  private static Severity severity(String text) {
-    return text.endsWith("%")
-        ? new Severity.Errors(Double.parseDouble(text.substring(0, text.length() - 1)) / 100)
-        : new Severity.Latency(Duration.parse("PT" + text));
-  }
-
-  private static Fact<Long> time(String text, Timeline timeline) {
+  private Optional<Long> instant(String text) {
     Matcher row = ROW.matcher(text);
     if (row.matches()) {
-      int index = Integer.parseInt(row.group(1)) - 1;
-      return Fact.given(timeline.rows().get(index).offsetNanos(), index);
+      int number = Integer.parseInt(row.group(1));
+      int count = timeline.rows().size();
+      require(
+          number >= 1 && number <= count,
+          "there is no row-" + number + "; the last is row-" + count);
+      return Optional.of(clock.at(number - 1));
     }
-    Instant at = Timestamp.parse(text).orElseThrow(IllegalArgumentException::new).toInstant();
-    return Fact.given(Duration.between(timeline.start().orElseThrow(), at).toNanos(), -1);
+    Matcher offset = OFFSET.matcher(text);
+    Optional<Long> at =
+        offset.matches()
+            ? duration(offset.group(2))
+                .map(length -> length.toNanos() * (offset.group(1).equals("-") ? -1 : 1))
+            : Timestamp.parse(text)
+                .filter(written -> written.until().isEmpty())
+                .flatMap(this::offset);
+    require(
+        at.isEmpty() || clock.distance(at.get()) <= MAX_DISTANCE.toNanos(),
+        "is more than a year from the nearest row");
+    return at;
   }
 
-  /** The value of a fact as an answer. */
+  private Optional<Long> offset(Timestamp written) {
+    require(
+        timeline.start().isPresent(),
+        "the timeline has no dates; give an offset, such as T+5m, or a row");
+    require(written.time() != null, "has no time of day");
+    require(
+        written.zone().isEmpty() || TimeZones.of(written.zone()).isPresent(),
+        "the zone " + written.zone() + " is ambiguous; give an offset, such as +02:00");
+    return clock.offset(written, ZoneOffset.UTC);
+  }
+
+  /**
+   * An end can also be a duration. As a time of day, it is on the day after the start if needed.
+   */
+  private Optional<Long> end(String text, Optional<Long> start) {
+    Optional<Duration> length = duration(text.replaceFirst("^\\+", ""));
+    if (length.isEmpty()) {
+      boolean hasNoDate =
+          Timestamp.parse(text).filter(written -> written.date() == null).isPresent();
+      long day = Duration.ofDays(1).toNanos();
+      return instant(text)
+          .map(
+              at ->
+                  hasNoDate && start.isPresent() && start.get() - at > day / 2
+                      ? start.get() + Math.floorMod(at - start.get(), day)
+                      : at);
+    }
+    require(start.isPresent(), "a duration needs a start; give the start too");
+    require(
+        !length.get().isZero() && length.get().compareTo(MAX_LENGTH) <= 0,
+        "a duration must be above zero and at most 30 days");
+    return Optional.of(start.get() + length.get().toNanos());
+  }
+
+  /** Reads 1h30m, and also 90 minutes. */
+  private static Optional<Duration> duration(String text) {
+    if (text.matches(Quantities.DURATION_PATTERN)) {
+      return Optional.of(Quantities.duration(text));
+    }
+    return Word.split(text).stream()
+        .filter(word -> word.type().equals("SPAN") && word.text().length() == text.length())
+        .findFirst()
+        .map(Word::span);
+  }
+
+  private static Optional<Severity> severity(String answer) {
+    String text = answer.toLowerCase(Locale.ROOT);
+    Matcher share = SHARE.matcher(OUTAGE.contains(text) ? "100%" : text);
+    if (share.matches()) {
+      double value =
+          new BigDecimal(share.group(1).replace(',', '.'))
+              .movePointLeft(share.group(2) == null ? 0 : 2)
+              .doubleValue();
+      require(
+          value <= 1 || share.group(2) != null,
+          "add a unit, as in " + text + "% or " + text + "ms");
+      require(value > 0 && value <= 1, "a share must be above 0% and at most 100%");
+      return Optional.of(new Severity.Errors(value));
+    }
+    Optional<Duration> latency = duration(text);
+    require(
+        latency.stream().allMatch(Severity.Latency::isValid),
+        "a latency must be above zero and at most 10m");
+    return latency.map(Severity.Latency::new);
+  }
+
+  private static <T extends Keyword> Optional<T> keyword(String text, T[] values) {
+    return Stream.of(values).filter(value -> value.label().equalsIgnoreCase(text)).findFirst();
+  }
+
+  private static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+
+  /** Reduces words to a DNS label that starts with a letter; empty if they have no letter. */
+  static String serviceName(String words) {
+    String name =
+        Normalizer.normalize(words.toLowerCase(Locale.ROOT), Normalizer.Form.NFD)
+            .replaceAll("\\p{M}|^the ", "")
+            .replaceAll("[^a-z0-9]+", "-")
+            .replaceAll("^[^a-z]+", "");
+    return name.substring(0, Math.min(name.length(), MAX_NAME)).replaceAll("-$", "");
+  }
+
+  /** The value of a fact as an answer, which gives that value again. */
   public static String text(Object value, Timeline timeline) {
     if (value instanceof Long nanos) {
       return timeline
@@ -80,12 +248,15 @@ public final class ImpactAnswers {
           .map(start -> TIME.format(start.plusNanos(nanos)))
           .orElseGet(() -> "T" + Quantities.signedDuration(Duration.ofNanos(nanos)));
     }
-    if (value instanceof Severity.Errors errors) {
-      return Math.round(errors.share() * 100) + "%";
-    }
-    if (value instanceof Severity.Latency latency) {
-      return Quantities.duration(latency.typical());
+    if (value instanceof Severity severity) {
+      return text(severity);
     }
     return value instanceof Keyword keyword ? keyword.label() : value.toString();
+  }
+
+  static String text(Severity severity) {
+    return severity instanceof Severity.Errors errors
+        ? Quantities.share(errors.share())
+        : Quantities.duration(((Severity.Latency) severity).typical());
   }
 }

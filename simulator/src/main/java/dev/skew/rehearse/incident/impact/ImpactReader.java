@@ -1,13 +1,109 @@
 package dev.skew.rehearse.incident.impact;
 
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.impact.Sentence.Part;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads the impact of an incident from its rows and its prose. */
 public final class ImpactReader {
 
+  /** A repair that is longer before the end may not be what ended the impact. */
+  private static final long REPAIR_TIME = Duration.ofMinutes(30).toNanos();
+
   private ImpactReader() {}
 
   public static Impact read(Timeline timeline) {
-    return Impact.UNKNOWN;
+    Evidence evidence = Evidence.of(timeline);
+    Window window = Window.read(evidence);
+    Optional<Fact<Ending>> ending = ending(evidence, window);
+    return new Impact(
+        AffectedReader.read(evidence.sentences(), timeline),
+        SeverityReader.read(evidence.sentences()),
+        window.start(),
+        window.end(),
+        ending,
+        cause(evidence, window));
+  }
+
+  /** The repair at the end, or else the one in the prose, or else the last before the end. */
+  private static Optional<Fact<Ending>> ending(Evidence evidence, Window window) {
+    long from = window.start().map(start -> start.value() + 1).orElse(Long.MIN_VALUE);
+    Optional<Long> end = window.end().map(Fact::value);
+    List<Sentence> prose =
+        evidence.sentences().stream()
+            .filter(each -> each.row() < 0)
+            .filter(
+                each ->
+                    each.part() == Part.RESOLUTION || each.hasAny(Cue.RELIEF) || each.has(Cue.FIX))
+            .toList();
+    Function<Long, List<Sentence>> within =
+        time ->
+            end.stream().flatMap(to -> evidence.between(Math.max(from, to - time), to)).toList();
+    return lastRepair(within.apply(Evidence.NEAR))
+        .or(() -> repair(prose))
+        .or(() -> lastRepair(within.apply(REPAIR_TIME)))
+        .or(() -> action(within.apply(Evidence.NEAR).stream()))
+        .or(() -> action(prose.stream().filter(each -> each.part() == Part.RESOLUTION)))
+        .or(
+            () ->
+                lastRepair(within.apply(ImpactAnswers.MAX_LENGTH.toNanos()))
+                    .map(
+                        fact -> fact.doubted("This is the last repair, but long before the end.")));
+  }
+
+  private static Optional<Fact<Ending>> lastRepair(List<Sentence> events) {
+    return events.stream().flatMap(each -> repair(each).stream()).reduce((first, last) -> last);
+  }
+
+  private static Optional<Fact<Ending>> repair(List<Sentence> prose) {
+    return prose.stream()
+        .sorted(Comparator.comparing(each -> !each.hasAny(Cue.RELIEF)))
+        .flatMap(each -> repair(each).stream())
+        .findFirst();
+  }
+
+  private static Optional<Fact<Ending>> repair(Sentence sentence) {
+    return sentence.first(Cue.REPAIRS).map(cue -> sentence.fact(Ending.valueOf(cue.name()), ""));
+  }
+
+  private static Optional<Fact<Ending>> action(Stream<Sentence> sentences) {
+    return sentences
+        .filter(each -> each.has(Cue.ACTION))
+        .findFirst()
+        .map(each -> each.fact(Ending.FIX, ""));
+  }
+
+  /** The most specific cause in the rows at the start and in the sentences that explain. */
+  private static Optional<Fact<Cause>> cause(Evidence evidence, Window window) {
+    Stream<Sentence> atStart =
+        window.start().stream()
+            .flatMap(start -> evidence.between(start.value() - Evidence.NEAR, start.value()));
+    Stream<Sentence> explaining =
+        evidence.sentences().stream()
+            .filter(
+                each ->
+                    each.part() != Part.LESSONS
+                        && !each.hasAny(Cue.REPAIRS)
+                        && !each.hasAny(Cue.RELIEF))
+            .filter(
+                each ->
+                    each.part() == Part.CAUSE
+                        || each.part() == Part.TITLE
+                        || (each.has(Cue.BECAUSE) && (each.row() < 0 || each.has(Cue.PAST))));
+    List<Fact<Cause>> causes =
+        Stream.concat(atStart, explaining)
+            .flatMap(
+                each ->
+                    each
+                        .first(Cue.CAUSES)
+                        .map(cue -> each.fact(Cause.valueOf(cue.name()), ""))
+                        .stream())
+            .toList();
+    return causes.stream().min(Comparator.comparing(cause -> Cue.valueOf(cause.value().name())));
   }
 }

@@ -9,5 +9,11 @@ public sealed interface Severity {
   record Errors(double share) implements Severity {}
 
   /** Requests succeeded, but took this long. */
-  record Latency(Duration typical) implements Severity {}
+  record Latency(Duration typical) implements Severity {
+
+    /** Whether a request could take this long. */
+    static boolean isValid(Duration time) {
+      return !time.isZero() && time.compareTo(Duration.ofMinutes(10)) <= 0;
+    }
+  }
 }

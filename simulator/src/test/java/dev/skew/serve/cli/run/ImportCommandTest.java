@@ -77,7 +77,7 @@ class ImportCommandTest {
     skew("import", timeline, "--write", draft);
 
     assertThat(skew("import", timeline, "--scenario", draft).out())
-        .contains("2:00.000  A deploy", "2:30.000  etcd-1 crashes");
+        .contains("1:30.000  A deploy", "2:00.000  etcd-1 crashes");
   }
 
   @Test

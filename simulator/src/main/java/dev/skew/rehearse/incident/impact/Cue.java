@@ -1,0 +1,126 @@
+package dev.skew.rehearse.incident.impact;
+
+import dev.skew.kernel.text.Keyword;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** What a phrase of {@code phrases.txt} says. */
+enum Cue implements Keyword {
+  /** Cancels the next few words. */
+  NEGATION,
+  /** Cancels the rest of the sentence. */
+  HYPOTHESIS,
+  /** Looks like trouble or its end, but is neither. */
+  IGNORED,
+
+  /** Marks the start of the impact. */
+  BEGINS,
+  /** Trouble happens at this time, rather than being seen. */
+  ONSET,
+  FIRST_REPORT,
+  REPORT,
+  /** People are already working on the incident. */
+  RESPONSE,
+  CHANGE,
+  /** Trouble of a server, which users need not notice. */
+  FAULT,
+  /** Trouble of users. */
+  SYMPTOM,
+  /** Marks the end of the impact. */
+  ENDS,
+  MITIGATED,
+  RECOVERED,
+  /** The end of the response, which can be long after the end of the impact. */
+  CLOSED,
+  /** Qualifies a recovery. */
+  INCOMPLETE,
+  PERSISTS,
+  /** Repeats what is known. */
+  CONFIRMATION,
+  /** The row is about an earlier time. */
+  PAST,
+  /** The row is not about production. */
+  ELSEWHERE,
+  /** The impact began before it was noticed. */
+  EARLIER,
+  EPISODES,
+  DURATION,
+  /** A duration that may count from the detection or the declaration. */
+  RESPONSE_TIME,
+  /** The time until the impact was noticed. */
+  DELAY,
+
+  FAILED_SHARE,
+  SUCCESS_SHARE,
+  LATENCY,
+  TOTAL,
+  MOST,
+  SOME,
+  SLOW,
+
+  /** A usual name of a service. */
+  SERVICE,
+  /** A word in the place of a service's name. */
+  NAME,
+  NO_NAME,
+
+  ITSELF,
+  PROVIDER,
+  ROLLBACK,
+  FAILOVER,
+  SCALING,
+  RESTART,
+  FIX,
+  /** A repair only if a recovery follows. */
+  ACTION,
+
+  BECAUSE,
+  CERTIFICATE,
+  DNS,
+  MEMORY,
+  DELETION,
+  DEPENDENCY,
+  SETTING,
+  RELEASE,
+  MACHINE,
+
+  /** A label that gives the meaning of the time or duration after it. */
+  FIELD,
+  IMPACT_SECTION,
+  SUMMARY_SECTION,
+  CAUSE_SECTION,
+  RESOLUTION_SECTION,
+  LESSONS_SECTION,
+  PLANS_SECTION,
+  /** An action item, or the text of a template. */
+  INSTRUCTION;
+
+  static final Set<Cue> TROUBLE = EnumSet.of(BEGINS, FIRST_REPORT, REPORT, FAULT, SYMPTOM);
+  static final Set<Cue> RELIEF = EnumSet.of(ENDS, MITIGATED, RECOVERED, CLOSED);
+
+  /** From the most specific. Each has the name of an {@link Ending}. */
+  static final Set<Cue> REPAIRS = EnumSet.range(ITSELF, FIX);
+
+  /** From the most specific. Each has the name of a {@link Cause}. */
+  static final Set<Cue> CAUSES = EnumSet.range(CERTIFICATE, MACHINE);
+
+  private static final Set<Cue> UNCONDITIONAL =
+      EnumSet.of(EARLIER, ELSEWHERE, INCOMPLETE, PAST, SERVICE, NO_NAME, INSTRUCTION);
+
+  /** Whether a negation or a hypothesis cancels it. */
+  boolean isClaim() {
+    return !UNCONDITIONAL.contains(this);
+  }
+
+  /** Whether a phrase inside this one does not count, as "errors" in "errors stopped". */
+  boolean hides(Cue inner) {
+    boolean isSymptom = inner == SYMPTOM || inner == TOTAL || inner == SLOW;
+    return this == IGNORED
+        ? isSymptom
+            || inner == ONSET
+            || inner == SERVICE
+            || TROUBLE.contains(inner)
+            || RELIEF.contains(inner)
+        : isSymptom && (this == FAULT || RELIEF.contains(this));
+  }
+}

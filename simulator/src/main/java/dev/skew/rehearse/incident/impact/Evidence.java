@@ -1,0 +1,86 @@
+package dev.skew.rehearse.incident.impact;
+
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.impact.StatedTimes.Stated;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the documents say about times.
+ *
+ * @param events the sentences of rows that are about their own time and about production
+ */
+record Evidence(Clock clock, List<Sentence> sentences, List<Sentence> events, List<Stated> stated) {
+
+  /** Times that are at most this far apart agree. */
+  static final long NEAR = Duration.ofMinutes(5).toNanos();
+
+  static Evidence of(Timeline timeline) {
+    Clock clock = new Clock(timeline);
+    List<Sentence> sentences = Sentence.of(timeline);
+    List<Sentence> events =
+        sentences.stream()
+            .filter(each -> each.row() >= 0 && !each.has(Cue.ELSEWHERE))
+            .filter(
+                each -> !each.has(Cue.PAST) || each.hasAny(Cue.RELIEF) || each.hasAny(Cue.REPAIRS))
+            .toList();
+    return new Evidence(clock, sentences, events, StatedTimes.of(sentences, clock));
+  }
+
+  long at(Sentence event) {
+    return clock.at(event.row());
+  }
+
+  Fact<Long> time(Sentence event) {
+    return event.fact(at(event), "");
+  }
+
+  /** The events from one offset to another, both included. */
+  Stream<Sentence> between(long from, long to) {
+    return events.stream().filter(event -> at(event) >= from && at(event) <= to);
+  }
+
+  /** The times of the events with a cue, and then those that sentences give for it. */
+  Stream<Fact<Long>> times(Cue cue) {
+    return Stream.concat(
+        events.stream().filter(event -> event.has(cue) && !isTimed(event, cue)).map(this::time),
+        stated.stream().filter(each -> each.cue() == cue).map(Stated::fact));
+  }
+
+  /** Whether an event has its own time, as "the outage began at 09:00" in a later row has. */
+  private boolean isTimed(Sentence event, Cue cue) {
+    return stated.stream()
+        .anyMatch(each -> each.cue() == cue && each.fact().sentence().equals(event.text()));
+  }
+
+  Optional<Sentence> any(Cue cue) {
+    return sentences.stream().filter(sentence -> sentence.has(cue)).findFirst();
+  }
+
+  /** Doubts a time whose row has only a date. */
+  Fact<Long> withTimeOfDay(Fact<Long> time) {
+    return time.row() >= 0 && clock.timeline().rows().get(time.row()).isDateOnly()
+        ? time.doubted("The row has no time of day.")
+        : time;
+  }
+
+  static boolean agree(long one, long other) {
+    return Math.abs(one - other) <= NEAR;
+  }
+
+  /** Names another time in a doubt. */
+  String cite(Fact<Long> other) {
+    return "%s (%s)".formatted(ImpactAnswers.text(other.value(), clock.timeline()), other.place());
+  }
+
+  /** Doubts a time if one of the others differs from it. */
+  Fact<Long> compared(Fact<Long> fact, Stream<Fact<Long>> others) {
+    return others
+        .filter(other -> !agree(other.value(), fact.value()))
+        .findFirst()
+        .map(other -> fact.doubted("The document also gives " + cite(other) + "."))
+        .orElse(fact);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.skew.rehearse.incident.impact;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds how badly users were affected. */
+final class SeverityReader {
+
+  private static final BigDecimal ALL = BigDecimal.valueOf(100);
+
+  private SeverityReader() {}
+
+  static Optional<Fact<Severity>> read(List<Sentence> sentences) {
+    List<Sentence> telling =
+        sentences.stream()
+            .filter(
+                each -> !each.has(Cue.ELSEWHERE) && (each.row() < 0 || !each.hasAny(Cue.RELIEF)))
+            .sorted(Comparator.comparing(Sentence::part))
+            .toList();
+    List<Sentence> symptoms =
+        telling.stream()
+            .filter(each -> each.isSymptom() && each.part() != Sentence.Part.LESSONS)
+            .toList();
+    return share(telling)
+        .or(() -> telling.stream().flatMap(SeverityReader::latency).findFirst())
+        .or(() -> symptoms.stream().flatMap(each -> described(each).stream()).findFirst())
+        .or(
+            () ->
+                symptoms.stream().findFirst().map(each -> assumed(each, new Severity.Errors(0.5))));
+  }
+
+  /** The largest share in the most telling part that has one. */
+  private static Optional<Fact<Severity>> share(List<Sentence> sentences) {
+    return sentences.stream()
+        .filter(each -> percent(each).signum() > 0)
+        .min(
+            Comparator.comparing(Sentence::part)
+                .thenComparing(SeverityReader::percent, Comparator.reverseOrder()))
+        .map(
+            each ->
+                each.fact(new Severity.Errors(percent(each).movePointLeft(2).doubleValue()), ""));
+  }
+
+  private static BigDecimal percent(Sentence sentence) {
+    return Stream.concat(
+            sentence.values(Cue.FAILED_SHARE).map(Word::percent),
+            sentence.values(Cue.SUCCESS_SHARE).map(word -> ALL.subtract(word.percent())))
+        .filter(percent -> percent.compareTo(ALL) <= 0)
+        .reduce(BigDecimal.ZERO, BigDecimal::max);
+  }
+
+  private static Stream<Fact<Severity>> latency(Sentence sentence) {
+    return sentence
+        .values(Cue.LATENCY)
+        .map(Word::span)
+        .filter(span -> Severity.Latency.isValid(span) && !sentence.has(Cue.FAULT))
+        .map(span -> sentence.fact(new Severity.Latency(span), ""));
+  }
+
+  private static Optional<Fact<Severity>> described(Sentence sentence) {
+    if (sentence.has(Cue.SLOW) && !sentence.has(Cue.TOTAL)) {
+      return Optional.of(assumed(sentence, new Severity.Latency(Duration.ofSeconds(2))));
+    }
+    if (sentence.has(Cue.SOME) || sentence.has(Cue.MOST)) {
+      return Optional.of(
+          assumed(sentence, new Severity.Errors(sentence.has(Cue.SOME) ? 0.25 : 0.75)));
+    }
+    return sentence.has(Cue.TOTAL)
+        ? Optional.of(sentence.fact(new Severity.Errors(1), ""))
+        : Optional.empty();
+  }
+
+  private static Fact<Severity> assumed(Sentence sentence, Severity severity) {
+    return sentence.fact(
+        severity, "The document gives no figure; " + ImpactAnswers.text(severity) + " is assumed.");
+  }
+}
