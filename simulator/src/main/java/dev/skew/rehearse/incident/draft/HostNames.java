@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -12,6 +13,13 @@ final class HostNames {
 
   private static final Set<String> MACHINES =
       Words.of("node host server srv vm ip member worker master cp replica primary");
+
+  /** Next to the name of a data store, these mean another program, as in db-proxy-2. */
+  private static final Set<String> COMPANIONS =
+      Words.of(
+          """
+          proxy exporter backup backups migrate sync job cron api client operator team object blob
+          """);
 
   /** Numbered things that are not servers. */
   private static final Set<String> OTHER_THINGS =
@@ -31,7 +39,7 @@ final class HostNames {
           every any which whole entire same other another new old affected degraded restored customer
           restart restarts restarted restarting stop stops stopped start starts started restore
           restores restoring resumed systemd ntp ntpd chrony chronyd time client partial self
-          is was when after before but as by with at then
+          is was when after before but as by with at then docker containerd kubelet dns ssh cron
           """);
 
   private static final Pattern SERVICE =
@@ -95,6 +103,10 @@ final class HostNames {
         each -> each.isCalled(part) || each.words(Setting.HOST_NAMES).contains(part));
   }
 
+  static boolean isCompanion(String word) {
+    return COMPANIONS.contains(word);
+  }
+
   /** What the hosts of one cluster have in common, such as "kv" in kv-7; empty for "node-7". */
   static String stem(String host) {
     String stem = host.replaceFirst("-[a-z]\\d*$|[-.\\d]+[a-z]?$", "");
@@ -103,7 +115,9 @@ final class HostNames {
 
   /** The role that a host's name implies, or {@link SystemTerms#DATABASE}. */
   static Optional<String> groupOf(String host) {
-    return Stream.of(PARTS.split(host))
+    List<String> parts = List.of(PARTS.split(host));
+    return parts.stream()
+        .filter(any -> parts.stream().noneMatch(HostNames::isCompanion))
         .flatMap(part -> systemInHostName(part).stream())
         .min(Comparator.comparing(each -> each.has(Setting.WEAK_HOST_NAMES)))
         .map(SystemTerms::role);

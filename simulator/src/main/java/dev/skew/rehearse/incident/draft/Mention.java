@@ -28,6 +28,8 @@ record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason
   private static final Set<String> RETURNING = Words.of("back again comes came now");
   private static final Set<String> USER_FACING =
       Words.of("login email password url dashboard download button ui css");
+  private static final Set<String> NOT_PRODUCTION =
+      Words.of("staging sandbox dev development preprod qa minikube");
   private static final Set<String> SERVER_TIMEOUTS = Words.of("election heartbeat lock lease");
   private static final Set<String> REPAIRED =
       Words.of(
@@ -65,6 +67,9 @@ record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason
     if (clause.tokens().stream()
         .anyMatch(token -> !token.is(RowToken.SERVICE) && HostNames.isUnsimulated(token.value()))) {
       return "about a system that Skew does not simulate";
+    }
+    if (clause.hasAny(NOT_PRODUCTION) && !clause.has(RowToken.HOST) && rule.isFault()) {
+      return "not about production";
     }
     if (rule.topic().equals("timeout") && clause.hasAny(SERVER_TIMEOUTS)) {
       return "a server setting, which a run cannot change";

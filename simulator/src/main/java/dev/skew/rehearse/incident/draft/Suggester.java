@@ -52,6 +52,10 @@ final class Suggester {
 
   private final List<Part> parts = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
+
+  /** Why clauses have no command, which matters only if the whole row has none. */
+  private final Set<String> omissions = new LinkedHashSet<>();
+
   private String contradiction = "";
   private int row;
 
@@ -95,6 +99,7 @@ final class Suggester {
     }
     parts.clear();
     notes.clear();
+    omissions.clear();
     contradiction = "";
     if (!given.isEmpty()) {
       return given(given);
@@ -103,10 +108,8 @@ final class Suggester {
     parsedRows.get(row).mentions().stream()
         .sorted(Comparator.comparing(found -> hasFault && found.get(0).rule().isSymptom()))
         .forEach(this::consider);
-    if (!parts.isEmpty()) {
-      notes.removeAll(
-          List.of(
-              NOTHING_TO_END, "read as an effect of row " + (row + 1), "repeats row " + (row + 1)));
+    if (parts.isEmpty()) {
+      notes.addAll(omissions);
     }
     String reason =
         notes.stream()
@@ -150,7 +153,7 @@ final class Suggester {
   private void consider(List<Mention> alternatives) {
     for (Mention mention : preferringRepair(alternatives)) {
       if (!mention.skipReason().isEmpty()) {
-        notes.add(mention.skipReason());
+        omissions.add(mention.skipReason());
         return;
       }
       if (mention.rule().topic().equals("resolved")) {
@@ -170,7 +173,7 @@ final class Suggester {
     }
     Mention first = alternatives.get(0);
     if (first.rule().isFault()) {
-      notes.add(targets.whyNone(first.clause()));
+      omissions.add(targets.whyNone(first.clause()));
     }
   }
 
@@ -212,9 +215,13 @@ final class Suggester {
     back.ifPresent(
         later -> {
           faults.forEach(event -> repairs.put(event, later));
-          notes.add("the node is back in row " + (later + 1));
+          noteReturn(later);
         });
     return back.isPresent();
+  }
+
+  private void noteReturn(int later) {
+    notes.add("the node is back in row " + (later + 1));
   }
 
   /** The row that reports nodes back, unless they fail or restart again before it. */
@@ -264,11 +271,11 @@ final class Suggester {
     Optional<RowEvent> cause =
         RowEvent.latest(active, event -> !event.isAction() && explains(event, rule, target));
     if (same.isPresent()) {
-      notes.add("repeats row " + (same.get().row() + 1));
+      omissions.add("repeats row " + (same.get().row() + 1));
     } else if (rule.isSymptom() && cause.isPresent()) {
-      notes.add("read as an effect of row " + (cause.get().row() + 1));
+      omissions.add("read as an effect of row " + (cause.get().row() + 1));
     } else if (rule.isSymptom() && lastFinding > row && !rule.topic().equals("crash")) {
-      notes.add("read as an effect of the cause in row " + (lastFinding + 1));
+      omissions.add("read as an effect of the cause in row " + (lastFinding + 1));
     } else if (emit(mention, target)) {
       isResolved &= isFinding;
       targets.setAffected(target.group());
@@ -306,13 +313,13 @@ final class Suggester {
         addAction(mention, target);
       }
     } else if (flag(contradictions().ofReturn(mention, target, lastFinding > row))) {
-      notes.add(NOTHING_TO_END);
+      omissions.add(NOTHING_TO_END);
     } else if (!rule.after().isEmpty()) {
       undo(mention, target);
     } else if (rule.template().isEmpty()) {
-      notes.add(NOTHING_TO_END);
+      omissions.add(NOTHING_TO_END);
     } else if (same.isPresent() && !mention.clause().hasAny(AGAIN) && !isAdjustment(mention)) {
-      notes.add("repeats row " + (same.get().row() + 1));
+      omissions.add("repeats row " + (same.get().row() + 1));
     } else if (!mention.rule().isRestart() || SystemTerms.isRole(target.group())) {
       addAction(mention, target);
     }
@@ -397,7 +404,7 @@ final class Suggester {
         RowEvent.latest(active, event -> event.isAbout(mention.rule().after(), target));
     if (earlier.isEmpty()) {
       PhraseRule rule = mention.rule();
-      notes.add(
+      omissions.add(
           rule.ends().isEmpty() ? "needs an earlier " + rule.after() + " action" : NOTHING_TO_END);
     } else if (emit(
         mention, earlier.get().target().nodes().isEmpty() ? target : earlier.get().target())) {
@@ -459,6 +466,7 @@ final class Suggester {
     if (!isBrief && !(isFoundLater && isResolved)) {
       active.add(event);
     }
+    back.ifPresent(this::noteReturn);
     if (back.isPresent() && !rule.isFault()) {
       repairs.put(event, back.getAsInt());
     }

@@ -14,7 +14,7 @@ final class SystemResolver {
       Words.of(
           """
           node nodes host hosts server servers machine machines instance instances member members
-          vm vms box pod pods leader master masters replica replicas cluster
+          vm vms box pod pods leader primary standby master masters replica replicas cluster
           """);
 
   /** Words before a machine that do not say what it runs, unlike "web" in "the web server". */
@@ -24,11 +24,12 @@ final class SystemResolver {
           the a an one our its their this that these all both each every another other same first
           second third last old new former original current single whole entire read write sync
           async synchronous broken faulty bad dead unhealthy stuck hung unresponsive on of in to
-          from for at by between primary standby secondary follower NUMBER
+          from for at by between secondary follower NUMBER
           """);
 
   private static final Set<String> PLATFORM =
-      Words.of("pod pods container containers worker workers kubernetes kubelet eks gke aks");
+      Words.of(
+          "pod pods container containers worker workers kubernetes kubelet eks gke aks ingress");
 
   /** Words that mean the database in a rule about one. */
   private static final Set<String> DATABASE_WORDS =
@@ -115,20 +116,34 @@ final class SystemResolver {
     return SystemTerms.isRole(affected) && !isGeneric ? affected : inventory.subject();
   }
 
-  /** Whether a clause is about machines that run something else. */
+  /** Whether a clause is about something other than the servers of a data store. */
   private static boolean isForeign(Mention mention) {
     Clause clause = mention.clause();
     return (clause.hasAny(PLATFORM) && clause.systems().isEmpty())
-        || IntStream.range(1, clause.tokens().size())
-            .filter(
-                index -> MACHINES.contains(clause.word(index)) && !mention.matched().get(index - 1))
-            .mapToObj(index -> clause.word(index - 1))
-            .anyMatch(
-                word ->
-                    !NEUTRAL.contains(word)
-                        && !MACHINES.contains(word)
-                        && !word.matches(".*(ed|ing)")
-                        && HostNames.systemOf(word).isEmpty());
+        || IntStream.range(0, clause.tokens().size())
+            .anyMatch(index -> isOtherMachine(mention, index) || isNeighbor(mention, index));
+  }
+
+  /** As in "the web server" and "the cache primary". */
+  private static boolean isOtherMachine(Mention mention, int index) {
+    String before = mention.clause().word(index - 1);
+    return index > 0
+        && MACHINES.contains(mention.clause().word(index))
+        && !mention.matched().get(index - 1)
+        && !NEUTRAL.contains(before)
+        && !MACHINES.contains(before)
+        && !before.matches(".*(ed|ing)")
+        && HostNames.systemOf(before).isEmpty();
+  }
+
+  /** As in "the database proxy", or in a client that "loses connectivity to the database". */
+  private static boolean isNeighbor(Mention mention, int index) {
+    Clause clause = mention.clause();
+    int preposition = index - (clause.word(index - 1).equals("the") ? 2 : 1);
+    return HostNames.systemOf(clause.word(index)).isPresent()
+        && ((HostNames.isCompanion(clause.word(index + 1)) && mention.matched().get(index))
+            || (mention.rule().topic().equals("partition")
+                && clause.word(preposition).equals("to")));
   }
 
   /** Why a fault gets no command. */
