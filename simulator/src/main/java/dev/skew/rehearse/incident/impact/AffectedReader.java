@@ -46,18 +46,27 @@ final class AffectedReader {
   }
 
   private static void count(Sentence sentence, Set<String> people, Map<String, Votes> votes) {
-    int weight = sentence.part().compareTo(Sentence.Part.TITLE) <= 0 ? PROMINENT : 1;
-    sentence
-        .values(Cue.SERVICE)
-        .distinct()
-        .forEach(word -> vote(word, new Votes(sentence, weight, true), votes));
-    sentence
-        .values(Cue.NAME)
+    boolean isProminent = sentence.part().compareTo(Sentence.Part.TITLE) <= 0;
+    Votes usual = new Votes(sentence, isProminent ? PROMINENT : 1, true);
+    sentence.values(Cue.SERVICE).distinct().forEach(word -> vote(word.text(), usual, votes));
+    if (sentence.has(Cue.LOGINS)) {
+      vote("logins", usual, votes);
+    }
+    Stream.concat(
+            sentence.values(Cue.NAME),
+            sentence.values(Cue.SUBJECT).filter(word -> isProminent || isDomain(word)))
         .distinct()
         .filter(word -> !people.contains(word.text()) && isName(word))
         .forEach(
             word ->
-                vote(word, new Votes(sentence, 2 * weight, word.type().equals("DOMAIN")), votes));
+                vote(
+                    isDomain(word) ? word.text().replaceAll("^www\\.|\\..*", "") : word.text(),
+                    new Votes(sentence, 2 * usual.weight(), isDomain(word)),
+                    votes));
+  }
+
+  private static boolean isDomain(Word word) {
+    return word.type().equals("DOMAIN");
   }
 
   private static boolean isName(Word word) {
@@ -67,11 +76,8 @@ final class AffectedReader {
   }
 
   /** The singular and the plural count together, under the form that came first. */
-  private static void vote(Word word, Votes vote, Map<String, Votes> votes) {
-    String text = word.text();
-    String name =
-        ImpactAnswers.serviceName(
-            word.type().equals("DOMAIN") ? text.replaceAll("^www\\.|\\..*", "") : text);
+  private static void vote(String word, Votes vote, Map<String, Votes> votes) {
+    String name = ImpactAnswers.serviceName(word);
     String known =
         Stream.of(name + "s", name + "es", name.replaceAll("s$", ""), name.replaceAll("es$", ""))
             .filter(votes::containsKey)

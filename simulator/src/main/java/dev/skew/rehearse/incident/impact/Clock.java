@@ -64,8 +64,13 @@ record Clock(Timeline timeline) {
     return row < timeline.rows().size() && at(row) == offset ? row : -1;
   }
 
+  /** Whether a row lies in a range, without its end. */
+  boolean hasRow(long from, long to) {
+    return firstFrom(from) < firstFrom(to);
+  }
+
   /** The first row at or after an offset; the number of rows if there is none. */
-  int firstFrom(long offset) {
+  private int firstFrom(long offset) {
     int low = 0;
     int high = timeline.rows().size();
     while (low < high) {

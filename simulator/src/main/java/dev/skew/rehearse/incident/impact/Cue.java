@@ -10,7 +10,7 @@ enum Cue implements Keyword {
   NEGATION,
   /** Cancels the rest of the sentence. */
   HYPOTHESIS,
-  /** Looks like trouble or its end, but is neither. */
+  /** Looks like a fact about the impact, but is none. */
   IGNORED,
 
   /** Marks the start of the impact. */
@@ -34,6 +34,7 @@ enum Cue implements Keyword {
   CLOSED,
   /** Qualifies a recovery. */
   INCOMPLETE,
+  SERVER,
   PERSISTS,
   /** Repeats what is known. */
   CONFIRMATION,
@@ -60,6 +61,9 @@ enum Cue implements Keyword {
 
   /** A usual name of a service. */
   SERVICE,
+  LOGINS,
+  /** Something that is unavailable, which could be a person. */
+  SUBJECT,
   /** A word in the place of a service's name. */
   NAME,
   NO_NAME,
@@ -105,22 +109,22 @@ enum Cue implements Keyword {
   static final Set<Cue> CAUSES = EnumSet.range(CERTIFICATE, MACHINE);
 
   private static final Set<Cue> UNCONDITIONAL =
-      EnumSet.of(EARLIER, ELSEWHERE, INCOMPLETE, PAST, SERVICE, NO_NAME, INSTRUCTION);
+      EnumSet.of(EARLIER, ELSEWHERE, INCOMPLETE, PAST, SERVICE, LOGINS, NO_NAME, INSTRUCTION);
 
   /** Whether a negation or a hypothesis cancels it. */
   boolean isClaim() {
     return !UNCONDITIONAL.contains(this);
   }
 
-  /** Whether a phrase inside this one does not count, as "errors" in "errors stopped". */
+  /** Whether a phrase that ends inside this one does not count, as in "errors stopped". */
   boolean hides(Cue inner) {
     boolean isSymptom = inner == SYMPTOM || inner == TOTAL || inner == SLOW;
     return this == IGNORED
-        ? isSymptom
-            || inner == ONSET
-            || inner == SERVICE
-            || TROUBLE.contains(inner)
-            || RELIEF.contains(inner)
+        ? inner != IGNORED
+            && !REPAIRS.contains(inner)
+            && !CAUSES.contains(inner)
+            && inner != RESPONSE
+            && inner != EARLIER
         : isSymptom && (this == FAULT || RELIEF.contains(this));
   }
 }

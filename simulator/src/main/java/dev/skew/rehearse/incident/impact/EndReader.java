@@ -2,6 +2,8 @@ package dev.skew.rehearse.incident.impact;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds when users ceased to be affected. */
@@ -21,7 +23,7 @@ final class EndReader {
     EndReader reader =
         new EndReader(
             evidence,
-            start.map(at -> at + 1).orElse(Long.MIN_VALUE),
+            start.map(at -> at + 1).orElse(-Long.MAX_VALUE),
             start.map(at -> at + ImpactAnswers.MAX_LENGTH.toNanos()).orElse(Long.MAX_VALUE));
     return reader
         .stated()
@@ -35,9 +37,15 @@ final class EndReader {
     return evidence.times(cue).filter(time -> time.value() >= from && time.value() <= to);
   }
 
-  /** An end that the document calls one. */
+  /** An end that the document calls one. A range that begins later is about a part. */
   private Optional<Fact<Long>> stated() {
+    Set<String> parts =
+        times(Cue.BEGINS)
+            .filter(start -> !Evidence.agree(start.value(), from))
+            .map(Fact::sentence)
+            .collect(Collectors.toSet());
     return times(Cue.ENDS)
+        .filter(end -> !parts.contains(end.sentence()))
         .findFirst()
         .map(end -> evidence.compared(end, times(Cue.ENDS)))
         .map(end -> evidence.compared(end, times(Cue.MITIGATED).limit(1)));
@@ -90,25 +98,53 @@ final class EndReader {
         full.stream()
             .filter(event -> !event.has(Cue.CONFIRMATION) && !event.has(Cue.CLOSED))
             .map(evidence::time);
-    return Optional.of(evidence.compared(first, Stream.concat(others, inText.stream())));
+    return Optional.of(
+        evidence.compared(checked(full.get(0)), Stream.concat(others, inText.stream())));
+  }
+
+  /** Doubts a recovery that is a late confirmation, or only that of a server. */
+  private Fact<Long> checked(Sentence recovery) {
+    Fact<Long> end = evidence.time(recovery);
+    Stream<Fact<Long>> repair =
+        last(evidence.between(from, end.value()).filter(EndReader::isAction)).stream();
+    boolean isOfServer =
+        recovery.has(Cue.SERVER) && evidence.events().stream().anyMatch(Sentence::isSymptom);
+    return evidence.compared(
+        end,
+        Stream.concat(
+            recovery.has(Cue.CONFIRMATION) ? repair : Stream.empty(),
+            isOfServer ? times(Cue.CLOSED) : Stream.empty()));
   }
 
   /** The end of the incident, or the last repair if that is much earlier. */
   private Optional<Fact<Long>> closed() {
     return times(Cue.CLOSED)
         .findFirst()
-        .map(end -> evidence.compared(end, times(Cue.CLOSED)))
-        .map(
-            end ->
-                last(evidence.between(from, end.value()).filter(EndReader::isAction))
-                    .filter(repair -> !Evidence.agree(repair.value(), end.value()))
-                    .map(
-                        repair ->
-                            repair.doubted(
-                                "This is the last repair; the incident was closed at "
-                                    + evidence.cite(end)
-                                    + "."))
-                    .orElse(end));
+        .map(end -> closed(evidence.compared(end, times(Cue.CLOSED))));
+  }
+
+  private Fact<Long> closed(Fact<Long> end) {
+    Fact<Long> repair =
+        last(evidence.between(from, end.value()).filter(EndReader::isAction)).orElse(null);
+    if (repair != null) {
+      return Evidence.agree(repair.value(), end.value())
+          ? end
+          : repair.doubted(
+              "This is the last repair; the incident was closed at " + evidence.cite(end) + ".");
+    }
+    // A row in unknown words after the last trouble may be the recovery.
+    long trouble =
+        last(evidence
+                .between(from - 1, end.value())
+                .filter(
+                    each ->
+                        !each.has(Cue.CLOSED)
+                            && (each.hasAny(Cue.TROUBLE) || each.has(Cue.RESPONSE))))
+            .map(Fact::value)
+            .orElse(from);
+    return evidence.clock().hasRow(trouble + 1, end.value() - Evidence.NEAR)
+        ? end.doubted("This is when the incident was closed; the impact may have ended earlier.")
+        : end;
   }
 
   /** The last repair. It is certain only as the one repair of a server's fault. */

@@ -61,9 +61,11 @@ record Evidence(Clock clock, List<Sentence> sentences, List<Sentence> events, Li
 
   /** Doubts a time whose row has only a date. */
   Fact<Long> withTimeOfDay(Fact<Long> time) {
-    return time.row() >= 0 && clock.timeline().rows().get(time.row()).isDateOnly()
-        ? time.doubted("The row has no time of day.")
-        : time;
+    return isDateOnly(time.row()) ? time.doubted("The row has no time of day.") : time;
+  }
+
+  boolean isDateOnly(int row) {
+    return row >= 0 && clock.timeline().rows().get(row).isDateOnly();
   }
 
   static boolean agree(long one, long other) {

@@ -165,27 +165,34 @@ public final class ImpactAnswers {
     return clock.offset(written, ZoneOffset.UTC);
   }
 
-  /**
-   * An end can also be a duration. As a time of day, it is on the day after the start if needed.
-   */
+  /** An end can also be a duration. */
   private Optional<Long> end(String text, Optional<Long> start) {
     Optional<Duration> length = duration(text.replaceFirst("^\\+", ""));
     if (length.isEmpty()) {
-      boolean hasNoDate =
-          Timestamp.parse(text).filter(written -> written.date() == null).isPresent();
-      long day = Duration.ofDays(1).toNanos();
+      boolean isTimeOfDay = Timestamp.parse(text).filter(time -> time.date() == null).isPresent();
       return instant(text)
-          .map(
-              at ->
-                  hasNoDate && start.isPresent() && start.get() - at > day / 2
-                      ? start.get() + Math.floorMod(at - start.get(), day)
-                      : at);
+          .map(at -> isTimeOfDay && start.isPresent() ? after(start.get(), at) : at);
     }
     require(start.isPresent(), "a duration needs a start; give the start too");
     require(
         !length.get().isZero() && length.get().compareTo(MAX_LENGTH) <= 0,
         "a duration must be above zero and at most 30 days");
     return Optional.of(start.get() + length.get().toNanos());
+  }
+
+  /** Moves a time of day past the start, if it is then on the same day or within 12 hours. */
+  private long after(long start, long at) {
+    long day = Duration.ofDays(1).toNanos();
+    long length = Math.floorMod(at - start, day);
+    long timeOfDay =
+        timeline
+            .start()
+            .orElseThrow()
+            .plusNanos(start)
+            .atZone(ZoneOffset.UTC)
+            .toLocalTime()
+            .toNanoOfDay();
+    return at < start && length < Math.max(day / 2, day - timeOfDay) ? start + length : at;
   }
 
   /** Reads 1h30m, and also 90 minutes. */

@@ -37,7 +37,8 @@ record Sentence(String text, String place, int row, Part part, List<Match> match
   private static final int MAX_READ = 600;
 
   private static final Pattern BREAK =
-      Pattern.compile("(?<=[.!?])(?<!\\b(?:ca|approx|e\\.g|i\\.e|[ap]\\.m|incl|vs)\\.)\\s|\\n");
+      Pattern.compile(
+          "(?<=[.!?])(?<!\\b(?:ca|approx|e\\.g|i\\.e|[ap]\\.m|incl|vs)\\.)\\s|;\\s|\\n");
   private static final Pattern LINK = Pattern.compile("https?://\\S*+");
 
   /** The sentences that say something, those of the rows first and in time order. */

@@ -50,9 +50,23 @@ final class StartReader {
                         .map(evidence::time)));
   }
 
-  /** The first sign of trouble. */
+  /** The first sign of trouble, in a row with a time of day if there is one. */
   private Optional<Fact<Long>> reported() {
-    List<Sentence> trouble = evidence.events().stream().filter(StartReader::isTrouble).toList();
+    List<Sentence> all = evidence.events().stream().filter(StartReader::isTrouble).toList();
+    List<Sentence> timed = all.stream().filter(each -> !evidence.isDateOnly(each.row())).toList();
+    if (timed.isEmpty() || timed.get(0).equals(all.get(0))) {
+      return reported(all);
+    }
+    return reported(timed)
+        .map(
+            start ->
+                start.doubted(
+                    "A row without a time of day reports trouble earlier ("
+                        + all.get(0).place()
+                        + ")."));
+  }
+
+  private Optional<Fact<Long>> reported(List<Sentence> trouble) {
     Optional<Fact<Long>> inText =
         evidence.stated().stream()
             .filter(each -> Cue.TROUBLE.contains(each.cue()))
@@ -113,7 +127,6 @@ final class StartReader {
     if (change(at).isPresent()) {
       return report;
     }
-    int recent = evidence.clock().firstFrom(at - RECENT);
     Optional<Fact<Long>> before =
         evidence
             .between(at - DAY, at - Evidence.NEAR - 1)
@@ -124,7 +137,7 @@ final class StartReader {
       return report.doubted(
           "This is the first report; it may have begun at " + evidence.cite(before.get()) + ".");
     }
-    return !isCalledFirst && recent < evidence.clock().firstFrom(at - Evidence.NEAR)
+    return !isCalledFirst && evidence.clock().hasRow(at - RECENT, at - Evidence.NEAR)
         ? report.doubted("This is the first report; it may have begun with an earlier row.")
         : report;
   }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +18,9 @@ final class StatedTimes {
 
   /** Sentences past this number add nothing but work. */
   private static final int MAX_SENTENCES = 200;
+
+  /** The longest label beside a time, as in "Repaired 09:25". */
+  private static final int LABEL = 25;
 
   private static final long DAY = Duration.ofDays(1).toNanos();
   private static final Pattern CLOCK = Pattern.compile("(?i)\\d(?::\\d\\d| ?[ap]\\.?m\\b)");
@@ -52,7 +54,8 @@ final class StatedTimes {
     StatedTimes times = new StatedTimes(clock, java.time.ZoneOffset.UTC);
     sentences.stream()
         .filter(each -> each.hasAny(Cue.TROUBLE) || each.hasAny(Cue.RELIEF) || each.has(Cue.FIELD))
-        .filter(each -> !each.has(Cue.ELSEWHERE) && CLOCK.matcher(each.text()).find())
+        .filter(each -> !each.has(Cue.ELSEWHERE) && !each.has(Cue.RESPONSE_TIME))
+        .filter(each -> CLOCK.matcher(each.text()).find())
         .sorted(Comparator.comparing(Sentence::part))
         .limit(MAX_SENTENCES)
         .forEach(times::read);
@@ -108,10 +111,13 @@ final class StatedTimes {
   /** What the phrase nearest to a time says about it. */
   private static Optional<Cue> meaning(Sentence sentence, Written time) {
     Matcher before = PREPOSITION.matcher(sentence.text().substring(0, time.from()));
-    if (!before.find() || (sentence.row() >= 0 && before.group(1) == null)) {
+    boolean isIntroduced = before.find();
+    String preposition =
+        isIntroduced && before.group(1) != null ? before.group(1).toLowerCase(Locale.ROOT) : "";
+    boolean isField = isIntroduced || sentence.text().length() - (time.to() - time.from()) <= LABEL;
+    if (preposition.isEmpty() && !(isField && sentence.row() < 0)) {
       return Optional.empty();
     }
-    String preposition = Objects.requireNonNullElse(before.group(1), "").toLowerCase(Locale.ROOT);
     if (sentence.has(Cue.SYMPTOM)
         && List.of("since", "from", "until", "till").contains(preposition)) {
       return Optional.of(preposition.contains("til") ? Cue.ENDS : Cue.BEGINS);
