@@ -3,6 +3,7 @@ package dev.skew.rehearse.measure;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.simulation.Alarm;
@@ -11,12 +12,10 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -46,6 +45,7 @@ final class DegradationMeter implements Meter.OfCompletions {
 
   private final ToIntFunction<NodeId> targetOf;
   private final ToDoubleFunction<DegradationMeter> value;
+  private final boolean isEstimated;
   private final List<TargetCounts> targets = new ArrayList<>();
   private long fromSecond;
 
@@ -53,10 +53,21 @@ final class DegradationMeter implements Meter.OfCompletions {
    * Creates a meter that reports one of the derived values.
    *
    * @param targetOf maps a node to its target's index, from 0 without gaps
+   * @param isEstimated see {@link Model#estimatesOutages}
    */
-  DegradationMeter(ToIntFunction<NodeId> targetOf, ToDoubleFunction<DegradationMeter> value) {
+  DegradationMeter(
+      ToIntFunction<NodeId> targetOf,
+      boolean isEstimated,
+      ToDoubleFunction<DegradationMeter> value) {
     this.targetOf = targetOf;
+    this.isEstimated = isEstimated;
     this.value = value;
+  }
+
+  /** A meter for the targets and the model of a cluster. */
+  static DegradationMeter of(Cluster cluster, ToDoubleFunction<DegradationMeter> value) {
+    return new DegradationMeter(
+        byRole(cluster), cluster.scenario().model().estimatesOutages(), value);
   }
 
   /** Nodes of one role serve one target. */
@@ -86,22 +97,25 @@ final class DegradationMeter implements Meter.OfCompletions {
   public void onCompleted(Invocation invocation, Completion completion) {
     boolean served = OperationMeters.isServed(invocation, completion);
     long latencyNanos = completion.atNanos() - invocation.invokedNanos();
-    TargetCounts counts = target(targetOf.applyAsInt(invocation.node()));
+    TargetCounts target = target(targetOf.applyAsInt(invocation.node()));
+    SecondCounts counts = OperationMeters.isWrite(invocation) ? target.writes() : target.reads();
+    boolean isInTime = served && latencyNanos <= LATENCY_LIMIT_NANOS;
     long first = Math.max(0, invocation.invokedNanos() / SimTime.SECOND - fromSecond);
     long last = completion.atNanos() / SimTime.SECOND - fromSecond;
     for (long second = first; second <= last; second++) {
-      counts.add(Math.toIntExact(second), served, served && latencyNanos <= LATENCY_LIMIT_NANOS);
+      counts.add(Math.toIntExact(second), 1, served ? 1 : 0, isInTime ? 1 : 0);
     }
   }
 
-  /** Seconds in which some target had operations in flight and none succeeded. */
+  /** Seconds in which some target served no operation. */
   double failedSeconds() {
-    return count(this::isFailed);
+    return seconds().failed().cardinality();
   }
 
   /** Seconds in which no target failed, but one was below the healthy success ratio. */
   double degradedSeconds() {
-    return count(second -> !isFailed(second) && isDegraded(second));
+    OutageSeconds seconds = seconds();
+    return seconds.affected().cardinality() - seconds.failed().cardinality();
   }
 
   /** Groups failed and degraded seconds that are less than {@link #RECOVERY_SECONDS} apart. */
@@ -109,15 +123,13 @@ final class DegradationMeter implements Meter.OfCompletions {
     List<Outage> outages = new ArrayList<>();
     int first = -1;
     int last = -1;
-    for (int second = 0; second < length(); second++) {
-      if (isFailed(second) || isDegraded(second)) {
-        if (first >= 0 && second - last > RECOVERY_SECONDS) {
-          outages.add(outage(first, last));
-          first = second;
-        }
-        first = first < 0 ? second : first;
-        last = second;
+    for (int second : seconds().affected().stream().toArray()) {
+      if (first >= 0 && second - last > RECOVERY_SECONDS) {
+        outages.add(outage(first, last));
+        first = second;
       }
+      first = first < 0 ? second : first;
+      last = second;
     }
     if (first >= 0) {
       outages.add(outage(first, last));
@@ -135,17 +147,20 @@ final class DegradationMeter implements Meter.OfCompletions {
     return (double) nanos / SimTime.SECOND;
   }
 
-  /** Seconds with any operation in flight. */
+  /** Seconds in which some target had clients. */
   double activeSeconds() {
-    return count(second -> targets.stream().anyMatch(target -> target.isActive(second)));
+    return seconds().active().cardinality();
   }
 
-  private boolean isFailed(int second) {
-    return targets.stream().anyMatch(target -> target.isFailed(second));
-  }
-
-  private boolean isDegraded(int second) {
-    return targets.stream().anyMatch(target -> target.isDegraded(second));
+  private OutageSeconds seconds() {
+    OutageSeconds all = new OutageSeconds(new BitSet(), new BitSet(), new BitSet());
+    for (TargetCounts each : targets) {
+      all.add(
+          isEstimated
+              ? OutageSeconds.estimated(each.reads(), each.writes())
+              : OutageSeconds.observed(each.reads(), each.writes()));
+    }
+    return all;
   }
 
   @Override
@@ -153,57 +168,19 @@ final class DegradationMeter implements Meter.OfCompletions {
     return value.applyAsDouble(this);
   }
 
-  private long count(IntPredicate filter) {
-    return IntStream.range(0, length()).filter(filter).count();
-  }
-
-  private int length() {
-    return targets.stream().mapToInt(target -> target.length).max().orElse(0);
-  }
-
   private TargetCounts target(int number) {
     while (targets.size() <= number) {
-      targets.add(new TargetCounts());
+      targets.add(new TargetCounts(new SecondCounts(), new SecondCounts()));
     }
     return targets.get(number);
   }
 
-  /** One target's operation counts, by second. */
-  private static final class TargetCounts {
-
-    private int[] inFlight = new int[64];
-    private int[] served = new int[64];
-    private int[] inTime = new int[64];
-    private int length;
-
-    void add(int second, boolean isServed, boolean isInTime) {
-      if (second >= inFlight.length) {
-        int capacity = Math.max(second + 1, inFlight.length * 2);
-        inFlight = Arrays.copyOf(inFlight, capacity);
-        served = Arrays.copyOf(served, capacity);
-        inTime = Arrays.copyOf(inTime, capacity);
-      }
-      length = Math.max(length, second + 1);
-      inFlight[second]++;
-      served[second] += isServed ? 1 : 0;
-      inTime[second] += isInTime ? 1 : 0;
-    }
-
-    boolean isActive(int second) {
-      return second < length && inFlight[second] > 0;
-    }
-
-    boolean isFailed(int second) {
-      return isActive(second) && served[second] == 0;
-    }
-
-    boolean isDegraded(int second) {
-      return isActive(second) && inTime[second] < HEALTHY_RATIO * inFlight[second];
-    }
-  }
+  private record TargetCounts(SecondCounts reads, SecondCounts writes) {}
 
   @Override
   public long estimatedBytes() {
-    return targets.stream().mapToLong(target -> 3L * Integer.BYTES * target.inFlight.length).sum();
+    return targets.stream()
+        .mapToLong(each -> each.reads().estimatedBytes() + each.writes().estimatedBytes())
+        .sum();
   }
 }

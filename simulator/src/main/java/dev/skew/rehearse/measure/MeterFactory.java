@@ -103,7 +103,7 @@ record MeterFactory(
   }
 
   private Meter degradation(ToDoubleFunction<DegradationMeter> value) {
-    return new DegradationMeter(DegradationMeter.byRole(cluster), value);
+    return DegradationMeter.of(cluster, value);
   }
 
   private Meter latency(boolean ofWrites, double quantile) {

@@ -87,8 +87,7 @@ public final class Observers implements StepObserver, HistoryObserver {
     List<MeasureType> measures = new ArrayList<>(REPORTED);
     cluster.deployments().forEach(system -> measures.addAll(system.reportedMeasures()));
     measures.forEach(measure -> reported.put(measure, factory.of(measure, WorkloadScope.ALL)));
-    degradation =
-        new DegradationMeter(DegradationMeter.byRole(cluster), DegradationMeter::degradedSeconds);
+    degradation = DegradationMeter.of(cluster, DegradationMeter::degradedSeconds);
     reported.put(Measure.DEGRADED_TIME, degradation);
     meters = List.copyOf(reported.values());
     invocationMeters = meters.stream().filter(Meter::followsInvocations).toList();

@@ -34,8 +34,7 @@ public record Outage(long fromNanos, long toNanos) {
    * @return a supplier of all outages so far, in time order
    */
   public static Supplier<List<Outage>> track(Cluster cluster) {
-    DegradationMeter meter =
-        new DegradationMeter(DegradationMeter.byRole(cluster), DegradationMeter::failedSeconds);
+    DegradationMeter meter = DegradationMeter.of(cluster, DegradationMeter::failedSeconds);
     cluster.observeCompletions(meter::onCompleted);
     return meter::outages;
   }

@@ -59,12 +59,10 @@ public enum Measure implements MeasureType, Labelled.ByName {
   OPERATIONS(Unit.COUNT, "operations issued (operations)"),
   OPERATIONS_FAILED(Unit.COUNT, "operations that definitely failed (operations)"),
   OPERATIONS_UNKNOWN(Unit.COUNT, "operations whose outcome is unknown to the client (operations)"),
-  FAILED_TIME(
-      Unit.DURATION,
-      "seconds in which a target had operations in flight and none succeeded (operations)"),
+  FAILED_TIME(Unit.DURATION, "seconds in which all operations on a target failed (operations)"),
   DEGRADED_TIME(
       Unit.DURATION,
-      "seconds, excluding failed ones, in which under 98.56% of a target's operations succeeded"
+      "seconds, excluding failed ones, in which under 98.56% of a target's reads or writes succeeded"
           + " within 1s (operations)"),
   LONGEST_OUTAGE(
       Unit.DURATION,

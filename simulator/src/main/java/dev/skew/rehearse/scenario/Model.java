@@ -227,6 +227,17 @@ public enum Model {
     };
   }
 
+  /**
+   * Whether the measures of outage time extend to the seconds between operations, so that they do
+   * not depend on the request rate.
+   */
+  public boolean estimatesOutages() {
+    return switch (this) {
+      case V1, V2 -> false;
+      case V3 -> true;
+    };
+  }
+
   /** The routing of runs that have no Alertmanager configuration. */
   public Routing routing() {
     return switch (this) {

@@ -10,13 +10,14 @@ import dev.skew.world.workload.Invocation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Models 1 and 2 judge each second by its own operations. */
 class DegradationMeterTest {
 
   private static final long MILLI = 1_000_000L;
   private static final NodeId CLIENT = new NodeId(9, "client-0");
 
   private final DegradationMeter meter =
-      new DegradationMeter(NodeId::index, DegradationMeter::degradedSeconds);
+      new DegradationMeter(NodeId::index, false, DegradationMeter::degradedSeconds);
 
   @Test
   void secondsWithOnlyTimelySuccessesAreHealthy() {
