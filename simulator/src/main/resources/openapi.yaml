@@ -3419,6 +3419,7 @@ components:
       properties:
         file: { type: string }
         summary: { type: array, items: { type: string }, description: "The result in a few sentences, the verdict first." }
+        assumptions: { type: array, items: { type: string }, description: The unconfirmed assumptions of the scenario; absent if there are none. }
         changes: { type: string, description: The changes to make as YAML; those to make by hand are comments. }
         confirmingProfile: { type: string, description: A profile that confirms all assumed bindings; empty if there are none. }
         assumed:
@@ -4484,6 +4485,7 @@ components:
         wallSeconds: { type: number, description: Wall-clock duration of the run. }
         events: { type: integer }
         queueEvents: { type: integer }
+        assumptions: { type: array, items: { type: string }, description: The unconfirmed assumptions of the scenario; absent if there are none. }
         expectations:
           type: array
           items:

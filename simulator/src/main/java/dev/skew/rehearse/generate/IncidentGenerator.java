@@ -51,7 +51,7 @@ public final class IncidentGenerator {
     }
     this.file = file;
     this.scenario = scenario;
-    this.writer = new DrillWriter(scenario, ScenarioTemplate.of(file, text, scenario.model()));
+    this.writer = new DrillWriter(scenario, ScenarioTemplate.of(file, text, scenario));
     this.kinds = List.copyOf(Candidate.of(scenario).values());
     if (kinds.isEmpty()) {
       throw new NoIncidentException(

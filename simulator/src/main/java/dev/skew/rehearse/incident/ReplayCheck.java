@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.incident.UserRequests.Period;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.Labelled;
@@ -101,7 +102,7 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
     RecordedImpact impact = recorded.orElseThrow();
     double expected = expectedAffected(impact, users, recorder.endNanos());
     if (period.isPresent()
-        ? Math.max(expected, period.get().affected()) < MIN_AFFECTED
+        ? Math.max(expected, (double) period.get().affected()) < MIN_AFFECTED
         : expected < MIN_EXPECTED) {
       String summary =
           "The replay has too few %s (%d) to show the recorded impact; raise the request rate."
@@ -114,6 +115,21 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
       return new ReplayCheck(Result.NOT_REPRODUCED, summary, skipped);
     }
     return compare(impact, period.get(), recorder.endNanos(), skipped, subject);
+  }
+
+  /** Writes the fields of one object. */
+  public void write(JsonObject json) {
+    json.put("result", result.label())
+        .put("summary", summary)
+        .putObjects(
+            "rows",
+            rows,
+            (out, row) ->
+                out.put("aspect", row.aspect())
+                    .put("recorded", row.recorded())
+                    .put("replayed", row.replayed())
+                    .put("tolerance", row.tolerance())
+                    .put("agrees", row.agrees()));
   }
 
   private static double expectedAffected(RecordedImpact impact, UserRequests users, long runNanos) {
@@ -184,11 +200,13 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
   private static ReplayCheck compare(
       RecordedImpact impact, Period period, long runNanos, List<Comparison> rows, String subject) {
     long lengthNanos = impact.endNanos().orElse(runNanos) - impact.startNanos();
-    long toleranceNanos =
+    long usualNanos =
         Math.max(
-                MIN_TOLERANCE_NANOS,
-                Math.min(MAX_TOLERANCE_NANOS, (long) (DURATION_TOLERANCE * lengthNanos)))
-            + Math.min(5 * period.spacingNanos(), Math.abs(lengthNanos) / 4);
+            MIN_TOLERANCE_NANOS,
+            Math.min(MAX_TOLERANCE_NANOS, (long) (DURATION_TOLERANCE * lengthNanos)));
+    // Otherwise any brief fault would match a short incident.
+    long toleranceNanos =
+        Math.min(usualNanos + 5 * period.spacingNanos(), Math.abs(lengthNanos) / 3);
     List<Finding> findings =
         List.of(
             shift(rows.get(0), period.startNanos() - impact.startNanos(), toleranceNanos),

@@ -27,6 +27,7 @@ public final class ReviewJson {
         .put("traceHash", review.report().traceHash());
     ScoreJson.write(json, review.score());
     json.put("explanation", review.explanation())
+        .putUnlessEmpty("assumptions", review.report().assumptions())
         .putObjects("path", review.path(), ReviewJson::writeStep)
         .putObjects("reference", review.reference(), ReviewJson::writeStep);
     json.putObjects(

@@ -434,7 +434,8 @@ public final class Run implements AutoCloseable {
         observers.criteria(!stopped, atNanos, performedIds()),
         measures,
         timeline.entries(atNanos),
-        scenario.model());
+        scenario.model(),
+        scenario.assumptions());
   }
 
   /** The trace ID of the operator command with this index. */

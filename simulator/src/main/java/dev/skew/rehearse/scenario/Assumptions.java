@@ -1,6 +1,7 @@
 package dev.skew.rehearse.scenario;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The text with which every result names the {@link Scenario#assumptions} that it rests on. */
@@ -22,5 +23,24 @@ public final class Assumptions {
         : Stream.concat(
                 Stream.of("", HEADING), sentences(assumptions).stream().map(each -> "  - " + each))
             .toList();
+  }
+
+  /** The same as one paragraph of running text. */
+  public static Optional<String> paragraph(List<String> assumptions) {
+    return assumptions.isEmpty()
+        ? Optional.empty()
+        : Optional.of(HEADING + ": " + String.join(" ", sentences(assumptions)));
+  }
+
+  /**
+   * Those that hold when the faults of a scenario are replaced. Any sentence can be about the old
+   * faults, so a reference takes the place of all of them.
+   */
+  public static List<String> withoutTimeline(Scenario scenario) {
+    return scenario.assumptions().isEmpty() || scenario.timeline().isEmpty()
+        ? scenario.assumptions()
+        : List.of(
+            "The system and its load are those of the scenario %s, which lists assumptions that may concern them."
+                .formatted(scenario.name()));
   }
 }

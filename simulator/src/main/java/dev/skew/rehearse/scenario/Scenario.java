@@ -195,9 +195,15 @@ public record Scenario(
     return PlannedEntry.cause(timeline, new Seed(seed));
   }
 
-  /** The drill's debrief for a seed, as paragraphs: that of its cause, then the general one. */
+  /**
+   * The drill's debrief for a seed, as paragraphs: that of its cause, the general one and the
+   * assumptions.
+   */
   public List<String> debrief(long seed) {
-    return drill.map(part -> part.debriefOf(cause(seed).orElse(""))).orElse(List.of());
+    return Stream.concat(
+            drill.stream().flatMap(part -> part.debriefOf(cause(seed).orElse("")).stream()),
+            Assumptions.paragraph(assumptions).stream())
+        .toList();
   }
 
   /** Whether it is a course drill with decoys, unrelated warnings, harmless deploys and history. */

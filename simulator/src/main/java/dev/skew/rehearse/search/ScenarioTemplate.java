@@ -1,11 +1,14 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,14 +33,25 @@ public final class ScenarioTemplate {
 
   /** Keys that relate to the timeline or are regenerated. */
   private static final Set<String> REWRITTEN =
-      Set.of("name", "description", "teaches", "model", "duration", "timeline", "expect", "drill");
+      Set.of(
+          "name",
+          "description",
+          "teaches",
+          "assumptions",
+          "model",
+          "duration",
+          "timeline",
+          "expect",
+          "drill");
 
   private final String text;
   private final Model model;
+  private final List<String> assumptions;
   private final List<String> kept = new ArrayList<>();
   private final List<String> expectations = new ArrayList<>();
 
-  private ScenarioTemplate(String text, Model model) {
+  private ScenarioTemplate(String text, Model model, List<String> assumptions) {
+    this.assumptions = assumptions;
     this.model = model;
     this.text = text;
   }
@@ -49,8 +63,19 @@ public final class ScenarioTemplate {
    * @param model is named in findings, so that they reproduce after an upgrade
    */
   public static ScenarioTemplate of(String file, String text, Model model) throws BadFileException {
+    return of(file, text, model, List.of());
+  }
+
+  /** The same for the text of a scenario, with the assumptions that hold without its timeline. */
+  public static ScenarioTemplate of(String file, String text, Scenario scenario)
+      throws BadFileException {
+    return of(file, text, scenario.model(), Assumptions.withoutTimeline(scenario));
+  }
+
+  private static ScenarioTemplate of(
+      String file, String text, Model model, List<String> assumptions) throws BadFileException {
     Problems problems = new Problems(file);
-    ScenarioTemplate template = new ScenarioTemplate(text, model);
+    ScenarioTemplate template = new ScenarioTemplate(text, model, assumptions);
     if (YamlTree.read(text, KIND, problems) instanceof MappingNode root) {
       Map<String, String> sections = YamlTree.sections(text, root);
       for (NodeTuple entry : root.getValue()) {
@@ -113,6 +138,10 @@ public final class ScenarioTemplate {
             .put("name", name)
             .put("model", model.number())
             .put("duration", ScheduledFault.seconds(seconds));
+    writeList(
+        yaml,
+        "assumptions",
+        Assumptions.sentences(assumptions).stream().map(JsonText::of).toList());
     kept.forEach(yaml::source);
     return yaml;
   }
@@ -156,7 +185,7 @@ public final class ScenarioTemplate {
     try {
       return value == null
           ? Optional.empty()
-          : Optional.of(of("", value.replacedBy(String.valueOf(count)), model));
+          : Optional.of(of("", value.replacedBy(String.valueOf(count)), model, assumptions));
     } catch (BadFileException e) {
       return Optional.empty();
     }

@@ -7,6 +7,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.monitor.AlertDelivery;
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
@@ -61,7 +62,8 @@ public final class Search {
       throws NothingToSearchException, BadFileException {
     this.request = request;
     this.scenario = scenario;
-    this.template = ScenarioTemplate.of(request.file(), request.text(), scenario.model());
+    this.template = ScenarioTemplate.of(request.file(), request.text(), scenario);
+    Assumptions.paragraph(Assumptions.withoutTimeline(scenario)).ifPresent(warnings::add);
     this.factory = new PropertyFactory(request, scenario, template);
     factory.requireFalsifiable();
     List<FaultKind> kinds = FaultCandidates.of(scenario);

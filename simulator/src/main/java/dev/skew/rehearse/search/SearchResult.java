@@ -12,7 +12,7 @@ import java.util.List;
  * @param findings most frequent first
  * @param coverage every fault variant, ordered by kind
  * @param pairs every pair of kinds
- * @param warnings about the routing of pages
+ * @param warnings about the routing of pages and the assumptions of the scenario
  * @param failure why the search fails even without findings; empty if it does not
  */
 public record SearchResult(

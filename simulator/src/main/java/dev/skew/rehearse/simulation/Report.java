@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param measures sorted by name
  * @param timeline the notable events, in time order
  * @param model under which it ran
+ * @param assumptions those of the scenario, on which the verdict rests
  */
 public record Report(
     String scenario,
@@ -36,7 +37,8 @@ public record Report(
     List<Criterion> criteria,
     Map<String, Number> measures,
     List<TimelineEntry> timeline,
-    Model model) {
+    Model model,
+    List<String> assumptions) {
 
   public Report {
     expectations = List.copyOf(expectations);
@@ -44,6 +46,41 @@ public record Report(
     criteria = List.copyOf(criteria);
     measures = Collections.unmodifiableMap(new TreeMap<>(measures));
     timeline = List.copyOf(timeline);
+    assumptions = List.copyOf(assumptions);
+  }
+
+  /** A report without assumptions. */
+  public Report(
+      String scenario,
+      long seed,
+      Verdict verdict,
+      String traceHash,
+      long virtualNanos,
+      long events,
+      long queueEvents,
+      List<ExpectationResult> expectations,
+      long violationCount,
+      List<ViolationReport> violations,
+      List<Criterion> criteria,
+      Map<String, Number> measures,
+      List<TimelineEntry> timeline,
+      Model model) {
+    this(
+        scenario,
+        seed,
+        verdict,
+        traceHash,
+        virtualNanos,
+        events,
+        queueEvents,
+        expectations,
+        violationCount,
+        violations,
+        criteria,
+        measures,
+        timeline,
+        model,
+        List.of());
   }
 
   /** A report of a run under the default model. */

@@ -2,6 +2,7 @@ package dev.skew.serve.report;
 
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.review.HtmlPage;
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.result.DisplayText;
@@ -38,6 +39,8 @@ public final class RunPage {
             .toList());
     values.put("report", report);
     values.put("description", description);
+    values.put("assumptionsHeading", Assumptions.HEADING);
+    values.put("assumptions", report.assumptions());
     values.put("passed", report.verdict() == Report.Verdict.PASSED);
     values.put("verdict", ReportText.verdict(report) + ReportText.reasons(report));
     values.put("duration", DisplayText.shortClock(report.virtualNanos()));

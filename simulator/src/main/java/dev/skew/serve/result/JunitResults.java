@@ -1,6 +1,7 @@
 package dev.skew.serve.result;
 
 import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
@@ -171,7 +172,7 @@ public final class JunitResults implements ResultWriter {
           run.wallNanos(),
           "seed " + report.seed() + ", trace hash " + report.traceHash(),
           cases,
-          "");
+          String.join("\n", Assumptions.lines(report.assumptions())).strip());
     }
 
     static Suite ofSomeSeeds(SweepSummary summary) {

@@ -34,6 +34,7 @@ public final class RunJson {
         .putSeconds("virtualSeconds", report.virtualNanos())
         .put("events", report.events())
         .put("queueEvents", report.queueEvents())
+        .putUnlessEmpty("assumptions", report.assumptions())
         .putObjects("expectations", report.expectations(), RunJson::expectation)
         .putObjects("violations", report.violations(), RunJson::violation);
     JsonObject criteria = json.putObject("criteria");

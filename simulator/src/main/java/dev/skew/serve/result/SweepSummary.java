@@ -16,6 +16,7 @@ public final class SweepSummary {
   private final Map<String, Integer> someSeedHits = new LinkedHashMap<>();
   private final Map<String, CriterionCounts> criteria = new LinkedHashMap<>();
   private List<ExpectationResult> firstFailures = List.of();
+  private List<String> assumptions = List.of();
   private int untested;
   private int passed;
   private int failed;
@@ -29,6 +30,7 @@ public final class SweepSummary {
   }
 
   public void add(FinishedRun run) {
+    assumptions = run.report().assumptions();
     if (run.passed()) {
       passed++;
     } else {
@@ -52,6 +54,11 @@ public final class SweepSummary {
         someSeedHits.merge(expectation.what(), expectation.met() ? 1 : 0, Integer::sum);
       }
     }
+  }
+
+  /** Those of the scenario. */
+  public List<String> assumptions() {
+    return assumptions;
   }
 
   public int runs() {

@@ -1,5 +1,6 @@
 package dev.skew.serve.result;
 
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.report.Difference;
 import dev.skew.rehearse.tune.report.FaultResponse;
@@ -46,6 +47,7 @@ public final class TuneSummary {
               .formatted(
                   DisplayText.count(assumed, "verdict") + (assumed == 1 ? " rests" : " rest")));
     }
+    Assumptions.paragraph(tuning.assumptions()).ifPresent(lines::add);
     return lines;
   }
 

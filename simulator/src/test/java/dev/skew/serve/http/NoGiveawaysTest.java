@@ -33,6 +33,7 @@ class NoGiveawaysTest {
       """
       name: drill-%1$d
       duration: %2$dm
+      assumptions: [The cause is number %1$d.]
       topology:
         nodes:
           - { role: etcd, count: 3 }

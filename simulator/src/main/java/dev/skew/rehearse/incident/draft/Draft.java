@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -222,7 +223,12 @@ public final class Draft {
 
   /** The impact in virtual time; empty if its start is unknown. */
   public Optional<RecordedImpact> recorded() {
-    return plan.impact().recorded(plan.window());
+    return recorded(plan.window()::virtualNanos);
+  }
+
+  /** The same in another run, which maps the offsets of rows to virtual time in its own way. */
+  public Optional<RecordedImpact> recorded(LongUnaryOperator toVirtualNanos) {
+    return plan.impact().recorded(toVirtualNanos);
   }
 
   /** One per row of the timeline. */

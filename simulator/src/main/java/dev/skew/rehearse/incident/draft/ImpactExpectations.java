@@ -29,7 +29,7 @@ final class ImpactExpectations {
               .put("event", "fault-injected")
               .put("comment", "a replay without a fault does not reproduce the incident"));
     }
-    RecordedImpact record = replay.recorded(window).orElse(null);
+    RecordedImpact record = replay.recorded(window::virtualNanos).orElse(null);
     if (record == null || record.service().isEmpty()) {
       return List.of();
     }

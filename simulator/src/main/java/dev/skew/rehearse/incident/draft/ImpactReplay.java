@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -101,7 +102,7 @@ record ImpactReplay(
     return impact.severity().filter(any -> concernsUsers()).map(Fact::value);
   }
 
-  Optional<RecordedImpact> recorded(IncidentWindow window) {
+  Optional<RecordedImpact> recorded(LongUnaryOperator toVirtualNanos) {
     Severity severity = severity().orElse(null);
     return impact
         .start()
@@ -109,9 +110,9 @@ record ImpactReplay(
             start ->
                 new RecordedImpact(
                     concernsUsers() ? service : "",
-                    window.virtualNanos(start.value()),
+                    toVirtualNanos.applyAsLong(start.value()),
                     impact.end().stream()
-                        .mapToLong(end -> window.virtualNanos(end.value()))
+                        .mapToLong(end -> toVirtualNanos.applyAsLong(end.value()))
                         .findAny(),
                     severity instanceof Severity.Errors errors
                         ? OptionalDouble.of(errors.share())

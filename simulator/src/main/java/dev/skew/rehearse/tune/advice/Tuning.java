@@ -34,6 +34,7 @@ import java.util.Optional;
  * @param paged the notifications that page
  * @param baseline the routine events that were run
  * @param notes caveats about the result as a whole
+ * @param assumptions those of the scenarios
  */
 public record Tuning(
     String scenario,
@@ -51,7 +52,8 @@ public record Tuning(
     List<DetectionError> detectionErrors,
     Score paged,
     List<Routine> baseline,
-    List<String> notes) {
+    List<String> notes,
+    List<String> assumptions) {
 
   /** A routine event of a scenario, its weekly rate, and the number of runs that contained it. */
   public record Routine(String scenario, String event, double perWeek, int runs) {}

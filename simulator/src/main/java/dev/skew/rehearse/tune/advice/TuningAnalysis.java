@@ -114,7 +114,11 @@ final class TuningAnalysis {
         detectionErrors(),
         scoreNotifications(SentNotification::isPaging),
         baseline(),
-        List.copyOf(notes));
+        List.copyOf(notes),
+        setup.experiments().stream()
+            .flatMap(each -> each.scenario().assumptions().stream())
+            .distinct()
+            .toList());
   }
 
   private Comparison comparison(Score overall, JudgedRules old) {

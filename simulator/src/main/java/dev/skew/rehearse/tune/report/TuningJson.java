@@ -30,7 +30,7 @@ public final class TuningJson {
 
   /** Writes the fields of one object. */
   public static void write(JsonObject json, Tuning tuning) {
-    json.put("scenario", tuning.scenario());
+    json.put("scenario", tuning.scenario()).putUnlessEmpty("assumptions", tuning.assumptions());
     json.putObject("seeds")
         .put("first", tuning.seeds().first())
         .put("lastOfChoice", tuning.seeds().lastSelection())

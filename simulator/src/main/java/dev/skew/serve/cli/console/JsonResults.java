@@ -39,7 +39,8 @@ public record JsonResults(PrintStream out, String replayCommand) implements Resu
   private void summary(JsonObject json, SweepSummary summary) {
     json.put("runs", summary.runs())
         .put("passed", summary.passed())
-        .put("failed", summary.failed());
+        .put("failed", summary.failed())
+        .putUnlessEmpty("assumptions", summary.assumptions());
     if (summary.untested() > 0) {
       json.put("notTested", summary.untested());
     }

@@ -5,6 +5,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
@@ -44,6 +45,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
     expectations("Expectations", report.expectations());
     measures(ReportText.measures(report));
     criteria(report.criteria());
+    Assumptions.lines(report.assumptions()).forEach(console::println);
     verdict(run);
   }
 
@@ -61,6 +63,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
     console.clearLive();
     OptionalLong failing = summary.firstFailingSeed();
     failing.ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
+    Assumptions.lines(summary.assumptions()).forEach(console::println);
     console.println();
     if (!summary.isComplete()) {
       console.printf(

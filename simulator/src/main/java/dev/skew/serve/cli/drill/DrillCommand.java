@@ -163,7 +163,8 @@ public final class DrillCommand extends CliCommand {
           json -> {
             json.put("scenario", report.scenario())
                 .put("seed", report.seed())
-                .put("traceHash", report.traceHash());
+                .put("traceHash", report.traceHash())
+                .putUnlessEmpty("assumptions", report.assumptions());
             ScoreJson.write(json, score);
           });
     } else {

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
@@ -49,6 +50,7 @@ record ForkText(Console console) {
       expectations(base.expectations(), forked.expectations());
       criteria(base.criteria(), forked.criteria());
     }
+    Assumptions.lines(base.assumptions()).forEach(console::println);
     console.paragraph("baseline   " + verdict(base));
     console.println("branch     " + verdict(forked));
     printTally(comparison.measures());

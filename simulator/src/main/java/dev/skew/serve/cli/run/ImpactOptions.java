@@ -87,10 +87,14 @@ final class ImpactOptions {
     return answers;
   }
 
-  /** Rejects the options that only a draft uses. */
-  void requireAbsent() {
+  /**
+   * Rejects the options that have no effect without a draft.
+   *
+   * @param isChecked whether a run is checked against the impact, which the facts describe
+   */
+  void requireAbsent(boolean isChecked) {
     Stream.concat(
-            answers().keySet().stream().map(ImpactOptions::flag),
+            answers().keySet().stream().filter(any -> !isChecked).map(ImpactOptions::flag),
             Stream.ofNullable(system).map(any -> "--on"))
         .findFirst()
         .ifPresent(

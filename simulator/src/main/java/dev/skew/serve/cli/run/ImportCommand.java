@@ -3,19 +3,24 @@ package dev.skew.serve.cli.run;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.incident.IncidentComparison;
+import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
 import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.incident.fit.Fit;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
@@ -27,6 +32,7 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -80,7 +86,7 @@ public final class ImportCommand extends CliCommand {
     if (writes) {
       metrics.addFiles(files.takeQueryResults(console));
     } else {
-      impact.requireAbsent();
+      impact.requireAbsent(source.isSpecified());
     }
     boolean hasMetrics = metrics.isGiven();
     if (files.isEmpty() && !hasMetrics) {
@@ -207,20 +213,45 @@ public final class ImportCommand extends CliCommand {
     LongUnaryOperator clock = clock(timeline, input.request().scenario());
     RunRequest request = IncidentComparison.request(timeline, input.request(), clock);
     Monitoring monitoring = new Monitoring(request, alerting.rules());
-    Report report =
-        RunSelection.simulate(
-            request, input.withComparison(request, monitoring), services, console);
+    Optional<Draft> record = record(timeline);
+    ImpactRecorder recorder = new ImpactRecorder(record.flatMap(draft -> draft.recorded(clock)));
+    RunListener listener =
+        new Listeners(List.of(input.withComparison(request, monitoring), recorder));
+    Report report = RunSelection.simulate(request, listener, services, console);
+    // A built-in scenario compresses time, so its times cannot agree with the record.
+    Optional<ReplayCheck> check =
+        record
+            .filter(any -> !files.isBuiltIn(report.scenario()))
+            .map(
+                draft ->
+                    ReplayCheck.of(recorder, hasFault(request, draft), ImportText::shortClock));
     IncidentComparison compared = IncidentComparison.of(timeline, report, monitoring, clock);
     IncidentComparison comparison =
         options.customizesAlerting(input)
             ? compared.withNotifications(monitoring.alerts(alerting, report.virtualNanos()))
             : compared;
     if (!format.isJson()) {
-      new ImportText(console).write(report, comparison);
+      new ImportText(console).write(report, comparison, check);
     } else {
-      console.printJson(json -> write(json, report, comparison));
+      console.printJson(json -> write(json, report, comparison, check));
     }
     return input.reportDivergence(services, console);
+  }
+
+  /** The timeline as a draft reads it; empty if it cannot be drafted, which a comparison allows. */
+  private Optional<Draft> record(Timeline timeline) {
+    try {
+      return Optional.of(impact.applyTo(Draft.of(timeline)));
+    } catch (IllegalArgumentException e) {
+      console.warn("the replay is not checked: " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** The entries of a draft without a fault are the actions of responders. */
+  private static boolean hasFault(RunRequest request, Draft draft) {
+    return draft.kind() != ReplayKind.NONE
+        || !request.scenario().timeline().equals(draft.scenario().timeline());
   }
 
   /** Maps the offsets of rows to virtual time. */
@@ -233,10 +264,13 @@ public final class ImportCommand extends CliCommand {
     return offset -> startNanos + offset;
   }
 
-  private static void write(JsonObject json, Report report, IncidentComparison comparison) {
+  private static void write(
+      JsonObject json, Report report, IncidentComparison comparison, Optional<ReplayCheck> check) {
     json.put("scenario", report.scenario())
         .put("seed", report.seed())
-        .put("traceHash", report.traceHash());
+        .put("traceHash", report.traceHash())
+        .putUnlessEmpty("assumptions", report.assumptions());
+    json.putObject("check", check, (out, each) -> each.write(out));
     json.putObjects(
         "moments",
         comparison.entries(),

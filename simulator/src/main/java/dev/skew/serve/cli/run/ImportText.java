@@ -2,9 +2,11 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.rehearse.incident.IncidentComparison;
 import dev.skew.rehearse.incident.IncidentComparison.Entry;
+import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Row.Measurement;
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
@@ -13,6 +15,7 @@ import dev.skew.world.fault.Quantities;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints an incident's timeline, alone or compared with a run. */
 record ImportText(Console console) {
@@ -36,7 +39,7 @@ record ImportText(Console console) {
     console.println();
   }
 
-  void write(Report report, IncidentComparison comparison) {
+  void write(Report report, IncidentComparison comparison, Optional<ReplayCheck> check) {
     line("", "incident", "simulation", "deviation");
     for (Entry each : comparison.entries()) {
       Row row = each.row();
@@ -51,9 +54,37 @@ record ImportText(Console console) {
             i == 0 && deviation != null ? signed(deviation) : "");
       }
     }
+    check.ifPresent(this::write);
+    Assumptions.lines(report.assumptions()).forEach(console::println);
     console.println();
     console.printf(
         "%s, seed %d, trace hash %s%n", report.scenario(), report.seed(), report.traceHash());
+  }
+
+  private void write(ReplayCheck check) {
+    Paint paint =
+        switch (check.result()) {
+          case MATCHES -> Paint.GOOD;
+          case DIFFERS, NOT_REPRODUCED -> Paint.BAD;
+          case UNCHECKED -> Paint.STRONG;
+        };
+    console.paragraph("Replay check: " + console.paint(paint, check.result().label()));
+    console.println("  " + check.summary());
+    String layout = "  %-5s  %-16s  %-24s  %-10s  %s";
+    if (!check.rows().isEmpty()) {
+      console.paragraph(
+          layout.formatted("", "recorded", "replayed", "tolerance", "").stripTrailing());
+    }
+    for (ReplayCheck.Comparison row : check.rows()) {
+      Boolean agrees = row.agrees();
+      String verdict = agrees == null ? "not compared" : agrees ? "agrees" : "DIFFERS";
+      console.println(
+          layout.formatted(row.aspect(), row.recorded(), row.replayed(), row.tolerance(), verdict));
+    }
+  }
+
+  static String shortClock(long nanos) {
+    return (nanos < 0 ? "-" : "") + DisplayText.shortClock(Math.abs(nanos));
   }
 
   private void line(String at, String left, String right, String deviation) {

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.rehearse.measure.ClientTraffic;
+import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
@@ -65,7 +66,11 @@ final class RunSummary {
     Section next = section("Next steps");
     nextSteps.forEach(step -> next.notes.add("  " + step));
     List<Section> sections =
-        List.of(verdict(), faults(), alerts(), availability(), expectations(), next);
+        new ArrayList<>(
+            List.of(verdict(), faults(), alerts(), availability(), expectations(), next));
+    if (!report.assumptions().isEmpty()) {
+      sections.add(sections.size() - 1, assumptions());
+    }
     while (sections.stream().flatMap(Section::lines).skip(1).count() > MAX_LINES) {
       Section longest =
           Collections.max(sections, Comparator.comparingInt(each -> each.rows.size()));
@@ -189,7 +194,7 @@ final class RunSummary {
     for (ExpectationResult each : all) {
       if (each.failsTheRun() || each.untested()) {
         section.rows.add(line(Paint.BAD, "  " + ReportText.status(each) + ": " + each.what()));
-        each.reason().lines().limit(1).forEach(first -> addWrapped(section, first));
+        each.reason().lines().limit(1).forEach(first -> addWrapped(section, "   ", first));
       }
     }
     Set<String> invariants = new HashSet<>();
@@ -213,17 +218,23 @@ final class RunSummary {
     return section;
   }
 
+  private Section assumptions() {
+    Section section = section(Assumptions.HEADING);
+    Assumptions.sentences(report.assumptions()).forEach(each -> addWrapped(section, "  -", each));
+    return section;
+  }
+
   private void addFailure(Section section, String title, String detail) {
     section.rows.add(line(Paint.BAD, "  " + title));
     detail.lines().limit(1).forEach(first -> section.rows.add(console.fit("    " + first)));
   }
 
   /** Wraps instead of truncating, because a reason ends with the suggested fix. */
-  private void addWrapped(Section section, String text) {
-    String row = "   ";
+  private void addWrapped(Section section, String lead, String text) {
+    String row = lead;
     for (String word : text.split(" ", -1)) {
       String longer = row + " " + word;
-      if (row.isBlank() || console.fit(longer).equals(longer)) {
+      if (row.equals(lead) || console.fit(longer).equals(longer)) {
         row = longer;
       } else {
         section.rows.add(console.fit(row));

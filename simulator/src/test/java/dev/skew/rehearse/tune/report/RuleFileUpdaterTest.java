@@ -167,6 +167,7 @@ class RuleFileUpdaterTest {
         List.of(),
         NOTHING,
         List.of(),
+        List.of(),
         List.of());
   }
 }
