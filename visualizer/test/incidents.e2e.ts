@@ -18,6 +18,29 @@ const RULES = `groups:
       - { alert: MemberDown, expr: 'up{job="etcd"} == 0', for: 30s, labels: { severity: page } }
       - { alert: KafkaLag, expr: kafka_consumergroup_lag > 1000 }`;
 
+const BAD_RELEASE = `# Checkout errors, 2024-06-04
+
+All times UTC.
+
+- 09:00 Deployed v2.4.0 of the checkout service
+- 09:02 About 35% of checkout requests fail with 500
+- 09:10 On-call is paged
+- 09:25 Rolled back to v2.3.9
+- 09:27 Error rate back to normal`;
+
+const ERROR_RULES = `groups:
+  - name: checkout
+    rules:
+      - alert: CheckoutErrors
+        expr: |
+          sum(rate(nginx_ingress_controller_requests{status=~"5.."}[2m]))
+            / sum(rate(nginx_ingress_controller_requests[2m])) > 0.05
+        for: 1m
+        labels: { severity: page }`;
+
+const ROUTING =
+  "route: { receiver: pager, group_wait: 10s }\nreceivers: [{ name: pager, pagerduty_configs: [{ routing_key: secret }] }]";
+
 const screen = (page: Page) => page.locator(".xterm-accessibility-tree");
 
 async function enter(page: Page, line: string, expected: string): Promise<void> {
@@ -40,7 +63,7 @@ async function importPostmortem(page: Page, fault: string): Promise<void> {
   await page.getByRole("button", { name: "Import" }).click();
   await page.getByRole("cell", { name: "2024-03-05 13:32:00" }).waitFor();
   await page.getByRole("button", { name: "Confirm for row 1" }).click();
-  await page.getByText("Confirmed").waitFor();
+  await page.getByText("Confirmed", { exact: true }).waitFor();
 
   await page.getByRole("button", { name: /^(Add command|Change) for row 4/ }).click();
   const command = page.getByLabel("Command of row 4").first();
@@ -54,6 +77,91 @@ async function importPostmortem(page: Page, fault: string): Promise<void> {
   await page.getByRole("button", { name: "Reset for row 4" }).waitFor();
   await page.getByRole("img", { name: "Chart of etcd members with a leader" }).waitFor();
 }
+
+test("a bad release shows which rules page sooner, and becomes a scored drill", async ({
+  open,
+}) => {
+  const page = await open("/incidents", { width: 1400 });
+  await page.getByLabel("Timeline", { exact: true }).fill(BAD_RELEASE);
+  await page.getByRole("button", { name: "Import" }).click();
+  expect(await page.getByLabel("How badly?").inputValue()).toBe("35%");
+  await page.getByText("About 35% of checkout requests fail with 500").first().waitFor();
+  await page.getByRole("row", { name: /^Size agrees 35% fail/ }).waitFor();
+  await page.getByRole("img", { name: "Chart of Failed requests at the ingress" }).waitFor();
+  await screenshot(page, "incidents-facts");
+
+  await page.getByRole("tab", { name: /^Would these rules/ }).click();
+  const rules = page.getByLabel("Alert rules", { exact: true });
+  await rules.fill(ERROR_RULES);
+  await page
+    .getByLabel("Alertmanager configuration")
+    .setInputFiles({ name: "routing.yml", mimeType: "text/yaml", buffer: Buffer.from(ROUTING) });
+  await page.getByRole("button", { name: "Check the rules" }).click();
+  const verdict = page.getByRole("heading", {
+    name: /^These rules would have paged \dm sooner than the recorded first page/,
+  });
+  await verdict.waitFor();
+  await page
+    .getByRole("region", { name: /^This rests on/ })
+    .getByText(/severity 35%/)
+    .waitFor();
+
+  await page.reload();
+  await verdict.waitFor();
+  expect(await rules.inputValue()).toBe(ERROR_RULES);
+  await page.getByRole("button", { name: "Remove custom routing" }).waitFor();
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("secret");
+
+  await page.getByRole("button", { name: "Make this a drill" }).click();
+  await screen(page).getByText("oncall@skew").first().waitFor();
+  await page.getByRole("button", { name: "Skip ahead" }).click();
+  await screen(page).getByText("] PAGE ").first().waitFor();
+  await page.locator(".xterm-helper-textarea").focus();
+  await enter(
+    page,
+    "claim bad-release checkout; kubectl rollout undo deployment/checkout; echo status $?",
+    "status 0",
+  );
+  await enter(page, "finish", "] END ");
+  await page.getByText("Time to resolve").waitFor();
+  await page.getByText("gold").first().waitFor();
+  await page
+    .getByText(/The replay matches the record/)
+    .first()
+    .waitFor();
+  await page
+    .getByText(/Read from the text and not confirmed/)
+    .first()
+    .waitFor();
+});
+
+soakTest("answers to open questions give a symptom replay", async ({ open }) => {
+  const page = await open("/incidents");
+  const notes = "- 2024-03-05 14:32 UTC Something odd\n- 2024-03-05 14:40 UTC Lunch";
+  await page.getByLabel("Timeline", { exact: true }).fill(notes);
+  await page.getByRole("button", { name: "Import" }).click();
+  await page.getByRole("status").getByText("does not reproduce the incident").waitFor();
+
+  await page.getByLabel("What was affected?").fill("search");
+  await page.getByLabel("How badly?").fill("badly");
+  await page.getByLabel("Row of the start").selectOption("row-1");
+  await page.getByLabel("When did it end?").fill("2024-03-05 14:38 UTC");
+  await page.getByRole("button", { name: "Save answers" }).click();
+  await page
+    .getByRole("alert")
+    .getByText(/^severity/)
+    .waitFor();
+  await page.getByLabel("How badly?").fill("2s");
+  await page.getByRole("button", { name: "Save answers" }).click();
+
+  await page
+    .getByRole("status")
+    .getByText(/Symptom replay.* matches the record/)
+    .waitFor();
+  expect(await a11yViolations(page)).toEqual([]);
+  await page.setViewportSize({ width: 390, height: 800 });
+  expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(390);
+});
 
 soakTest("a pasted postmortem becomes a scored drill", async ({ open }) => {
   const page = await open("/incidents");
@@ -103,7 +211,7 @@ test("an incident answers both questions, is exported and is deleted", async ({ 
   await page.getByLabel("Alert rules", { exact: true }).fill(RULES);
   await page.getByRole("button", { name: "Check the rules" }).click();
   await page.getByRole("heading", { name: /sooner than the recorded first page/ }).waitFor();
-  await page.getByRole("row", { name: /^KafkaLag Cannot be exercised/ }).scrollIntoViewIfNeeded();
+  await page.getByRole("row", { name: /^KafkaLag Not tested/ }).scrollIntoViewIfNeeded();
   await screenshot(page, "incidents-rules");
 
   const download = page.waitForEvent("download");
@@ -147,14 +255,14 @@ soakTest("dropped files are merged, and recorded samples are charted", async ({ 
 soakTest("the faults in a real dump are changed and fitted", async ({ open }) => {
   const page = await open("/incidents");
   await page
-    .getByLabel("Metrics dump")
+    .getByLabel("Metrics files")
     .setInputFiles("../simulator/src/test/resources/incidents/real-etcd/incident.json.gz");
   await page.getByRole("button", { name: "Import" }).click();
   await page.getByRole("button", { name: "Change for row 2" }).click();
   const command = page.getByLabel("Command of row 2").first();
   await command.fill("chaos node pause --nodes etcd-1");
   await command.press("Enter");
-  await page.getByText("Confirmed").waitFor();
+  await page.getByText("Confirmed", { exact: true }).waitFor();
 
   await page.getByRole("button", { name: "Fit times and sizes" }).click();
 

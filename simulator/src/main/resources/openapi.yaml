@@ -1597,8 +1597,9 @@ paths:
       operationId: createIncident
       summary: Import an incident
       description: |
-        Reads timelines and a metrics dump, suggests a command for each row that it recognizes, and stores
-        the incident. The body can be ten times `skew.limits.body`. The server fetches no URL.
+        Reads timelines and metrics, finds the facts of the impact, drafts a scenario and stores the incident.
+        A timeline can be a Slack export's ZIP file, and a CSV file of metrics among the timelines is read as metrics.
+        The body can be ten times `skew.limits.body`. The server fetches no URL.
       security: [{ server: [] }]
       requestBody:
         content:
@@ -1610,6 +1611,13 @@ paths:
                 name: { type: string, description: Defaults to the first heading or the file name. }
                 timelines: { type: array, maxItems: 100, items: { $ref: "#/components/schemas/IncidentFile" } }
                 metrics: { $ref: "#/components/schemas/IncidentFile" }
+                metricsFiles:
+                  type: array
+                  maxItems: 100
+                  description: Further files of the same metrics, such as a normal and an anomalous period.
+                  items: { $ref: "#/components/schemas/IncidentFile" }
+                answers: { $ref: "#/components/schemas/IncidentAnswers" }
+                scenario: { $ref: "#/components/schemas/IncidentFile" }
                 zone: { type: string, description: "The time zone of times that have none, as `--zone`." }
                 date: { type: string, description: "The date of rows that have none, as `--date`. Format: 2024-03-05." }
                 select: { type: string, description: The incident to take from files that have several. }
@@ -1694,6 +1702,96 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "409": { $ref: "#/components/responses/Conflict" }
 
+  /api/incidents/{incident}/answers:
+    parameters: [{ $ref: "#/components/parameters/incident" }]
+    post:
+      tags: [Incidents]
+      operationId: answerIncidentFacts
+      summary: Give, confirm or reset the facts of an incident
+      description: |
+        Applies all answers or none, and drafts the scenario again. To confirm a fact, answer with its value.
+        Earlier analyses become outdated.
+      security: [{ server: [] }]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [answers]
+              properties:
+                answers: { $ref: "#/components/schemas/IncidentAnswers" }
+            examples:
+              usual:
+                summary: What ended it
+                value: { answers: { ending: restart, cause: null } }
+      responses:
+        "200":
+          description: The changed incident.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Incident" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+
+  /api/incidents/{incident}/scenario:
+    parameters: [{ $ref: "#/components/parameters/incident" }]
+    post:
+      tags: [Incidents]
+      operationId: setIncidentScenario
+      summary: Replay an incident on your own scenario
+      description: |
+        The replay uses the system and the workloads of the scenario, within the limits of a sandbox.
+        Earlier analyses become outdated.
+      security: [{ server: [] }]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                scenario:
+                  description: Null returns to a drafted system.
+                  oneOf: [{ $ref: "#/components/schemas/IncidentFile" }, { type: "null" }]
+            examples:
+              usual:
+                summary: Back to a drafted system
+                value: { scenario: null }
+      responses:
+        "200":
+          description: The changed incident.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Incident" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+
+  /api/incidents/{incident}/drill:
+    parameters: [{ $ref: "#/components/parameters/incident" }]
+    get:
+      tags: [Incidents]
+      operationId: getIncidentDrill
+      summary: Get the drill of an incident
+      security: [{ server: [] }]
+      responses:
+        "200":
+          description: A scenario for `POST /api/sandboxes`. Its debrief gives the check of the latest replay and the unconfirmed assumptions.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [scenario]
+                properties:
+                  scenario: { type: string }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+
   /api/incidents/{incident}/replay:
     parameters: [{ $ref: "#/components/parameters/incident" }]
     post:
@@ -1701,7 +1799,7 @@ paths:
       operationId: startIncidentReplay
       summary: Replay an incident
       description: |
-        Simulates the scenario and charts it beside the recorded metrics.
+        Simulates the scenario, checks it against the record and charts it beside the recorded metrics.
         It runs in the background and replaces the previous replay.
       security: [{ server: [] }]
       requestBody:
@@ -2884,7 +2982,7 @@ components:
               summary: { type: string }
     Incident:
       type: object
-      required: [id, name, revision, builtIn, description, start, duration, compressed, nodes, events, firstPage, changes, findings, warnings, scenario, drill]
+      required: [id, name, revision, builtIn, description, start, duration, compressed, nodes, events, firstPage, changes, facts, replay, impact, contradictions, assumptions, teamScenario, findings, ranking, notices, warnings, scenario, drill]
       properties:
         id: { type: string }
         name: { type: string }
@@ -2892,6 +2990,7 @@ components:
         builtIn: { type: boolean }
         description: { type: string }
         start: { type: [string, "null"], description: "The date of virtual time 0; null if unknown or if time is compressed." }
+        origin: { type: [number, "null"], description: "The virtual time of offset 0." }
         duration: { $ref: "#/components/schemas/Seconds" }
         compressed: { type: boolean, description: "The scenario runs faster than the incident did." }
         nodes: { type: array, items: { type: string } }
@@ -2910,10 +3009,10 @@ components:
               message: { type: string }
               place: { type: string, description: "File and line." }
               command: { type: string, description: "Empty for an annotation." }
-              status: { enum: [none, suggested, confirmed, given, metrics, removed] }
+              status: { enum: [none, suggested, confirmed, given, facts, metrics, removed] }
               reason: { type: string }
               detected: { type: boolean, description: "A fault that only the metrics show. These are numbered after the rows." }
-        firstPage: { type: [integer, "null"], description: "The first row that seems to report a page." }
+        firstPage: { type: [integer, "null"], description: "The first row that seems to report a page, if possible from the start of the impact on." }
         changes:
           type: array
           description: Each start and end of a command in the scenario.
@@ -2925,11 +3024,90 @@ components:
               at: { $ref: "#/components/schemas/Seconds" }
               description: { type: string }
               response: { type: boolean, description: "A what-if comparison moves it by default." }
-        findings: { type: array, items: { type: string }, description: "Faults found in the metrics dump." }
+        facts:
+          type: array
+          description: One per topic. Empty for a built-in incident, and for one from an earlier release until it is edited.
+          items:
+            type: object
+            required: [topic, question, form, choices, value, status, open, place, sentence, doubt]
+            properties:
+              topic: { enum: [affected, severity, start, end, ending, cause] }
+              question: { type: string }
+              form: { type: string, description: "Describes a valid answer." }
+              choices: { type: array, items: { type: string }, description: "The valid answers, if they are a fixed list." }
+              value: { type: string, description: "Empty if it is missing." }
+              status: { enum: [stated, doubtful, missing, confirmed] }
+              open: { type: boolean, description: "The user should be asked." }
+              place: { type: string, description: "File and line of the sentence." }
+              sentence: { type: string, description: "The sentence from which the value was read." }
+              doubt: { type: string, description: "Why the value may be wrong." }
+        replay: { enum: [cause, symptom, none], description: "What is replayed: a fault that the record names, only what users saw, or no fault." }
+        impact:
+          type: [object, "null"]
+          description: What the replay must reproduce; null if its start is unknown.
+          required: [service, start, end, failedShare, latency]
+          properties:
+            service: { type: string, description: "Empty if the record gives only the times of faults." }
+            start: { $ref: "#/components/schemas/Seconds" }
+            end: { type: [number, "null"], description: "In virtual seconds." }
+            failedShare: { type: [number, "null"] }
+            latency: { type: [number, "null"], description: "In seconds." }
+        contradictions: { type: array, items: { type: string }, description: "Rows that contradict earlier ones." }
+        assumptions: { type: array, items: { type: string }, description: "What the scenario assumes and nobody has confirmed." }
+        teamScenario: { type: [string, "null"], description: "The name of your own scenario file, if the replay uses one." }
+        findings: { type: array, items: { type: string }, description: "Faults found in the metrics." }
+        ranking:
+          type: [object, "null"]
+          description: The services in which the fault may have begun, from application metrics.
+          required: [summary, candidates]
+          properties:
+            summary: { type: string }
+            candidates:
+              type: array
+              description: The most likely first.
+              items:
+                type: object
+                required: [service, origin, tied, evidence]
+                properties:
+                  service: { type: string }
+                  origin: { type: boolean, description: "No other service explains its changes." }
+                  tied: { type: boolean, description: "The data cannot separate it from the first candidate." }
+                  evidence: { type: array, items: { type: string } }
+        notices: { type: array, items: { type: string }, description: "What else the last edit changed in an incident from an earlier release." }
         fit: { $ref: "#/components/schemas/IncidentFitResult" }
         warnings: { type: array, items: { type: string } }
         scenario: { type: string, description: "The scenario file." }
-        drill: { type: string, description: "The scenario file of a drill, or empty without a fault. Start it with `POST /api/sandboxes`." }
+        drill: { type: string, description: "The scenario file of a drill, or empty without a fault. `GET /api/incidents/{incident}/drill` adds the check to its debrief." }
+    IncidentAnswers:
+      type: object
+      description: By topic, in the `form` of the fact. Null restores what the files say.
+      additionalProperties: false
+      properties:
+        affected: { type: [string, "null"] }
+        severity: { type: [string, "null"] }
+        start: { type: [string, "null"] }
+        end: { type: [string, "null"] }
+        ending: { type: [string, "null"] }
+        cause: { type: [string, "null"] }
+    IncidentCheck:
+      type: object
+      description: How the simulated incident compares with the record. A result of an earlier release has none.
+      required: [result, summary, rows, assumptions]
+      properties:
+        result: { enum: [matches, differs, not-reproduced, unchecked] }
+        summary: { type: string }
+        rows:
+          type: array
+          items:
+            type: object
+            required: [aspect, recorded, replayed, tolerance, agrees]
+            properties:
+              aspect: { enum: [start, end, size] }
+              recorded: { type: string }
+              replayed: { type: string }
+              tolerance: { type: string }
+              agrees: { type: [boolean, "null"], description: "Null if it is not compared." }
+        assumptions: { type: array, items: { type: string }, description: "The unconfirmed assumptions on which the result rests." }
     IncidentCurve:
       type: object
       required: [name, unit, note, lines]
@@ -2993,6 +3171,7 @@ components:
           properties:
             seed: { type: integer }
             traceHash: { type: string }
+            check: { $ref: "#/components/schemas/IncidentCheck" }
             curves: { type: array, items: { $ref: "#/components/schemas/IncidentCurve" } }
             alerts:
               type: array
@@ -3017,6 +3196,8 @@ components:
           required: [seed, sooner, duration, moves, measures, curves, warnings]
           properties:
             seed: { type: integer }
+            verdict: { type: string }
+            check: { $ref: "#/components/schemas/IncidentCheck" }
             sooner: { type: number, description: "In seconds." }
             duration: { $ref: "#/components/schemas/Seconds" }
             moves:
@@ -3058,6 +3239,7 @@ components:
           properties:
             seed: { type: integer }
             verdict: { type: string }
+            check: { $ref: "#/components/schemas/IncidentCheck" }
             delay: { type: [number, "null"], description: "Seconds from the first fault to the first page." }
             recordedDelay: { type: [number, "null"] }
             builtInDelay: { type: [number, "null"] }

@@ -6,7 +6,7 @@ import { ticks } from "../../base/time-scale";
 import { type Extent, linePath, nearest, percent, valueTicks } from "../../widgets/chart-scale";
 import styles from "./charts.module.css";
 import type { Curve, Incident } from "./incidents";
-import { axisOf, eventTime, runTime, spaced } from "./times";
+import { axisOf, eventTime, isInRun, runTime, spaced } from "./times";
 
 const MARK_WIDTH = 20;
 const LABEL_WIDTH = 90;
@@ -20,14 +20,18 @@ export function Charts(props: { incident: Incident; curves: readonly Curve[]; du
   const [cursor, setCursor] = useState<Seconds | null>(null);
   const { ref, width } = useElementSize<HTMLDivElement>();
   const x: Extent = [0, duration];
+  const impact: Extent | null = incident.impact && [
+    Math.max(0, incident.impact.start),
+    Math.min(duration, incident.impact.end ?? duration),
+  ];
   const events = incident.events
     .map((event) => ({ ...event, number: event.row + 1 }))
-    .filter(({ at }) => at >= 0 && at <= duration);
+    .filter((event) => isInRun({ duration }, event));
   const marks = spaced(events, (duration * MARK_WIDTH) / Math.max(width, 1));
   const current = events.findLast(({ at }) => at <= (cursor ?? -1) + duration / CURSOR_STEPS);
   const readout =
     cursor === null
-      ? "Numbers refer to the timeline. Point at a chart, or move the slider, to read values."
+      ? `${impact ? "The recorded impact is shaded. " : ""}Numbers refer to the timeline. Point at a chart, or move the slider, to read values.`
       : runTime(incident, cursor) +
         (current ? ` · after ${current.number}, ${eventTime(current)}: ${current.message}` : "");
   const axis = axisOf(incident);
@@ -62,7 +66,15 @@ export function Charts(props: { incident: Incident; curves: readonly Curve[]; du
         />
       </div>
       {curves.map((curve, i) => (
-        <Chart key={i} curve={curve} x={x} marks={marks} cursor={cursor} onCursor={setCursor} />
+        <Chart
+          key={i}
+          curve={curve}
+          x={x}
+          impact={impact}
+          marks={marks}
+          cursor={cursor}
+          onCursor={setCursor}
+        />
       ))}
     </div>
   );
@@ -71,11 +83,12 @@ export function Charts(props: { incident: Incident; curves: readonly Curve[]; du
 function Chart(props: {
   curve: Curve;
   x: Extent;
+  impact: Extent | null;
   marks: readonly { at: Seconds }[];
   cursor: Seconds | null;
   onCursor: (at: Seconds) => void;
 }) {
-  const { curve, x, cursor } = props;
+  const { curve, x, impact, cursor } = props;
   const { name, unit, note } = curve;
   const lines = curve.lines.map(({ source, points }) => ({
     source,
@@ -116,6 +129,14 @@ function Chart(props: {
         aria-label={`Chart of ${name}`}
         onPointerMove={follow}
       >
+        {impact && impact[0] < impact[1] && (
+          <rect
+            className={styles.impact}
+            x={percent(impact[0], x)}
+            width={percent(impact[1] - impact[0], x)}
+            height="100"
+          />
+        )}
         {levels.map((level) => (
           <line key={level} x2="100" y1={100 - percent(level, y)} y2={100 - percent(level, y)} />
         ))}

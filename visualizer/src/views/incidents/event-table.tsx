@@ -3,10 +3,10 @@ import { useState } from "react";
 import { plural } from "../../base/plural";
 import { Panel } from "../../widgets/panel";
 import { commandExamples } from "./commands";
-import { type Incident, type IncidentEvent, useDecide, useExampleCommands } from "./incidents";
+import { type Incident, type IncidentEvent, useEdit, useExampleCommands } from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure } from "./messages";
-import { eventTime, runTime } from "./times";
+import { eventTime, isInRun, runTime } from "./times";
 
 const PAGE_SIZE = 100;
 
@@ -15,6 +15,7 @@ const STATUS: Record<IncidentEvent["status"], string> = {
   suggested: "Suggested",
   confirmed: "Confirmed",
   given: "From the file",
+  facts: "From the facts",
   metrics: "From the metrics",
   removed: "Removed",
 };
@@ -23,7 +24,7 @@ const STATUS: Record<IncidentEvent["status"], string> = {
 export function EventTable({ incident }: { incident: Incident }) {
   const { events, builtIn } = incident;
   const [shown, setShown] = useState(PAGE_SIZE);
-  const decide = useDecide(incident.id);
+  const decide = useEdit(incident.id, "decisions");
   const suggested = events.filter(({ status }) => status === "suggested");
   const confirmAll = (
     <Button
@@ -31,7 +32,7 @@ export function EventTable({ incident }: { incident: Incident }) {
       variant="light"
       loading={decide.isPending}
       onClick={() => {
-        decide.mutate(suggested.map(({ row, command }) => ({ row, command })));
+        decide.mutate({ decisions: suggested.map(({ row, command }) => ({ row, command })) });
       }}
     >
       Confirm {plural(suggested.length, "suggestion")}
@@ -56,6 +57,9 @@ export function EventTable({ incident }: { incident: Incident }) {
                 <td className={styles.narrow}>{event.row + 1}</td>
                 <td className={styles.narrow} title={event.place}>
                   {eventTime(event)}
+                  {!builtIn && !isInRun(incident, event) && (
+                    <p className={styles.status}>outside the run</p>
+                  )}
                 </td>
                 <td className={styles.message}>
                   {event.actor !== "" && <span className="dim">{event.actor}: </span>}
@@ -63,9 +67,7 @@ export function EventTable({ incident }: { incident: Incident }) {
                 </td>
                 {builtIn ? (
                   <td className={styles.narrow}>
-                    {event.at < 0 || event.at > incident.duration
-                      ? "outside the run"
-                      : runTime(incident, event.at)}
+                    {isInRun(incident, event) ? runTime(incident, event.at) : "outside the run"}
                   </td>
                 ) : (
                   <td className={styles.command}>
@@ -97,14 +99,14 @@ function Command(props: { incident: Incident; event: IncidentEvent }) {
   const { row, command, status, reason } = props.event;
   const number = row + 1;
   const [typed, setTyped] = useState<string | null>(null);
-  const decide = useDecide(incident.id);
+  const decide = useEdit(incident.id, "decisions");
   const { data: examples = {} } = useExampleCommands();
   const close = () => {
     setTyped(null);
     decide.reset();
   };
   const set = (next: string | null) => {
-    decide.mutate([{ row, command: next }], { onSuccess: close });
+    decide.mutate({ decisions: [{ row, command: next }] }, { onSuccess: close });
   };
   const button = (text: string, onClick: () => void) => (
     <Button

@@ -4,13 +4,14 @@ import { useEffect } from "react";
 import { plural } from "../../base/plural";
 import { Panel } from "../../widgets/panel";
 import { type Incident, useAnalysis } from "./incidents";
+import styles from "./incidents.module.css";
 import { AnalysisState } from "./messages";
 
 const percent = (error: number) => `${(100 * error).toFixed(1)}%`;
 
-/** The faults in the metrics dump, and the fitting of their times and sizes. */
+/** The faults in the metrics, the services in which they may have begun, and the fitting of their times and sizes. */
 export function Findings({ incident }: { incident: Incident }) {
-  const { id, findings, fit } = incident;
+  const { id, findings, ranking, fit } = incident;
   const fitting = useAnalysis(incident, "fit");
   const state = fitting.status?.state;
   const queries = useQueryClient();
@@ -33,7 +34,27 @@ export function Findings({ incident }: { incident: Incident }) {
     </Button>
   );
   return (
-    <Panel title="Found in the metrics" side={start}>
+    <Panel title="Found in the metrics" side={findings.length > 0 && start}>
+      {ranking && (
+        <>
+          <p className={styles.verdict}>{ranking.summary}</p>
+          <ol className={styles.candidates} aria-label="Candidates">
+            {ranking.candidates.map(({ service, origin, tied, evidence }) => (
+              <li key={service}>
+                <code>{service}</code>{" "}
+                <span className="dim">
+                  {tied
+                    ? "cannot be separated"
+                    : origin
+                      ? "possible origin"
+                      : "affected by another service"}
+                </span>
+                <p>{evidence.join(" ")}</p>
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
       {findings.map((finding, i) => (
         <p key={i}>{finding}</p>
       ))}

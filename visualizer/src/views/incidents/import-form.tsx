@@ -5,19 +5,25 @@ import { OpenFile } from "../../widgets/open-file";
 import { useImport } from "./incidents";
 import styles from "./incidents.module.css";
 import { Failure } from "./messages";
+import { readUpload } from "./uploads";
+
+const KINDS = ["timeline", "metrics", "scenario"] as const;
+
+type Kind = (typeof KINDS)[number];
 
 interface Upload {
   readonly name: string;
   readonly base64: string;
-  readonly isMetrics: boolean;
+  readonly kind: Kind;
 }
 
-const MAX_BYTES = 64 << 20;
 const METRICS = /\.(om|prom|openmetrics|gz)$/i;
-const EXAMPLE = `# Timeline, 2024-03-05
-- 14:32 UTC etcd-1 crashes
-- 14:36 UTC The on-call engineer is paged
-- 14:47 UTC etcd-1 is restarted`;
+const SCENARIO = /\.ya?ml$/i;
+const EXAMPLE = `# Checkout errors, 2024-06-04
+- 09:00 UTC Deployed v2.4.0 of the checkout service
+- 09:02 UTC About 35% of checkout requests fail
+- 09:10 UTC The on-call engineer is paged
+- 09:25 UTC Rolled back`;
 
 /** Fields that appear once an error mentions them. A missing date hides a missing zone. */
 const EXTRA_FIELDS = [
@@ -34,15 +40,14 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
   const { uploads, setUploads, add, unreadable } = useUploads();
   const create = useImport();
   const submit = () => {
-    const files = (isMetrics: boolean) =>
-      uploads
-        .filter((each) => each.isMetrics === isMetrics)
-        .map(({ name, base64 }) => ({ name, base64 }));
-    const [metrics] = files(true);
+    const files = (kind: Kind) =>
+      uploads.filter((each) => each.kind === kind).map(({ name, base64 }) => ({ name, base64 }));
+    const [scenario] = files("scenario");
     const body = {
       ...Object.fromEntries(Object.entries(values).filter(([, value]) => value.trim() !== "")),
-      timelines: [...(text.trim() === "" ? [] : [{ name: "pasted", text }]), ...files(false)],
-      ...(metrics && { metrics }),
+      timelines: [...(text.trim() === "" ? [] : [{ name: "pasted", text }]), ...files("timeline")],
+      metricsFiles: files("metrics"),
+      ...(scenario && { scenario }),
     };
     create.mutate(body, {
       onSuccess: ({ id }) => {
@@ -65,8 +70,10 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
       }}
     />
   );
-  const hasSeveralDumps = uploads.filter(({ isMetrics }) => isMetrics).length > 1;
-  const uploadError = hasSeveralDumps ? "An incident can have only one metrics dump." : unreadable;
+  const hasSeveralScenarios = uploads.filter(({ kind }) => kind === "scenario").length > 1;
+  const uploadError = hasSeveralScenarios
+    ? "An incident can be replayed on only one scenario."
+    : unreadable;
   return (
     <form
       className={styles.stack}
@@ -86,7 +93,7 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
     >
       <Textarea
         label="Timeline"
-        description="Paste a postmortem or a table, or drop files here: Markdown, CSV, Slack, PagerDuty, Grafana annotations or Prometheus results."
+        description="Paste a whole postmortem or a table, or drop files here: Markdown, HTML, CSV, a Slack export, PagerDuty, Grafana annotations or Prometheus results."
         classNames={{ input: styles.code }}
         placeholder={EXAMPLE}
         rows={12}
@@ -102,20 +109,31 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
           size="xs"
           label="Timeline files"
           onFile={(...files) => {
-            add(files, false);
+            add(files, "timeline");
           }}
         >
           Add timeline files
         </OpenFile>
         <OpenFile
+          multiple
           size="xs"
-          label="Metrics dump"
-          title="OpenMetrics text or a range query response, optionally gzipped"
-          onFile={(file) => {
-            add([file], true);
+          label="Metrics files"
+          title="CSV from Grafana or a spreadsheet, OpenMetrics text or a range query response"
+          onFile={(...files) => {
+            add(files, "metrics");
           }}
         >
-          Add a metrics dump
+          Add metrics
+        </OpenFile>
+        <OpenFile
+          size="xs"
+          label="Scenario file"
+          title="The system and workloads to replay the incident on"
+          onFile={(file) => {
+            add([file], "scenario");
+          }}
+        >
+          Add your scenario
         </OpenFile>
       </div>
       {uploads.length > 0 && <Uploads uploads={uploads} onChange={setUploads} />}
@@ -130,7 +148,7 @@ export function ImportForm(props: { onImport: (id: string) => void }) {
         <Button
           size="xs"
           type="submit"
-          disabled={(text.trim() === "" && uploads.length === 0) || hasSeveralDumps}
+          disabled={(text.trim() === "" && uploads.length === 0) || hasSeveralScenarios}
           loading={create.isPending}
         >
           Import
@@ -157,11 +175,11 @@ function Uploads(props: { uploads: readonly Upload[]; onChange: (all: Upload[]) 
           <NativeSelect
             size="xs"
             aria-label={`Type of ${upload.name}`}
-            data={["timeline", "metrics"]}
-            value={upload.isMetrics ? "metrics" : "timeline"}
+            data={KINDS}
+            value={upload.kind}
             onChange={(event) => {
-              const isMetrics = event.currentTarget.value === "metrics";
-              onChange(uploads.map((each) => (each === upload ? { ...each, isMetrics } : each)));
+              const kind = event.currentTarget.value as Kind;
+              onChange(uploads.map((each) => (each === upload ? { ...each, kind } : each)));
             }}
           />
           <Button
@@ -183,9 +201,11 @@ function Uploads(props: { uploads: readonly Upload[]; onChange: (all: Upload[]) 
 function useUploads() {
   const [uploads, setUploads] = useState<Upload[]>([]);
   const [unreadable, setUnreadable] = useState("");
-  const add = (files: readonly File[], isMetrics?: boolean) => {
+  const add = (files: readonly File[], kind?: Kind) => {
     setUnreadable("");
-    Promise.all(files.map((file) => read(file, isMetrics ?? METRICS.test(file.name)))).then(
+    Promise.all(
+      files.map(async (file) => ({ ...(await readUpload(file)), kind: kind ?? kindOf(file) })),
+    ).then(
       (added) => {
         setUploads((before) => [...before, ...added]);
       },
@@ -197,20 +217,7 @@ function useUploads() {
   return { uploads, setUploads, add, unreadable };
 }
 
-/** The server detects the encoding, so it gets the bytes. */
-function read(file: File, isMetrics: boolean): Promise<Upload> {
-  const { name } = file;
-  return new Promise((resolve, reject) => {
-    if (file.size > MAX_BYTES) {
-      throw new Error(`${name} is too large; export a shorter time range.`);
-    }
-    const reader = new FileReader();
-    reader.onload = () => {
-      resolve({ name, isMetrics, base64: (reader.result as string).split(",")[1] ?? "" });
-    };
-    reader.onerror = () => {
-      reject(new Error(`${name} cannot be read. For a directory, drop the files in it.`));
-    };
-    reader.readAsDataURL(file);
-  });
+/** The server recognizes a CSV file of metrics among the timelines. */
+function kindOf({ name }: File): Kind {
+  return METRICS.test(name) ? "metrics" : SCENARIO.test(name) ? "scenario" : "timeline";
 }

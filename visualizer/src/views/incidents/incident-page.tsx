@@ -1,20 +1,25 @@
 import { Button, Tabs } from "@mantine/core";
-import { Link } from "wouter";
+import { Link, useSearchParams } from "wouter";
 import { useStart } from "../../state/start";
 import { useOpenInEditor } from "../../state/scenario-draft";
 import { TokenForm } from "../../widgets/token-form";
 import { ErrorMessage } from "../../widgets/error-message";
+import { CheckLine } from "./check";
 import { EventTable } from "./event-table";
+import { FactsForm } from "./facts-form";
 import { Findings } from "./findings";
-import { type Incident, useExport, useIncident } from "./incidents";
+import { type Incident, useDrillScenario, useExport, useIncident } from "./incidents";
 import styles from "./incidents.module.css";
-import { Failure, Warnings } from "./messages";
+import { Failure, Notes, Warnings } from "./messages";
 import { Replay } from "./replay";
 import { RuleCheck } from "./rule-check";
 import { WhatIf } from "./what-if";
 
+const TABS = ["replay", "what-if", "rules"];
+
 export function IncidentPage({ id }: { id: string }) {
   const { data: incident, error, refetch } = useIncident(id);
+  const [search, setSearch] = useSearchParams();
   if (error) {
     return (
       <ErrorMessage problem={error} retry={refetch}>
@@ -32,10 +37,21 @@ export function IncidentPage({ id }: { id: string }) {
   return (
     <div className={styles.page}>
       <Header incident={incident} />
+      <Notes title="Drafted again" lines={incident.notices} />
+      {!incident.builtIn && <FactsForm incident={incident} />}
+      <Notes title="Contradictions in the record" lines={incident.contradictions} />
       <Warnings lines={incident.warnings} />
       {incident.events.length > 0 && <EventTable incident={incident} />}
-      {incident.findings.length > 0 && <Findings incident={incident} />}
-      <Tabs defaultValue="replay" classNames={{ panel: styles.tab ?? "" }}>
+      {(incident.findings.length > 0 || incident.ranking) && <Findings incident={incident} />}
+      <Tabs
+        value={TABS.find((tab) => tab === search.get("tab")) ?? "replay"}
+        onChange={(tab) => {
+          setSearch({ id, tab: tab ?? "" }, { replace: true });
+        }}
+        // The replay runs after each change, whichever tab is shown.
+        keepMountedMode="display-none"
+        classNames={{ panel: styles.tab ?? "" }}
+      >
         <Tabs.List>
           <Tabs.Tab value="replay">Replay</Tabs.Tab>
           <Tabs.Tab value="what-if">What if we had acted sooner?</Tabs.Tab>
@@ -59,9 +75,14 @@ function Header({ incident }: { incident: Incident }) {
   const start = useStart();
   const report = useExport(incident);
   const edit = useOpenInEditor();
+  const scenario = useDrillScenario(incident);
   const hasDrill = incident.drill !== "";
   const drill = (solo: boolean) => () => {
-    start.mutate({ scenario: incident.drill, seed: 1, drill: true, solo, selfPaced: solo });
+    scenario.mutate(undefined, {
+      onSuccess: (text) => {
+        start.mutate({ ...text, seed: 1, drill: true, solo, selfPaced: solo });
+      },
+    });
   };
   return (
     <header className={styles.stack}>
@@ -71,7 +92,12 @@ function Header({ incident }: { incident: Incident }) {
           <h1>{incident.name}</h1>
         </div>
         <div className={styles.row}>
-          <Button size="xs" disabled={!hasDrill} loading={start.isPending} onClick={drill(true)}>
+          <Button
+            size="xs"
+            disabled={!hasDrill}
+            loading={scenario.isPending || start.isPending}
+            onClick={drill(true)}
+          >
             Make this a drill
           </Button>
           <Button size="xs" variant="default" disabled={!hasDrill} onClick={drill(false)}>
@@ -98,7 +124,8 @@ function Header({ incident }: { incident: Incident }) {
           </Button>
         </div>
       </div>
-      <Failure problem={start.error ?? report.error} />
+      {!incident.builtIn && <CheckLine incident={incident} />}
+      <Failure problem={scenario.error ?? start.error ?? report.error} />
       {incident.description !== "" && <p className="dim">{incident.description}</p>}
     </header>
   );

@@ -3,11 +3,13 @@ import { callApi, type ApiRequest, type Schema, send } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { saveFile } from "../../base/save-file";
 import { tokenFor } from "../../state/tokens";
+import { forgetRules } from "./saved-rules";
 
 export type Incident = Schema<"Incident">;
 export type IncidentEvent = Incident["events"][number];
 export type Curve = Schema<"IncidentCurve">;
-export type Decision = ApiRequest<"/api/incidents/{incident}/decisions">["decisions"][number];
+export type Fact = Incident["facts"][number];
+export type Check = Schema<"IncidentCheck">;
 
 interface Statuses {
   fit: Schema<"IncidentFit">;
@@ -17,7 +19,8 @@ interface Statuses {
 }
 
 type Kind = keyof Statuses;
-type Route<K extends Kind> = `/api/incidents/{incident}/${K}`;
+type Edit = "decisions" | "answers" | "scenario";
+type Route<K extends Kind | Edit> = `/api/incidents/{incident}/${K}`;
 
 const LIST = ["incidents"];
 const POLL_MILLIS = 400;
@@ -61,24 +64,32 @@ export function useDelete() {
   const queries = useQueryClient();
   return useMutation<unknown, Problem, string>({
     mutationFn: (id) => callApi("/api/incidents/{incident}", detailsFor(id), "delete"),
-    onSuccess: () => queries.invalidateQueries({ queryKey: LIST }),
+    onSuccess: (_, id) => {
+      forgetRules(id);
+      return queries.invalidateQueries({ queryKey: LIST });
+    },
   });
 }
 
-/** Decisions are sent one after the other, because each builds on the last revision. */
-export function useDecide(id: string) {
+/** Edits are sent one after the other, because each builds on the last revision. */
+export function useEdit<E extends Edit>(id: string, edit: E) {
   const queries = useQueryClient();
-  return useMutation<Incident, Problem, Decision[]>({
+  return useMutation<Incident, Problem, ApiRequest<Route<E>>>({
     scope: { id: `incident ${id}` },
-    mutationFn: (decisions) =>
-      callApi(
-        "/api/incidents/{incident}/decisions",
-        { ...detailsFor(id), body: { decisions } },
-        "post",
-      ),
+    mutationFn: async (body) => {
+      const route = `/api/incidents/{incident}/${edit}`;
+      return (await (await send(route, { ...detailsFor(id), body }, "post")).json()) as Incident;
+    },
     onSuccess: (incident) => {
       queries.setQueryData(["incident", id], incident);
     },
+  });
+}
+
+/** The scenario of the drill, whose debrief gives the check of the latest replay. */
+export function useDrillScenario({ id }: Incident) {
+  return useMutation<{ scenario: string }, Problem>({
+    mutationFn: () => callApi("/api/incidents/{incident}/drill", detailsFor(id)),
   });
 }
 

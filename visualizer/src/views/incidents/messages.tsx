@@ -31,6 +31,20 @@ export function Warnings({ lines }: { lines: readonly string[] }) {
   );
 }
 
+/** A list that must be seen. */
+export function Notes({ title, lines }: { title: string; lines: readonly string[] }) {
+  return lines.length === 0 ? null : (
+    <section className={styles.warnings} aria-label={title}>
+      <h3>{title}</h3>
+      <ul>
+        {lines.map((line, i) => (
+          <li key={i}>{line}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
 /** The progress or failure of an analysis, or else its result unless that is outdated. */
 export function AnalysisState(props: {
   of: {
@@ -45,7 +59,7 @@ export function AnalysisState(props: {
     return <Failure problem={problem} />;
   }
   if (status?.outdated) {
-    return <p className="dim">The timeline has changed since the last simulation.</p>;
+    return <p className="dim">The incident has changed since the last simulation.</p>;
   }
   switch (status?.state) {
     case "running":

@@ -2,6 +2,7 @@ import { Button } from "@mantine/core";
 import { useEffect, useRef } from "react";
 import { Panel } from "../../widgets/panel";
 import { Charts } from "./charts";
+import { CheckPanel } from "./check";
 import { type Incident, useAnalysis } from "./incidents";
 import styles from "./incidents.module.css";
 import { AnalysisState, Warnings } from "./messages";
@@ -20,15 +21,14 @@ export function Replay({ incident }: { incident: Incident }) {
     hasStarted.current ||= status !== undefined;
   }, [isDue, start, status]);
   const result = status?.result;
-  const canStart = status?.state === "failed" || isDue || replay.problem !== null;
+  const canStart =
+    status?.state === "failed" || isDue || replay.problem !== null || (result && !result.check);
   return (
     <div className={styles.stack} aria-busy={!status && !replay.problem}>
-      {incident.changes.length === 0 && (
-        <p>No row has a command yet, so this replay shows a healthy cluster.</p>
-      )}
       <AnalysisState of={replay}>
         {result && (
           <>
+            <CheckPanel incident={incident} check={result.check} />
             <Warnings lines={result.warnings} />
             <Panel
               title="Metrics and events"

@@ -1,18 +1,18 @@
 import { Button, NativeSelect, Textarea } from "@mantine/core";
-import { useState } from "react";
 import type { Schema } from "../../api/client";
 import { duration } from "../../base/time";
-import { DEFAULT_MONITORING, requestFields, withFiles } from "../../state/monitoring";
+import { requestFields, withFiles } from "../../state/monitoring";
 import { MonitoringFiles } from "../../widgets/monitoring-files";
 import { Panel } from "../../widgets/panel";
+import { Basis, doubtOf } from "./check";
 import { type Incident, useAnalysis } from "./incidents";
 import styles from "./incidents.module.css";
 import { AnalysisState, Warnings } from "./messages";
-import { eventTime } from "./times";
+import { useSavedRules } from "./saved-rules";
+import { eventLabel } from "./times";
 
 type Result = NonNullable<Schema<"IncidentRules">["result"]>;
 
-const MAX_OPTION_LENGTH = 70;
 const EXAMPLE = `groups:
   - name: availability
     rules:
@@ -26,16 +26,15 @@ const STATES: Record<Result["rules"][number]["state"], string> = {
   fired: "Fired without a page",
   pending: "Pending only",
   unrelated: "Fired regardless",
-  untested: "Cannot be exercised",
+  untested: "Not tested",
   silent: "Silent",
 };
 
 /** Evaluates the user's rules on the simulated incident. */
 export function RuleCheck({ incident }: { incident: Incident }) {
   const analysis = useAnalysis(incident, "rules");
-  const [text, setText] = useState("");
-  const [monitoring, setMonitoring] = useState(DEFAULT_MONITORING);
-  const [firstPage, setFirstPage] = useState(String(incident.firstPage ?? ""));
+  const { text, monitoring, firstPage, setText, setMonitoring, setFirstPage } =
+    useSavedRules(incident);
   const rules = withFiles(monitoring.rules, text.trim() === "" ? [] : [{ name: "pasted", text }]);
   const result = analysis.status?.result;
   return (
@@ -47,7 +46,7 @@ export function RuleCheck({ incident }: { incident: Incident }) {
           analysis.start({
             ...requestFields(monitoring),
             rules,
-            ...(firstPage !== "" && { firstPage: Number(firstPage) }),
+            ...(firstPage !== null && { firstPage }),
           });
         }}
       >
@@ -67,9 +66,10 @@ export function RuleCheck({ incident }: { incident: Incident }) {
           <NativeSelect
             size="xs"
             label="Recorded first page"
-            value={firstPage}
+            value={firstPage ?? ""}
             onChange={(event) => {
-              setFirstPage(event.currentTarget.value);
+              const { value } = event.currentTarget;
+              setFirstPage(value === "" ? null : Number(value));
             }}
           >
             <option value="">None: compare with the built-in rules</option>
@@ -77,7 +77,7 @@ export function RuleCheck({ incident }: { incident: Incident }) {
               .filter(({ detected }) => !detected)
               .map((event) => (
                 <option key={event.row} value={event.row}>
-                  {eventTime(event)} {event.message.slice(0, MAX_OPTION_LENGTH)}
+                  {eventLabel(event)}
                 </option>
               ))}
           </NativeSelect>
@@ -107,8 +107,10 @@ function Verdict({ result }: { result: Result }) {
   return (
     <>
       <Warnings lines={result.warnings} />
-      <Panel title={result.verdict}>
+      <Panel title="Result" {...doubtOf(result.check)}>
         <div className={styles.stack}>
+          <h3 className={styles.verdict}>{result.verdict}</h3>
+          <Basis check={result.check} verdict={result.verdict} />
           <ul className={styles.times}>
             {delay !== null && <li>These rules: {after(delay)}</li>}
             {recordedDelay !== null && <li>Recorded first page: {after(recordedDelay)}</li>}

@@ -1,6 +1,8 @@
 import { date, type Seconds, stopwatch } from "../../base/time";
 import type { Incident, IncidentEvent } from "./incidents";
 
+const MAX_LABEL_LENGTH = 70;
+
 /** A time axis: its labels are round in UTC if the run has a date, and in virtual time if not. */
 export interface Axis {
   /** Added to virtual time to get the position on the axis. */
@@ -25,12 +27,21 @@ export function runTime(incident: Pick<Incident, "start">, at: Seconds): string 
   return format(origin + at);
 }
 
+export function isInRun({ duration }: { duration: Seconds }, { at }: { at: Seconds }): boolean {
+  return at >= 0 && at <= duration;
+}
+
 /** When an event was recorded. */
 export function eventTime({
   datetime,
   offset,
 }: Pick<IncidentEvent, "datetime" | "offset">): string {
   return datetime === null ? `T${offset < 0 ? "" : "+"}${stopwatch(offset, 0)}` : date(datetime);
+}
+
+/** An event as an option of a list. */
+export function eventLabel(event: IncidentEvent): string {
+  return `${eventTime(event)} ${event.message.slice(0, MAX_LABEL_LENGTH)}`;
 }
 
 /** The items that are at least a gap after the last one kept. */

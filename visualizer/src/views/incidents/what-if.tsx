@@ -6,6 +6,7 @@ import { duration } from "../../base/time";
 import { Empty } from "../../widgets/empty";
 import { Panel } from "../../widgets/panel";
 import { Charts } from "./charts";
+import { Basis, doubtOf } from "./check";
 import { type Incident, useAnalysis } from "./incidents";
 import styles from "./incidents.module.css";
 import { AnalysisState, Warnings } from "./messages";
@@ -24,7 +25,12 @@ export function WhatIf({ incident }: { incident: Incident }) {
   );
   const result = analysis.status?.result;
   if (incident.changes.length === 0) {
-    return <Empty title="Nothing to move">Give the fault and its repair a command first.</Empty>;
+    return (
+      <Empty title="Nothing to move">
+        The replay has no fault, so it does not reproduce the incident. Answer the facts above, or
+        give a row a command.
+      </Empty>
+    );
   }
   return (
     <div className={styles.stack}>
@@ -111,6 +117,7 @@ function Comparison({ incident, result }: { incident: Incident; result: Result }
       <Warnings lines={result.warnings} />
       <Panel
         title={`If we had acted ${duration(Math.abs(sooner))} ${sooner > 0 ? "sooner" : "later"}`}
+        {...doubtOf(result.check)}
         side={
           <Checkbox
             size="xs"
@@ -123,6 +130,8 @@ function Comparison({ incident, result }: { incident: Incident; result: Result }
         }
       >
         <div className={styles.stack}>
+          {result.verdict !== undefined && <p className={styles.verdict}>{result.verdict}</p>}
+          <Basis check={result.check} verdict={result.verdict} />
           <ul className={styles.times}>
             {moves.map(({ id, from, to, description }) => (
               <li key={id}>

@@ -132,6 +132,17 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
                     .put("agrees", row.agrees()));
   }
 
+  /** How long the main period of impact lasts in a run, in whole seconds; zero if it has none. */
+  public static Duration impactLength(ImpactRecorder recorder) {
+    Optional<Duration> latency = recorder.recorded().flatMap(RecordedImpact::latency);
+    List<ImpactRecorder.Request> all = recorder.requests();
+    return UserRequests.toService(all, latency)
+        .orElseGet(() -> UserRequests.ofClients(all, latency))
+        .period()
+        .map(each -> Duration.ofSeconds(1 + (each.endNanos() - each.startNanos()) / SimTime.SECOND))
+        .orElse(Duration.ZERO);
+  }
+
   private static double expectedAffected(RecordedImpact impact, UserRequests users, long runNanos) {
     double part = (double) (impact.endNanos().orElse(runNanos) - impact.startNanos()) / runNanos;
     return users.count() * (part > 0 ? part : 1) * impact.failedShare().orElse(1);

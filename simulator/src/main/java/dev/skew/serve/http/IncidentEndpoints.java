@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,6 +50,10 @@ final class IncidentEndpoints {
   private final Executor blocking;
 
   record DecisionsRequest(@Nullable List<Incidents.@Nullable Decision> decisions) {}
+
+  record AnswersRequest(@Nullable Map<String, @Nullable String> answers) {}
+
+  record ScenarioRequest(IncidentSource.@Nullable File scenario) {}
 
   record SeedRequest(@Nullable Long seed) {}
 
@@ -90,6 +95,9 @@ final class IncidentEndpoints {
                 Access.SERVER.get(INCIDENT, call -> ok(() -> incidents.get(id(call)))),
                 Access.SERVER.delete(INCIDENT, call -> empty(() -> incidents.delete(id(call)))),
                 post("decisions", DecisionsRequest.class, StatusCodes.OK, this::decide),
+                post("answers", AnswersRequest.class, StatusCodes.OK, this::answer),
+                post("scenario", ScenarioRequest.class, StatusCodes.OK, this::replayOn),
+                Access.SERVER.get(INCIDENT + "/drill", call -> ok(() -> incidents.drill(id(call)))),
                 post("replay", SeedRequest.class, StatusCodes.CREATED, this::replay),
                 post("fit", SeedRequest.class, StatusCodes.CREATED, this::fit),
                 post("what-if", WhatIfRequest.class, StatusCodes.CREATED, this::whatIf),
@@ -130,6 +138,15 @@ final class IncidentEndpoints {
         id,
         HttpProblem.required(
             request.decisions(), "decisions", "a list of rows and their commands"));
+  }
+
+  private String answer(String id, AnswersRequest request) {
+    return incidents.answer(
+        id, HttpProblem.required(request.answers(), "answers", "an object with a value by topic"));
+  }
+
+  private String replayOn(String id, ScenarioRequest request) {
+    return incidents.replayOn(id, request.scenario());
   }
 
   private String replay(String id, SeedRequest request) {

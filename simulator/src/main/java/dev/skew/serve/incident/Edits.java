@@ -1,42 +1,107 @@
 package dev.skew.serve.incident;
 
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Model;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user's changes to an incident after its import.
+ * The user's additions to the files of an incident. Row numbers are those of its stored document.
  *
  * @param commands by row; an empty one removes the suggestion. The findings in the metrics are
  *     numbered after the rows of the timeline.
- * @param model the number of the model under which it was imported, which all its analyses use
+ * @param answers by the label of their topic
+ * @param scenario the team's own, on which the incident is replayed
+ * @param model the number of the model that its analyses use
  */
-record Edits(Map<Integer, String> commands, @Nullable FitResult fit, int model) {
+record Edits(
+    Map<Integer, String> commands,
+    Map<String, String> answers,
+    IncidentSource.@Nullable File scenario,
+    @Nullable FitResult fit,
+    int model) {
 
-  static final Edits NONE = new Edits(Map.of(), null, Model.DEFAULT.number());
+  static final Edits NONE = new Edits(Map.of(), Map.of(), null, null, Model.DEFAULT.number());
 
-  /** The first release with incidents stored no model. */
+  private static final int MAX_LENGTH = 2_000;
+
+  /** The first release with incidents stored neither answers nor a model. */
   Edits {
+    answers = answers == null ? Map.of() : answers;
     model = model == 0 ? Model.V2.number() : model;
   }
 
-  /** Names the incident's model in a drafted scenario, unless it is the default. */
+  /** Names the incident's model in a scenario, unless it is the default or the text names one. */
   String withModel(String yaml) {
-    return model == Model.DEFAULT.number() ? yaml : yaml + "\nmodel: " + model + "\n";
+    return model == Model.DEFAULT.number() || yaml.isEmpty() || yaml.contains("\nmodel: ")
+        ? yaml
+        : yaml + "\nmodel: " + model + "\n";
   }
 
-  Edits withCommands(Map<Integer, String> all) {
-    return new Edits(all, fit, model);
+  /** A null command restores the suggestion. */
+  Edits withCommand(int row, @Nullable String command) {
+    Map<Integer, String> all = new TreeMap<>(commands);
+    all.compute(row, (key, old) -> line("a command", command));
+    return new Edits(all, answers, scenario, fit, model);
+  }
+
+  /** A null answer restores what the files say. */
+  Edits withAnswers(Map<String, ? extends @Nullable String> given) {
+    Map<String, String> all = new TreeMap<>(answers);
+    for (var each : given.entrySet()) {
+      all.compute(topic(each.getKey()).label(), (key, old) -> line(key, each.getValue()));
+    }
+    return new Edits(commands, all, scenario, fit, model);
+  }
+
+  Edits withScenario(IncidentSource.@Nullable File file) {
+    return new Edits(commands, answers, file, fit, model);
   }
 
   Edits withFit(FitResult result) {
-    return new Edits(commands, result, model);
+    return new Edits(commands, answers, scenario, result, model);
   }
 
-  List<Finding> findings(Analysis metrics) {
-    return fit == null ? metrics.findings() : fit.applyTo(metrics.findings());
+  Edits withDefaultModel() {
+    return new Edits(commands, answers, scenario, fit, Model.DEFAULT.number());
+  }
+
+  Map<Topic, String> answersByTopic() {
+    Map<Topic, String> all = new EnumMap<>(Topic.class);
+    answers.forEach((label, text) -> all.put(topic(label), text));
+    return all;
+  }
+
+  List<Finding> findings(@Nullable Analysis metrics) {
+    List<Finding> found = metrics == null ? List.of() : metrics.findings();
+    return fit == null ? found : fit.applyTo(found);
+  }
+
+  private static Topic topic(String label) {
+    for (Topic topic : Topic.values()) {
+      if (topic.label().equals(label)) {
+        return topic;
+      }
+    }
+    throw IncidentException.invalid(
+        "answers: unknown topic '%s'; expected one of %s"
+            .formatted(
+                label,
+                Stream.of(Topic.values()).map(Topic::label).collect(Collectors.joining(", "))));
+  }
+
+  private static @Nullable String line(String subject, @Nullable String text) {
+    if (text != null && (text.length() > MAX_LENGTH || text.contains("\n"))) {
+      throw IncidentException.invalid(
+          subject + " must be one line of at most " + MAX_LENGTH + " characters");
+    }
+    return text == null ? null : text.strip();
   }
 }

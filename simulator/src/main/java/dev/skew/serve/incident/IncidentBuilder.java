@@ -1,32 +1,33 @@
 package dev.skew.serve.incident;
 
+import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.ReplayKind;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.ImpactReader;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.incident.IncidentDocument.Event;
 import dev.skew.serve.incident.IncidentDocument.ScenarioChange;
-import java.time.Duration;
-import java.time.Instant;
+import dev.skew.serve.incident.IncidentSource.Content;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds an incident from a draft or a built-in scenario.
+ * Builds an incident from a draft, a stored document or a built-in scenario.
  *
  * @param parser reads the text of a scenario, and enforces the server's limits
  */
@@ -34,52 +35,112 @@ record IncidentBuilder(Function<String, Scenario> parser) {
 
   private static final int MAX_WARNINGS = 200;
 
-  record Built(Incident incident, IncidentDocument document) {}
+  /** A new revision of an incident, as it is stored. */
+  record Drafted(IncidentDocument document, Edits edits) {}
 
-  /** The scenario's command for a row. */
-  private record RowCommand(String command, String status, String reason) {}
-
-  private record Header(
-      String id, String name, int revision, boolean isBuiltIn, @Nullable FitResult fit) {}
-
-  private record Texts(String scenario, String drill, List<String> warnings) {}
-
-  Built drafted(String id, int revision, IncidentSource.Content content, Edits edits) {
+  /** Takes the edits in the current numbering, and the previous revision if there is one. */
+  Drafted drafted(String id, int revision, Content content, Edits given, @Nullable Redraft before) {
     Analysis metrics = content.metrics();
-    List<Finding> findings = metrics == null ? List.of() : edits.findings(metrics);
-    Draft draft = draft(content, edits.commands(), findings);
-    Timeline timeline = content.timeline();
+    List<Finding> findings = given.findings(metrics);
+    Draft draft = draft(content, given, findings);
+    Edits edits = withModelFor(draft, given);
     String yaml = edits.withModel(draft.yaml());
-    Incident incident =
-        new Incident(timeline, clock(timeline, draft::virtualNanos), parser.apply(yaml), metrics);
-    List<String> warnings = new ArrayList<>(content.warnings());
-    warnings.addAll(draft.warnings());
-    List<Draft.Step> steps = draft.steps();
+    Scenario scenario = parser.apply(yaml);
+    Timeline timeline = content.timeline();
+    IncidentClock clock = clock(timeline, draft::virtualNanos);
     List<Event> events =
-        new ArrayList<>(
-            events(incident, row -> rowCommand(steps.get(row), edits.commands().containsKey(row))));
-    events.addAll(detected(incident, findings, edits.commands()));
-    events.sort(Comparator.comparingDouble(Event::at));
-    return build(
-        new Header(id, content.name(), revision, false, edits.fit()),
-        incident,
-        events,
-        new Texts(yaml, draft.hasFaults() ? edits.withModel(draft.drillYaml()) : "", warnings));
+        new IncidentEvents(timeline.rows(), clock).drafted(draft, findings, edits.commands());
+    Optional<RecordedImpact> impact = draft.recorded();
+    Optional<Integer> page =
+        FirstPage.find(
+            timeline.rows(),
+            impact.map(each -> clock.offsetNanos(each.startNanos())).orElse(Long.MIN_VALUE));
+    Response response = new Response(scenario, metrics);
+    IncidentSource.File team = edits.scenario();
+    return new Drafted(
+        new IncidentDocument(
+            id,
+            content.name(),
+            revision,
+            false,
+            "",
+            start(timeline, clock, scenario),
+            Documents.seconds(clock.virtualNanos(0)),
+            Documents.seconds(scenario.duration().toNanos()),
+            false,
+            nodes(scenario),
+            events,
+            page.orElse(null),
+            changes(scenario, response(response, timeline, clock, page)),
+            facts(draft, timeline),
+            draft.kind().label(),
+            impact.map(IncidentDocument.Impact::of).orElse(null),
+            draft.contradictions(),
+            scenario.assumptions(),
+            team == null ? null : team.checkedName(),
+            metrics == null ? List.of() : findings(metrics),
+            null,
+            edits.fit(),
+            before == null ? List.of() : before.notices(events, scenario.model()),
+            warnings(content),
+            yaml,
+            draft.hasFaults() ? edits.withModel(draft.drillYaml()) : ""),
+        edits);
   }
 
-  Built builtIn(BuiltInIncident given) {
+  /** Uses the scenario that the document shows, whatever this release would draft. */
+  Incident stored(IncidentDocument document, Content content, Edits edits) {
+    Map<Long, Long> times = new HashMap<>();
+    Optional.ofNullable(document.origin()).ifPresent(at -> times.put(0L, Documents.nanos(at)));
+    for (Event event : document.events()) {
+      times.put(Documents.nanos(event.offset()), Documents.nanos(event.at()));
+    }
+    return new Incident(
+        document,
+        new IncidentClock(times),
+        parser.apply(edits.withModel(document.scenario())),
+        content.timeline().rows(),
+        content.metrics());
+  }
+
+  Incident builtIn(BuiltInIncident given) {
     Timeline timeline = given.timeline();
     IncidentClock clock =
         clock(
             timeline,
             row -> given.toVirtualNanos().applyAsLong(timeline.rows().get(row).offsetNanos()));
-    Incident incident = new Incident(timeline, clock, parser.apply(given.scenarioText()), null);
-    return build(
-        new Header(given.name(), given.name(), revision(given), true, null),
-        incident,
-        events(incident, row -> new RowCommand("", "none", "")),
-        new Texts(
-            given.scenarioText(), BuiltInDrill.of(incident, given.scenarioText()), List.of()));
+    Scenario scenario = parser.apply(given.scenarioText());
+    Optional<Integer> page = FirstPage.find(timeline.rows(), Long.MIN_VALUE);
+    List<TimelineChange> response = response(new Response(scenario, null), timeline, clock, page);
+    IncidentDocument document =
+        new IncidentDocument(
+            given.name(),
+            given.name(),
+            revision(given),
+            true,
+            scenario.description().strip(),
+            start(timeline, clock, scenario),
+            Documents.seconds(clock.virtualNanos(0)),
+            Documents.seconds(scenario.duration().toNanos()),
+            clock.isCompressed(),
+            nodes(scenario),
+            new IncidentEvents(timeline.rows(), clock).withoutCommands(),
+            page.orElse(null),
+            changes(scenario, response),
+            List.of(),
+            ReplayKind.CAUSE.label(),
+            null,
+            List.of(),
+            scenario.assumptions(),
+            null,
+            List.of(),
+            null,
+            null,
+            List.of(),
+            List.of(),
+            given.scenarioText(),
+            DrillScenarios.withoutResponse(given.scenarioText(), scenario, response));
+    return new Incident(document, clock, scenario, timeline.rows(), null);
   }
 
   /** Changes with the scenario and the model, so that an upgrade outdates stored analyses. */
@@ -87,42 +148,52 @@ record IncidentBuilder(Function<String, Scenario> parser) {
     return Objects.hash(given.scenarioText(), Model.DEFAULT.number()) & Integer.MAX_VALUE;
   }
 
-  /** Applies the user's commands, which are numbered as in {@link Edits}. */
-  static Draft draft(
-      IncidentSource.Content content, Map<Integer, String> commands, List<Finding> findings) {
+  /** The scenario of an incident with other findings. */
+  Scenario scenario(Content content, Edits edits, List<Finding> findings) {
+    Draft draft = draft(content, edits, findings);
+    return parser.apply(withModelFor(draft, edits).withModel(draft.yaml()));
+  }
+
+  /** An incident keeps its model until it needs the metrics and rules of applications. */
+  private static Edits withModelFor(Draft draft, Edits edits) {
+    return edits.scenario() != null
+            || draft.recorded().filter(impact -> !impact.service().isEmpty()).isPresent()
+        ? edits.withDefaultModel()
+        : edits;
+  }
+
+  private Draft draft(Content content, Edits edits, List<Finding> findings) {
     int rows = content.timeline().rows().size();
     Map<Integer, String> rowCommands = new HashMap<>();
     Map<Integer, String> findingCommands = new HashMap<>();
-    commands.forEach(
-        (row, command) -> {
-          if (row < 0 || row >= rows + findings.size()) {
-            throw IncidentException.invalid("the timeline has no row " + row);
-          } else if (row < rows) {
-            rowCommands.put(row, command);
-          } else {
-            findingCommands.put(row - rows, command);
-          }
-        });
+    edits
+        .commands()
+        .forEach(
+            (row, command) -> {
+              if (row < 0 || row >= rows + findings.size()) {
+                throw IncidentException.invalid("the timeline has no row " + row);
+              } else if (row < rows) {
+                rowCommands.put(row, command);
+              } else {
+                findingCommands.put(row - rows, command);
+              }
+            });
     try {
       Draft draft = Draft.of(content.timeline()).named(content.name());
+      IncidentSource.File team = edits.scenario();
+      if (team != null) {
+        String text = team.decoded();
+        Scenario unused = parser.apply(text); // applies the limits before anything is drafted
+        draft = draft.on(team.checkedName(), text);
+      }
       Analysis metrics = content.metrics();
       if (metrics != null) {
         draft = draft.withMetrics(metrics, findings, findingCommands);
       }
-      return draft.withCommands(rowCommands);
+      return draft.withAnswers(edits.answersByTopic()).withCommands(rowCommands);
     } catch (IllegalArgumentException e) {
       throw IncidentException.invalid(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static RowCommand rowCommand(Draft.Step step, boolean isDecided) {
-    if (step.command().isEmpty()) {
-      return isDecided
-          ? new RowCommand("", "removed", "")
-          : new RowCommand("", "none", step.reason());
-    }
-    return new RowCommand(
-        step.command(), step.origin().name().toLowerCase(Locale.ROOT), step.reason());
   }
 
   private static IncidentClock clock(Timeline timeline, IntToLongFunction virtualNanos) {
@@ -133,111 +204,32 @@ record IncidentBuilder(Function<String, Scenario> parser) {
     return new IncidentClock(rows);
   }
 
-  private static Built build(Header header, Incident incident, List<Event> events, Texts texts) {
-    Scenario scenario = incident.scenario();
-    Analysis metrics = incident.metrics();
-    List<String> warnings = new ArrayList<>(texts.warnings());
-    if (metrics != null) {
-      warnings.addAll(metrics.notes());
-    }
-    return new Built(
-        incident,
-        new IncidentDocument(
-            header.id(),
-            header.name(),
-            header.revision(),
-            header.isBuiltIn(),
-            header.isBuiltIn() ? scenario.description().strip() : "",
-            start(incident),
-            Documents.seconds(scenario.duration().toNanos()),
-            incident.clock().isCompressed(),
-            scenario.topology().nodes().stream().map(node -> node.id().name()).toList(),
-            events,
-            incident.firstPageRow().stream().boxed().findFirst().orElse(null),
-            changes(incident),
-            metrics == null
-                ? List.of()
-                : metrics.findings().stream()
-                    .map(each -> each.start() + " " + each.summary() + ": " + each.evidence())
-                    .toList(),
-            header.fit(),
-            capped(warnings),
-            texts.scenario(),
-            texts.drill()));
-  }
-
   /** The date of virtual time zero; null if there is none, or if the scenario compresses time. */
-  private static @Nullable String start(Incident incident) {
-    if (incident.clock().isCompressed()) {
+  private static @Nullable String start(Timeline timeline, IncidentClock clock, Scenario scenario) {
+    if (clock.isCompressed()) {
       return null;
     }
-    return incident.timeline().rows().isEmpty()
-        ? incident.scenario().start().toString()
-        : incident
-            .timeline()
+    return timeline.rows().isEmpty()
+        ? scenario.start().toString()
+        : timeline
             .start()
-            .map(zero -> zero.minusNanos(incident.clock().virtualNanos(0)).toString())
+            .map(zero -> zero.minusNanos(clock.virtualNanos(0)).toString())
             .orElse(null);
   }
 
-  private static List<Event> events(Incident incident, IntFunction<RowCommand> commands) {
-    return IntStream.range(0, incident.timeline().rows().size())
-        .filter(row -> Incident.isEvent(incident.row(row)))
-        .mapToObj(row -> event(incident, row, commands.apply(row)))
-        .toList();
+  private static List<String> nodes(Scenario scenario) {
+    return scenario.topology().nodes().stream().map(node -> node.id().name()).toList();
   }
 
-  private static Event event(Incident incident, int index, RowCommand command) {
-    Row row = incident.row(index);
-    Instant datetime = row.datetime();
-    return new Event(
-        index,
-        datetime == null ? null : datetime.toString(),
-        Documents.seconds(row.offsetNanos()),
-        Documents.seconds(incident.clock().virtualNanos(row.offsetNanos())),
-        row.actor(),
-        row.message(),
-        row.file() + ":" + row.line(),
-        command.command(),
-        command.status(),
-        command.reason(),
-        false);
+  private static List<TimelineChange> response(
+      Response response, Timeline timeline, IncidentClock clock, Optional<Integer> page) {
+    List<Row> rows = timeline.rows();
+    return response.after(
+        page.map(row -> clock.virtualNanos(rows.get(row).offsetNanos())).orElse(0L), rows, clock);
   }
 
-  /** The findings that no row describes. */
-  private static List<Event> detected(
-      Incident incident, List<Finding> findings, Map<Integer, String> commands) {
-    Scenario scenario = incident.scenario();
-    List<Event> events = new ArrayList<>();
-    for (int index = 0; index < findings.size(); index++) {
-      Finding finding = findings.get(index);
-      String id = Draft.findingId(index);
-      int row = incident.timeline().rows().size() + index;
-      String chosen = commands.get(row);
-      if ("".equals(chosen)
-          || scenario.timeline().stream().anyMatch(each -> each.id().equals(id))) {
-        long atNanos = Duration.between(scenario.start(), finding.start()).toNanos();
-        events.add(
-            new Event(
-                row,
-                finding.start().toString(),
-                Documents.seconds(incident.clock().offsetNanos(atNanos)),
-                Documents.seconds(atNanos),
-                "metrics",
-                finding.summary(),
-                "",
-                chosen == null ? finding.command() : chosen,
-                chosen == null ? "metrics" : chosen.isEmpty() ? "removed" : "confirmed",
-                "",
-                true));
-      }
-    }
-    return events;
-  }
-
-  private static List<ScenarioChange> changes(Incident incident) {
-    List<TimelineChange> response = incident.response();
-    return incident.changes().stream()
+  private static List<ScenarioChange> changes(Scenario scenario, List<TimelineChange> response) {
+    return TimelineChange.of(scenario.timeline()).stream()
         .map(
             each ->
                 new ScenarioChange(
@@ -248,7 +240,25 @@ record IncidentBuilder(Function<String, Scenario> parser) {
         .toList();
   }
 
-  private static List<String> capped(List<String> warnings) {
+  private static List<IncidentDocument.Fact> facts(Draft draft, Timeline timeline) {
+    List<FactSummary> read = FactSummary.of(ImpactReader.read(timeline), timeline);
+    List<FactSummary> facts = draft.facts();
+    List<FactSummary> open = draft.questions();
+    return IntStream.range(0, facts.size())
+        .mapToObj(
+            i -> IncidentDocument.Fact.of(facts.get(i), read.get(i), open.contains(facts.get(i))))
+        .toList();
+  }
+
+  private static List<String> findings(Analysis metrics) {
+    return metrics.findings().stream()
+        .map(each -> each.start() + " " + each.summary() + ": " + each.evidence())
+        .toList();
+  }
+
+  private static List<String> warnings(Content content) {
+    List<String> warnings = new ArrayList<>(content.warnings());
+    Optional.ofNullable(content.metrics()).ifPresent(metrics -> warnings.addAll(metrics.notes()));
     if (warnings.size() <= MAX_WARNINGS) {
       return warnings;
     }

@@ -1,11 +1,34 @@
 package dev.skew.serve.incident;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.incident.RecordedImpact;
+import dev.skew.rehearse.incident.draft.ReplayKind;
+import dev.skew.rehearse.incident.impact.Cause;
+import dev.skew.rehearse.incident.impact.Ending;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.Topic;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.result.DisplayText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An incident as the API shows it; see {@code Incident} in {@code openapi.yaml}. Times named {@code
  * at} are virtual seconds.
+ *
+ * @param origin the virtual time of offset 0; null in a document of an earlier release
+ * @param impact null if its start is unknown
+ * @param notices what the last edit changed besides that which was asked for
  */
 record IncidentDocument(
     String id,
@@ -14,17 +37,60 @@ record IncidentDocument(
     boolean builtIn,
     String description,
     @Nullable String start,
+    @Nullable Double origin,
     double duration,
     boolean compressed,
     List<String> nodes,
     List<Event> events,
     @Nullable Integer firstPage,
     List<ScenarioChange> changes,
+    List<Fact> facts,
+    String replay,
+    @Nullable Impact impact,
+    List<String> contradictions,
+    List<String> assumptions,
+    @Nullable String teamScenario,
     List<String> findings,
+    @Nullable Ranking ranking,
     @Nullable FitResult fit,
+    List<String> notices,
     List<String> warnings,
     String scenario,
     String drill) {
+
+  private static final DateTimeFormatter CLOCK =
+      DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /** Completes a document of the first release with incidents, which had no facts. */
+  IncidentDocument {
+    if (facts == null) {
+      facts = List.of();
+      replay = (drill.isEmpty() ? ReplayKind.NONE : ReplayKind.CAUSE).label();
+      contradictions = List.of();
+      assumptions =
+          events.stream()
+              .filter(Event::isSuggested)
+              .map(each -> "Row %d is replayed as `%s`.".formatted(each.row + 1, each.command))
+              .limit(Scenario.MAX_ASSUMPTIONS)
+              .toList();
+      notices = List.of();
+    }
+  }
+
+  boolean replays(ReplayKind kind) {
+    return replay.equals(kind.label());
+  }
+
+  /** A virtual time as the charts label it. */
+  String time(double at) {
+    return start == null
+        ? DisplayText.shortClock(Documents.nanos(at))
+        : CLOCK.format(Instant.parse(start).plusNanos(Documents.nanos(at)));
+  }
+
+  Optional<Event> event(int row) {
+    return events.stream().filter(each -> each.row == row).findFirst();
+  }
 
   /**
    * A row of the timeline, and the command that it has in the scenario.
@@ -42,7 +108,88 @@ record IncidentDocument(
       String command,
       String status,
       String reason,
-      boolean detected) {}
+      boolean detected) {
+
+    @JsonIgnore
+    boolean isSuggested() {
+      return status.equals("suggested");
+    }
+  }
 
   record ScenarioChange(String id, double at, String description, boolean response) {}
+
+  /**
+   * A {@link FactSummary} with its question.
+   *
+   * @param choices the valid answers; empty if they are not a fixed list
+   * @param open whether the user should be asked
+   */
+  record Fact(
+      String topic,
+      String question,
+      String form,
+      List<String> choices,
+      String value,
+      String status,
+      boolean open,
+      String place,
+      String sentence,
+      String doubt) {
+
+    /** A value that the user confirmed keeps the sentence from which it was read. */
+    static Fact of(FactSummary fact, FactSummary read, boolean isOpen) {
+      FactSummary source =
+          fact.place().isEmpty() && fact.value().equals(read.value()) ? read : fact;
+      Topic topic = fact.topic();
+      Keyword[] choices =
+          switch (topic) {
+            case ENDING -> Ending.values();
+            case CAUSE -> Cause.values();
+            default -> new Keyword[0];
+          };
+      return new Fact(
+          topic.label(),
+          topic.question(),
+          topic.form(),
+          Stream.of(choices).map(Keyword::label).toList(),
+          fact.value(),
+          fact.status().label(),
+          isOpen,
+          source.place(),
+          source.sentence(),
+          fact.doubt());
+    }
+  }
+
+  /** The services in which the fault may have begun, the most likely first. */
+  record Ranking(String summary, List<Candidate> candidates) {}
+
+  record Candidate(String service, boolean origin, boolean tied, List<String> evidence) {}
+
+  /** A {@link RecordedImpact} in seconds. */
+  record Impact(
+      String service,
+      double start,
+      @Nullable Double end,
+      @Nullable Double failedShare,
+      @Nullable Double latency) {
+
+    static Impact of(RecordedImpact impact) {
+      return new Impact(
+          impact.service(),
+          Documents.seconds(impact.startNanos()),
+          impact.endNanos().isEmpty() ? null : Documents.seconds(impact.endNanos().getAsLong()),
+          impact.failedShare().isEmpty() ? null : impact.failedShare().getAsDouble(),
+          impact.latency().map(each -> Documents.seconds(each.toNanos())).orElse(null));
+    }
+
+    RecordedImpact recorded() {
+      return new RecordedImpact(
+          service,
+          Documents.nanos(start),
+          end == null ? OptionalLong.empty() : OptionalLong.of(Documents.nanos(end)),
+          failedShare == null ? OptionalDouble.empty() : OptionalDouble.of(failedShare),
+          Optional.ofNullable(latency).map(each -> Duration.ofNanos(Documents.nanos(each))));
+    }
+  }
 }

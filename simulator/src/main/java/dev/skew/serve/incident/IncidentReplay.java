@@ -19,17 +19,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * A run of an incident's scenario, compared with the recorded metrics.
  *
+ * @param check null in a result of an earlier release
  * @param alerts the first firing of each built-in alert
  */
 record IncidentReplay(
-    long seed, String traceHash, List<Curve> curves, List<Alert> alerts, List<String> warnings) {
+    long seed,
+    String traceHash,
+    @Nullable Check check,
+    List<Curve> curves,
+    List<Alert> alerts,
+    List<String> warnings) {
 
   private static final int MAX_RECORDED_CURVES = 12;
 
   record Alert(double at, String name) {}
 
   static IncidentReplay run(Incident incident, long seed, SimulationRunner runner) {
-    MonitoredRun outcome = MonitoredRun.of(incident.request(seed), runner);
+    MonitoredRun outcome = MonitoredRun.of(incident, incident.request(seed), runner);
     List<Curve> recorded = new ArrayList<>();
     List<String> warnings = new ArrayList<>(outcome.warnings());
     recorded.addAll(fromDump(incident.metrics(), outcome, warnings));
@@ -37,7 +43,12 @@ record IncidentReplay(
     List<Curve> curves = new ArrayList<>(recorded);
     curves.addAll(SimulatedCurves.notable(SimulatedCurves.of(outcome, Curve.SIMULATED)));
     return new IncidentReplay(
-        seed, outcome.report().traceHash(), curves, alerts(outcome), warnings);
+        seed,
+        outcome.report().traceHash(),
+        Check.of(incident.document(), outcome),
+        curves,
+        alerts(outcome),
+        warnings);
   }
 
   private static List<Alert> alerts(MonitoredRun outcome) {
@@ -116,12 +127,12 @@ record IncidentReplay(
   private static List<Curve> fromRows(
       Incident incident, MonitoredRun outcome, List<String> warnings) {
     Map<String, List<Point>> byQuery = new LinkedHashMap<>();
-    for (Row row : incident.timeline().rows()) {
+    for (Row row : incident.rows()) {
       Row.Measurement measured = row.measured();
       if (measured != null) {
         byQuery
             .computeIfAbsent(measured.expression(), query -> new ArrayList<>())
-            .add(Point.of(incident.clock().virtualNanos(row.offsetNanos()), measured.value()));
+            .add(Point.of(incident.virtualNanos(row), measured.value()));
       }
     }
     noteOmitted(byQuery.size(), "metrics of the timeline", warnings);

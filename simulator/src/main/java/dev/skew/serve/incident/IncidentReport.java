@@ -1,5 +1,6 @@
 package dev.skew.serve.incident;
 
+import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.serve.incident.IncidentDocument.Event;
 import dev.skew.serve.report.TableRow;
@@ -11,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record IncidentReport(IncidentDocument incident) {
 
-  private static final DateTimeFormatter CLOCK =
-      DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -29,16 +30,57 @@ record IncidentReport(IncidentDocument incident) {
     Map<String, Object> values = new HashMap<>();
     values.put("incident", incident);
     values.put("axis", incident.start() == null ? "virtual time" : "UTC");
+    values.put("isSymptom", incident.replays(ReplayKind.SYMPTOM));
+    values.put("hasNoFault", incident.replays(ReplayKind.NONE));
+    values.put("facts", incident.facts().stream().map(IncidentReport::factRow).toList());
+    values.put(
+        "check",
+        Stream.of(
+                replay == null ? null : replay.check(),
+                whatIf == null ? null : whatIf.check(),
+                rules == null ? null : rules.check())
+            .filter(Objects::nonNull)
+            .<Object>map(IncidentReport::section)
+            .findFirst()
+            .orElse(false));
     values.put("events", incident.events().stream().map(IncidentReport::eventRow).toList());
     values.put(
         "changes",
         incident.changes().stream()
-            .map(each -> TableRow.of(time(each.at()), each.description()))
+            .map(each -> TableRow.of(incident.time(each.at()), each.description()))
             .toList());
     values.put("replay", replay == null ? false : section(replay));
     values.put("whatIf", whatIf == null ? false : section(whatIf));
     values.put("rules", rules == null ? false : section(rules));
     return HtmlPage.report(incident.name(), IncidentReport.class, "incident.mustache", values);
+  }
+
+  private static TableRow factRow(IncidentDocument.Fact fact) {
+    String source =
+        fact.place().isEmpty() ? "" : "%s (%s)".formatted(fact.sentence(), fact.place());
+    return TableRow.of(
+        fact.question(), fact.value(), fact.status(), (source + "\n" + fact.doubt()).strip());
+  }
+
+  private static Map<String, Object> section(Check check) {
+    return Map.of(
+        "summary",
+        check.summary(),
+        "style",
+        check.matches() ? "" : "fail",
+        "rows",
+        check.rows().stream()
+            .map(
+                each ->
+                    TableRow.of(
+                        each.aspect(),
+                        each.recorded(),
+                        each.replayed(),
+                        each.tolerance(),
+                        each.agrees() == null
+                            ? "not compared"
+                            : each.agrees() ? "agrees" : "differs"))
+            .toList());
   }
 
   private static TableRow eventRow(Event event) {
@@ -47,9 +89,7 @@ record IncidentReport(IncidentDocument incident) {
         String.valueOf(event.row() + 1),
         datetime == null ? offset(event.offset()) : DATE.format(Instant.parse(datetime)),
         event.actor().isEmpty() ? event.message() : event.actor() + ": " + event.message(),
-        event.status().equals("suggested")
-            ? event.command() + " (suggested, not confirmed)"
-            : event.command());
+        event.isSuggested() ? event.command() + " (suggested, not confirmed)" : event.command());
   }
 
   private Map<String, Object> section(IncidentReplay replay) {
@@ -59,19 +99,26 @@ record IncidentReport(IncidentDocument incident) {
         "charts",
         charts(replay.curves(), incident.duration()),
         "rows",
-        replay.alerts().stream().map(each -> TableRow.of(time(each.at()), each.name())).toList());
+        replay.alerts().stream()
+            .map(each -> TableRow.of(incident.time(each.at()), each.name()))
+            .toList());
   }
 
   private Map<String, Object> section(WhatIf whatIf) {
     return Map.of(
         "result",
         whatIf,
+        "verdict",
+        Objects.requireNonNullElse(whatIf.verdict(), ""),
         "shift",
         ReportChart.format(Math.abs(whatIf.sooner()), "seconds")
             + (whatIf.sooner() > 0 ? " sooner" : " later"),
         "moves",
         whatIf.moves().stream()
-            .map(each -> TableRow.of(time(each.from()), time(each.to()), each.description()))
+            .map(
+                each ->
+                    TableRow.of(
+                        incident.time(each.from()), incident.time(each.to()), each.description()))
             .toList(),
         "charts",
         charts(whatIf.curves(), whatIf.duration()),
@@ -99,23 +146,14 @@ record IncidentReport(IncidentDocument incident) {
                 each ->
                     TableRow.of(
                         each.name(),
-                        each.state().equals("untested") ? "cannot be exercised" : each.state(),
+                        each.state().equals("untested") ? "not tested" : each.state(),
                         ReportChart.format(each.delay(), "seconds"),
                         each.detail()))
             .toList());
   }
 
   private List<ReportChart> charts(List<Curve> curves, double duration) {
-    return curves.stream()
-        .map(curve -> ReportChart.of(curve, duration, incident.events(), this::time))
-        .toList();
-  }
-
-  private String time(double at) {
-    String start = incident.start();
-    return start == null
-        ? DisplayText.shortClock(Documents.nanos(at))
-        : CLOCK.format(Instant.parse(start).plusNanos(Documents.nanos(at)));
+    return curves.stream().map(curve -> ReportChart.of(curve, duration, incident)).toList();
   }
 
   private static String offset(double seconds) {

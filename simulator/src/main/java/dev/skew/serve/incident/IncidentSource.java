@@ -17,6 +17,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,12 +27,17 @@ import org.jspecify.annotations.Nullable;
  * The files of an incident, as they are uploaded and stored. Nothing in them is used as a path or a
  * URL.
  *
+ * @param metricsFiles further files of the same metrics, such as those of a normal period
+ * @param answers the first answers; later ones are in {@link Edits}, as is the scenario
  * @param select which incident to take from files that have several
  */
 public record IncidentSource(
     @Nullable String name,
     @Nullable List<@Nullable File> timelines,
     @Nullable File metrics,
+    @Nullable List<@Nullable File> metricsFiles,
+    @Nullable Map<String, @Nullable String> answers,
+    @Nullable File scenario,
     @Nullable String zone,
     @Nullable String date,
     @Nullable String select) {
@@ -64,11 +70,19 @@ public record IncidentSource(
         throw IncidentException.invalid(checkedName() + ": invalid base64");
       }
     }
+
+    String decoded() {
+      return new String(bytes(), StandardCharsets.UTF_8);
+    }
   }
 
   /** The parsed files. */
   record Content(
       String name, Timeline timeline, @Nullable Analysis metrics, List<String> warnings) {}
+
+  Edits edits() {
+    return (answers == null ? Edits.NONE : Edits.NONE.withAnswers(answers)).withScenario(scenario);
+  }
 
   Content read() {
     if (files().isEmpty() && metrics == null) {

@@ -3,13 +3,12 @@ package dev.skew.serve.incident;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
-import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.fit.Fitter;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.serve.incident.IncidentBuilder.Built;
+import dev.skew.serve.incident.IncidentBuilder.Drafted;
 import dev.skew.serve.incident.IncidentException.Kind;
 import dev.skew.serve.incident.IncidentStore.Input;
 import dev.skew.serve.job.Jobs;
@@ -23,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -35,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Incidents {
 
-  private static final int MAX_COMMAND_LENGTH = 2_000;
+  private static final String UNCHECKED =
+      "The replay behind this drill had not been checked against the record.";
 
   private final IncidentStore store;
   private final AnalysisQueue queue;
@@ -54,6 +53,8 @@ public final class Incidents {
   private record Listing(List<IncidentStore.Summary> incidents, List<BuiltIn> builtIn) {}
 
   private record BuiltIn(String id, String summary) {}
+
+  private record Drill(String scenario) {}
 
   private record Status(
       String state, int percent, boolean outdated, String error, @Nullable RawValue result) {}
@@ -82,8 +83,9 @@ public final class Incidents {
 
   public Created create(IncidentSource source) {
     String id = UUID.randomUUID().toString().replace("-", "").substring(0, 10);
-    IncidentDocument document = builder.drafted(id, 1, source.read(), Edits.NONE).document();
-    Input input = new Input(1, Documents.write(source), Documents.write(Edits.NONE));
+    Drafted drafted = builder.drafted(id, 1, source.read(), source.edits(), null);
+    IncidentDocument document = drafted.document();
+    Input input = new Input(1, Documents.write(source), Documents.write(drafted.edits()));
     String json = Documents.write(document);
     if (!store.create(id, document.name(), input, json, maxIncidents)) {
       throw new IncidentException(
@@ -94,9 +96,13 @@ public final class Incidents {
   }
 
   public String get(String id) {
+    return Documents.write(document(id));
+  }
+
+  private IncidentDocument document(String id) {
     return BuiltInIncidents.find(id)
-        .map(given -> Documents.write(builder.builtIn(given).document()))
-        .or(() -> store.document(id))
+        .map(given -> builder.builtIn(given).document())
+        .or(() -> store.document(id).map(json -> Documents.read(json, IncidentDocument.class)))
         .orElseThrow(() -> unknown(id));
   }
 
@@ -112,34 +118,44 @@ public final class Incidents {
     return edit(
         id,
         before -> {
-          Map<Integer, String> commands = new TreeMap<>(before.commands());
+          Edits edits = before;
           for (Decision each : decisions) {
             if (each == null || each.row() == null) {
               throw IncidentException.invalid("decisions: each entry requires a row");
             }
-            commands.compute(each.row(), (row, old) -> validate(each.command()));
+            edits = edits.withCommand(each.row(), each.command());
           }
-          return before.withCommands(commands);
+          return edits;
         });
   }
 
+  /** Applies all answers or none, by topic, and returns the incident. Null resets a fact. */
+  public String answer(String id, Map<String, @Nullable String> answers) {
+    return edit(id, before -> before.withAnswers(answers));
+  }
+
+  /** Replays the incident on the team's scenario, or if that is null, on a drafted one. */
+  public String replayOn(String id, IncidentSource.@Nullable File scenario) {
+    return edit(id, before -> before.withScenario(scenario));
+  }
+
+  /** The change refers to the rows of the stored document. */
   private String edit(String id, UnaryOperator<Edits> change) {
     Input input = stored(id);
-    Edits edits = change.apply(edits(input));
+    IncidentSource.Content content = content(input);
+    Redraft redraft = redraft(id, content, edits(input));
     int revision = input.revision() + 1;
-    String json = Documents.write(builder.drafted(id, revision, content(input), edits).document());
-    if (!store.revise(id, revision, Documents.write(edits), json)) {
+    Drafted drafted =
+        builder.drafted(id, revision, content, redraft.apply(change.apply(edits(input))), redraft);
+    String json = Documents.write(drafted.document());
+    if (!store.revise(id, revision, Documents.write(drafted.edits()), json)) {
       throw new IncidentException(Kind.CONFLICT, "the incident changed meanwhile; try again");
     }
     return json;
   }
 
-  private static @Nullable String validate(@Nullable String command) {
-    if (command != null && (command.length() > MAX_COMMAND_LENGTH || command.contains("\n"))) {
-      throw IncidentException.invalid(
-          "a command must be one line of at most " + MAX_COMMAND_LENGTH + " characters");
-    }
-    return command == null ? null : command.strip();
+  private Redraft redraft(String id, IncidentSource.Content content, Edits edits) {
+    return new Redraft(document(id), content.timeline().rows(), edits.findings(content.metrics()));
   }
 
   /** Fits the faults in the metrics, and then changes the incident to use their times and sizes. */
@@ -151,12 +167,9 @@ public final class Incidents {
       throw IncidentException.invalid(
           "there is nothing to fit; import the incident with a metrics dump that shows a fault");
     }
-    Edits before = edits(input);
+    Edits before = redraft(id, content, edits(input)).apply(edits(input));
     Function<List<Finding>, Scenario> scenario =
-        findings -> {
-          Draft draft = IncidentBuilder.draft(content, before.commands(), findings);
-          return builder.parser().apply(before.withModel(draft.yaml()));
-        };
+        findings -> builder.scenario(content, before, findings);
     Function<SimulationRunner, Object> compute =
         runner -> {
           FitResult result =
@@ -207,8 +220,8 @@ public final class Incidents {
   }
 
   private String start(String id, AnalysisKind kind, Function<Incident, AnalysisQueue.Work> work) {
-    Built built = build(id);
-    queue.submit(id, built.document().revision(), kind, work.apply(built.incident()));
+    Incident incident = incident(id);
+    queue.submit(id, incident.document().revision(), kind, work.apply(incident));
     return status(id, kind);
   }
 
@@ -235,12 +248,32 @@ public final class Incidents {
 
   /** An HTML page with the timeline and every result that is up to date. */
   public String report(String id) {
-    IncidentDocument document = Documents.read(get(id), IncidentDocument.class);
+    IncidentDocument document = document(id);
     return new IncidentReport(document)
         .render(
             result(document, AnalysisKind.REPLAY, IncidentReplay.class),
             result(document, AnalysisKind.WHAT_IF, WhatIf.class),
             result(document, AnalysisKind.RULES, RuleCheck.class));
+  }
+
+  /** The scenario of the drill, whose debrief gives the check of the latest replay. */
+  public String drill(String id) {
+    IncidentDocument document = document(id);
+    if (document.drill().isEmpty()) {
+      throw new IncidentException(
+          Kind.CONFLICT, "the replay has no fault, so it does not reproduce the incident");
+    }
+    if (document.builtIn()) {
+      return Documents.write(new Drill(document.drill()));
+    }
+    String check =
+        Optional.ofNullable(result(document, AnalysisKind.REPLAY, IncidentReplay.class))
+            .map(IncidentReplay::check)
+            .map(Check::summary)
+            .orElse(UNCHECKED);
+    String text = edits(stored(id)).withModel(document.drill());
+    return Documents.write(
+        new Drill(DrillScenarios.withDebrief(text, check, document.assumptions())));
   }
 
   private <T> @Nullable T result(IncidentDocument document, AnalysisKind kind, Class<T> type) {
@@ -252,13 +285,13 @@ public final class Incidents {
         .orElse(null);
   }
 
-  private Built build(String id) {
-    Optional<Built> builtIn = BuiltInIncidents.find(id).map(builder::builtIn);
+  private Incident incident(String id) {
+    Optional<Incident> builtIn = BuiltInIncidents.find(id).map(builder::builtIn);
     if (builtIn.isPresent()) {
       return builtIn.get();
     }
     Input input = stored(id);
-    return builder.drafted(id, input.revision(), content(input), edits(input));
+    return builder.stored(document(id), content(input), edits(input));
   }
 
   private int revision(String id) {

@@ -1,5 +1,6 @@
 package dev.skew.serve.incident;
 
+import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
@@ -18,14 +19,24 @@ import java.util.List;
 import java.util.Optional;
 
 /** A finished, monitored run. */
-record MonitoredRun(Report report, Monitoring monitoring, RunOverview overview, AlertAudit audit) {
+record MonitoredRun(
+    Report report,
+    Monitoring monitoring,
+    RunOverview overview,
+    AlertAudit audit,
+    ImpactRecorder impact) {
 
   /** With the built-in rules. */
-  static MonitoredRun of(RunRequest request, SimulationRunner runner) {
-    return of(request, AlertingConfig.of(request.scenario().builtInRules()), runner);
+  static MonitoredRun of(Incident incident, RunRequest request, SimulationRunner runner) {
+    return of(incident, request, AlertingConfig.of(request.scenario().builtInRules()), runner);
   }
 
-  static MonitoredRun of(RunRequest request, AlertingConfig alerting, SimulationRunner runner) {
+  static MonitoredRun of(
+      Incident incident, RunRequest request, AlertingConfig alerting, SimulationRunner runner) {
+    ImpactRecorder impact =
+        new ImpactRecorder(
+            Optional.ofNullable(incident.document().impact())
+                .map(IncidentDocument.Impact::recorded));
     Monitoring monitoring = new Monitoring(request, alerting.rules());
     RunOverview overview = RunOverview.reading(request, monitoring);
     RuleErrors errors = new RuleErrors(monitoring);
@@ -36,7 +47,8 @@ record MonitoredRun(Report report, Monitoring monitoring, RunOverview overview, 
             return List.of(errors);
           }
         };
-    Report report = runner.run(request, new Listeners(List.of(monitoring, errorWatch, overview)));
+    Report report =
+        runner.run(request, new Listeners(List.of(monitoring, errorWatch, overview, impact)));
     AlertingConfig routed =
         new AlertingConfig(
             alerting.rules(),
@@ -46,7 +58,8 @@ record MonitoredRun(Report report, Monitoring monitoring, RunOverview overview, 
         report,
         monitoring,
         overview,
-        new AlertAudit(monitoring, routed, errors, report.virtualNanos()));
+        new AlertAudit(monitoring, routed, errors, report.virtualNanos()),
+        impact);
   }
 
   boolean stoppedEarly() {

@@ -9,18 +9,21 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.function.DoubleFunction;
+import java.util.Objects;
+import java.util.function.DoubleToLongFunction;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The SVG geometry of a curve, with a numbered mark for each event. */
+/** The SVG geometry of a curve, with a numbered mark for each event, and the impact shaded. */
 record ReportChart(
     String title,
     String note,
     List<Tick> values,
     List<Tick> times,
     List<Tick> marks,
+    List<Band> impact,
     List<Path> paths) {
 
   private static final int LEFT = 70;
@@ -31,10 +34,11 @@ record ReportChart(
 
   record Tick(long position, String label) {}
 
+  record Band(long position, long width) {}
+
   record Path(String source, String data) {}
 
-  static ReportChart of(
-      Curve curve, double duration, List<Event> events, DoubleFunction<String> time) {
+  static ReportChart of(Curve curve, double duration, IncidentDocument incident) {
     DoubleSummaryStatistics range =
         curve.lines().stream()
             .flatMapToDouble(line -> Arrays.stream(line.values()))
@@ -53,10 +57,19 @@ record ReportChart(
             .toList(),
         IntStream.rangeClosed(0, 5)
             .mapToDouble(i -> i * duration / 5)
-            .mapToObj(at -> tick(x, at, time.apply(at)))
+            .mapToObj(at -> tick(x, at, incident.time(at)))
             .toList(),
-        marks(events, duration, x),
+        marks(incident.events(), duration, x),
+        Stream.ofNullable(incident.impact()).map(each -> band(each, duration, x)).toList(),
         curve.lines().stream().map(line -> path(line, duration, x, y)).toList());
+  }
+
+  private static Band band(IncidentDocument.Impact impact, double duration, DoubleUnaryOperator x) {
+    DoubleToLongFunction position =
+        at -> Math.round(x.applyAsDouble(Math.max(0, Math.min(duration, at))));
+    long left = position.applyAsLong(impact.start());
+    return new Band(
+        left, position.applyAsLong(Objects.requireNonNullElse(impact.end(), duration)) - left);
   }
 
   /** Of events that are close together, only the first has a mark. */

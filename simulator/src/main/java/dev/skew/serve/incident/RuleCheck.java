@@ -1,19 +1,17 @@
 package dev.skew.serve.incident;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
+import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.sandbox.MonitoringSetup;
-import dev.skew.world.fault.Quantities;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,10 +23,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether the user's rules would have paged sooner. Delays are seconds after the first fault, up to
  * the notification; they are null where there was no page.
+ *
+ * @param check null in a result of an earlier release
  */
 record RuleCheck(
     long seed,
     String verdict,
+    @Nullable Check check,
     @Nullable Double delay,
     @Nullable Double recordedDelay,
     @Nullable Double builtInDelay,
@@ -65,16 +66,8 @@ record RuleCheck(
       MonitoringSetup setup,
       @Nullable Integer pageRow,
       long seed) {
-    long faultNanos =
-        incident
-            .firstFaultNanos()
-            .orElseThrow(
-                () -> IncidentException.invalid("the incident has no fault; give a row a command"));
-    Double recorded =
-        pageRow == null
-            ? null
-            : Documents.seconds(
-                incident.row(pageRow).offsetNanos() - incident.clock().offsetNanos(faultNanos));
+    long faultNanos = incident.firstFaultNanos();
+    Double recorded = pageRow == null ? null : delayOf(incident, pageRow, faultNanos);
     RunRequest request = RunRequest.of(scenario.withoutMeasuredExpectations(), seed);
     List<String> notes = new ArrayList<>(setup.notes().notes());
     if (incident.clock().isCompressed()) {
@@ -85,10 +78,22 @@ record RuleCheck(
     return new AnalysisQueue.Work(
         2,
         runner ->
-            new Evaluation(request, setup.alerting(), faultNanos, recorded, notes).run(runner));
+            new Evaluation(incident, request, setup.alerting(), faultNanos, recorded, notes)
+                .run(runner));
+  }
+
+  private static double delayOf(Incident incident, int row, long faultNanos) {
+    IncidentDocument.Event page =
+        incident
+            .document()
+            .event(row)
+            .orElseThrow(() -> IncidentException.invalid("the timeline has no row " + row));
+    return Documents.seconds(
+        Documents.nanos(page.offset()) - incident.clock().offsetNanos(faultNanos));
   }
 
   private record Evaluation(
+      Incident incident,
       RunRequest request,
       AlertingConfig alerting,
       long faultNanos,
@@ -96,8 +101,8 @@ record RuleCheck(
       List<String> notes) {
 
     RuleCheck run(SimulationRunner runner) {
-      Double builtIn = firstPage(results(MonitoredRun.of(request, runner)));
-      MonitoredRun outcome = MonitoredRun.of(request, alerting, runner);
+      Double builtIn = firstPage(results(MonitoredRun.of(incident, request, runner)));
+      MonitoredRun outcome = MonitoredRun.of(incident, request, alerting, runner);
       List<Result> results = new ArrayList<>(results(outcome));
       for (SkippedRule rule : alerting.skipped()) {
         results.add(new Result(rule.name(), State.UNTESTED.label(), null, rule.reason()));
@@ -115,11 +120,17 @@ record RuleCheck(
       if (delay != null && reference != null && Math.abs(reference - delay) < interval) {
         warnings.add(
             "The difference is less than the evaluation interval (%s), so it depends on when the rules happen to be evaluated"
-                .formatted(text(interval)));
+                .formatted(RuleVerdict.duration(interval)));
       }
+      Check check = Check.of(incident.document(), outcome);
+      long untested =
+          results.stream().filter(each -> each.state().equals(State.UNTESTED.label())).count();
+      boolean isSymptom = incident.document().replays(ReplayKind.SYMPTOM);
       return new RuleCheck(
           request.seed(),
-          verdict(results, delay, builtIn),
+          new RuleVerdict(check, isSymptom, results.size(), untested, delay, recorded, builtIn)
+              .text(),
+          check,
           delay,
           recorded,
           builtIn,
@@ -129,12 +140,19 @@ record RuleCheck(
 
     private List<Result> results(MonitoredRun outcome) {
       List<AlertDelivery> pages = outcome.audit().pages();
-      return AlertingConfig.of(outcome.monitoring().ruleGroups()).alerts().stream()
-          .map(rule -> result(rule, outcome, pages))
+      List<RuleGroup> groups = outcome.monitoring().ruleGroups();
+      SymptomCoverage symptom =
+          new SymptomCoverage(incident.document(), request.scenario(), groups);
+      return AlertingConfig.of(groups).alerts().stream()
+          .map(rule -> result(rule, outcome, pages, symptom))
           .toList();
     }
 
-    private Result result(Rule.Alerting rule, MonitoredRun outcome, List<AlertDelivery> pages) {
+    private Result result(
+        Rule.Alerting rule,
+        MonitoredRun outcome,
+        List<AlertDelivery> pages,
+        SymptomCoverage symptom) {
       List<AlertEpisode> own =
           outcome.monitoring().episodes().stream().filter(each -> belongsTo(rule, each)).toList();
       long faultMillis = outcome.monitoring().millisAt(faultNanos);
@@ -150,7 +168,8 @@ record RuleCheck(
       OptionalLong fired =
           caused.stream().flatMapToLong(each -> each.firedAtMillis().stream()).min();
       if (paged.isPresent()) {
-        String firing = "fired after " + text((fired.orElseThrow() - faultMillis) / 1e3);
+        String firing =
+            "fired after " + RuleVerdict.duration((fired.orElseThrow() - faultMillis) / 1e3);
         return timed(rule, State.PAGED, paged.getAsLong() - faultMillis, firing);
       }
       if (fired.isPresent()) {
@@ -165,7 +184,10 @@ record RuleCheck(
         return new Result(rule.name(), State.UNRELATED.label(), null, reason);
       }
       return caused.isEmpty()
-          ? new Result(rule.name(), State.SILENT.label(), null, "")
+          ? symptom
+              .untested(rule)
+              .map(reason -> new Result(rule.name(), State.UNTESTED.label(), null, reason))
+              .orElse(new Result(rule.name(), State.SILENT.label(), null, ""))
           : timed(
               rule,
               State.PENDING,
@@ -202,40 +224,6 @@ record RuleCheck(
           .flatMap(each -> Optional.ofNullable(each.delay()).stream())
           .min(Comparator.naturalOrder())
           .orElse(null);
-    }
-
-    private String verdict(List<Result> results, @Nullable Double delay, @Nullable Double builtIn) {
-      long untested =
-          results.stream().filter(each -> each.state().equals(State.UNTESTED.label())).count();
-      if (untested == results.size()) {
-        return "Unknown: none of these rules can be exercised in this simulation.";
-      }
-      String caveat =
-          untested == 0
-              ? ""
-              : " %d of %d rules cannot be exercised and may have paged%s."
-                  .formatted(untested, results.size(), delay == null ? "" : " earlier");
-      if (delay == null) {
-        return (untested == 0 ? "No rule paged." : "No rule that was exercised paged.") + caveat;
-      }
-      String first = "These rules page %s after the first fault".formatted(text(delay));
-      Double reference = recorded == null ? builtIn : recorded;
-      if (reference == null) {
-        return first + "; the built-in rules do not page." + caveat;
-      }
-      double gain = reference - delay;
-      return "%s, %s the %s.%s"
-          .formatted(
-              first,
-              Math.abs(gain) < 1
-                  ? "at the same time as"
-                  : text(Math.abs(gain)) + (gain > 0 ? " sooner than" : " later than"),
-              recorded == null ? "built-in rules" : "recorded first page",
-              caveat);
-    }
-
-    private static String text(double seconds) {
-      return Quantities.duration(Duration.ofNanos(Math.round(seconds) * SimTime.SECOND));
     }
   }
 }

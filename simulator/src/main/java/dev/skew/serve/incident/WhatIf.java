@@ -2,6 +2,9 @@ package dev.skew.serve.incident;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.Drills;
+import dev.skew.rehearse.incident.ReplayCheck;
+import dev.skew.rehearse.incident.impact.Ending;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.whatif.ComparisonJson;
@@ -17,16 +20,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The incident as it happened, compared with a run in which the response comes sooner or later.
  *
  * @param sooner in seconds of the incident's own time; negative for later
+ * @param verdict null in a result of an earlier release, as is the check
+ * @param check of the run as it happened
  * @param duration of both runs, in virtual seconds
  */
 record WhatIf(
     long seed,
+    @Nullable String verdict,
+    @Nullable Check check,
     double sooner,
     double duration,
     List<Move> moves,
@@ -61,11 +69,12 @@ record WhatIf(
     if (sooner.isZero() || sooner.abs().compareTo(Duration.ofDays(7)) > 0) {
       throw IncidentException.invalid("sooner must be nonzero and at most 7 days, such as 10m");
     }
+    long faultNanos = incident.firstFaultNanos();
     Map<TimelineChange, Long> newNanos = new LinkedHashMap<>();
     IncidentClock clock = incident.clock();
     for (TimelineChange change : select(incident, ids)) {
       long shifted = clock.virtualNanos(clock.offsetNanos(change.atNanos()) - sooner.toNanos());
-      requireAfterCause(incident, change, shifted);
+      requireAfterCause(clock, faultNanos, change, shifted);
       newNanos.put(change, shifted);
     }
     RunRequest base = extended(incident.request(seed), newNanos);
@@ -85,8 +94,9 @@ record WhatIf(
         2,
         runner ->
             compare(
-                MonitoredRun.of(base, runner),
-                MonitoredRun.of(shifted, runner),
+                incident,
+                MonitoredRun.of(incident, base, runner),
+                MonitoredRun.of(incident, shifted, runner),
                 sooner,
                 moves,
                 warnings));
@@ -99,10 +109,15 @@ record WhatIf(
         throw IncidentException.invalid("changes: unknown ID '" + id + "'");
       }
     }
+    List<String> chosen =
+        ids != null
+            ? ids
+            : incident.document().changes().stream()
+                .filter(IncidentDocument.ScenarioChange::response)
+                .map(IncidentDocument.ScenarioChange::id)
+                .toList();
     List<TimelineChange> selected =
-        ids == null
-            ? incident.response()
-            : all.stream().filter(change -> ids.contains(change.id())).toList();
+        all.stream().filter(change -> chosen.contains(change.id())).toList();
     if (selected.isEmpty()) {
       throw IncidentException.invalid(
           "there is no action to move; give the row of the repair a command, such as"
@@ -113,11 +128,10 @@ record WhatIf(
 
   /** A repair before its fault does nothing, which would make acting sooner look harmful. */
   private static void requireAfterCause(
-      Incident incident, TimelineChange change, long shiftedNanos) {
-    long earliest = change.isResponse() ? incident.firstFaultNanos().orElse(0) : 0;
+      IncidentClock clock, long faultNanos, TimelineChange change, long shiftedNanos) {
+    long earliest = change.isResponse() ? faultNanos : 0;
     if (change.atNanos() <= earliest ? shiftedNanos < 0 : shiftedNanos <= earliest) {
       boolean isFault = change.atNanos() > earliest && earliest > 0;
-      IncidentClock clock = incident.clock();
       long maxShiftNanos =
           clock.offsetNanos(change.atNanos()) - clock.offsetNanos(isFault ? earliest : 0);
       throw IncidentException.invalid(
@@ -164,6 +178,7 @@ record WhatIf(
   }
 
   private static WhatIf compare(
+      Incident incident,
       MonitoredRun first,
       MonitoredRun second,
       Duration sooner,
@@ -176,8 +191,11 @@ record WhatIf(
     if (!isComparable) {
       warnings.add("The runs ended at different times, so their measures are not compared");
     }
+    Check check = Check.of(incident.document(), first);
     return new WhatIf(
         first.report().seed(),
+        check.qualify(verdict(incident, first, second, sooner)),
+        check,
         Documents.seconds(sooner.toNanos()),
         Documents.seconds(first.overview().durationNanos()),
         moves,
@@ -191,6 +209,34 @@ record WhatIf(
                 SimulatedCurves.of(first, Curve.SIMULATED),
                 SimulatedCurves.of(second, Curve.WHAT_IF))),
         warnings);
+  }
+
+  private static String verdict(
+      Incident incident, MonitoredRun first, MonitoredRun second, Duration sooner) {
+    String acting =
+        "Acting %s %s"
+            .formatted(Quantities.duration(sooner.abs()), sooner.isNegative() ? "later" : "sooner");
+    Duration base = ReplayCheck.impactLength(first.impact());
+    Duration shifted = ReplayCheck.impactLength(second.impact());
+    if (first.report().virtualNanos() != second.report().virtualNanos()) {
+      return "The runs cannot be compared.";
+    }
+    if (base.isZero() && shifted.isZero()) {
+      return "Requests are not affected in either run.";
+    }
+    boolean wasNoAction =
+        incident.document().facts().stream()
+            .filter(fact -> fact.topic().equals(Topic.ENDING.label()))
+            .anyMatch(
+                fact ->
+                    Stream.of(Ending.values())
+                        .anyMatch(each -> !each.isAction() && each.label().equals(fact.value())));
+    return "%s, the main period of impact would have lasted %s instead of %s.%s"
+        .formatted(
+            acting,
+            Quantities.duration(shifted),
+            Quantities.duration(base),
+            wasNoAction ? " The record says that the responders did not end the impact." : "");
   }
 
   private static Difference difference(MeasureDifference each) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.testkit.Poll;
@@ -37,11 +38,21 @@ final class IncidentEndpointsTest {
       - 14:34:00 UTC etcd-1 is restarted
       """;
 
+  private static final String UNEXPLAINED =
+      """
+      # Notes, 2024-03-05
+      - 14:32:00 UTC Something happens
+      - 14:34:50 UTC Someone looks
+      - 14:35:00 UTC Something else happens
+      """;
+  private static final Map<String, String> ANSWERS =
+      Map.of("affected", "shop", "severity", "50%", "start", "row-1", "end", "row-3");
+
   private RunningServer server;
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    server = new RunningServer(directory, "");
+    server = new RunningServer(directory, "limits.nodes = 100");
   }
 
   @AfterAll
@@ -100,6 +111,11 @@ final class IncidentEndpointsTest {
             List.of(incident + "/what-if", "{'sooner': 'soon'}", "sooner: "),
             List.of(incident + "/what-if", "{'sooner': '1m', 'changes': []}", "no action"),
             List.of(incident + "/what-if", "{'sooner': '1m', 'changes': ['x']}", "unknown ID"),
+            List.of(incident + "/answers", "{}", "answers is required"),
+            List.of(incident + "/answers", "{'answers': {'size': '1%'}}", "unknown topic 'size'"),
+            List.of(incident + "/answers", "{'answers': {'start': 'row-9'}}", "start: "),
+            List.of(
+                incident + "/scenario", "{'scenario': {'name': 'a', 'text': 'x: 1'}}", "invalid"),
             List.of(incident + "/fit", "{}", "nothing to fit"),
             List.of(incident + "/rules", "{'rules': 'groups: 5'}", "invalid rules"));
 
@@ -163,6 +179,114 @@ final class IncidentEndpointsTest {
     String foreign = "groups: [{name: g, rules: [{alert: Kafka, expr: kafka_lag > 5}]}]";
     assertThat(analyze(server, path, Map.of("rules", foreign)).get("verdict").asText())
         .startsWith("Unknown");
+  }
+
+  @Test
+  void factsAreAnsweredTogetherConfirmedAndReset() {
+    String incident = create(server, UNEXPLAINED);
+    JsonNode created = server.get(incident);
+    assertThat(created.get("replay").asText()).isEqualTo("none");
+    assertThat(server.post(incident + "/what-if", "{\"sooner\": \"1m\"}").get("detail").asText())
+        .contains("does not reproduce");
+    assertThat(server.send("GET", incident + "/drill", "", "").body())
+        .contains("does not reproduce");
+
+    assertThat(
+            answer(incident, Map.of("start", "row-1", "severity", "lots")).get("detail").asText())
+        .startsWith("severity");
+    assertThat(server.get(incident)).isEqualTo(created);
+
+    JsonNode answered = answer(incident, ANSWERS);
+    assertThat(answered.get("replay").asText()).isEqualTo("symptom");
+    assertThat(texts(answered.get("facts"), "topic", "status"))
+        .contains("start confirmed", "ending missing");
+    assertThat(answered.at("/events/0/status").asText()).isEqualTo("facts");
+    assertThat(answered.at("/impact/start")).isEqualTo(answered.at("/events/0/at"));
+    assertThat(answered.at("/impact/end")).isEqualTo(answered.at("/events/2/at"));
+    assertThat(answered.get("assumptions").toString()).contains("What ended the impact");
+
+    JsonNode reset = server.post(incident + "/answers", "{\"answers\": {\"severity\": null}}");
+    assertThat(texts(reset.get("facts"), "topic", "status"))
+        .contains("start confirmed", "severity missing");
+  }
+
+  @Test
+  void aSymptomReplayIsCheckedAndTestsOnlyRulesOnTheSymptom() {
+    String incident = create(server, UNEXPLAINED);
+    JsonNode assumptions = answer(incident, ANSWERS).get("assumptions");
+    String rules =
+        """
+        groups:
+          - name: ours
+            rules:
+              - {record: 'errors:rate', expr: 'sum(rate(nginx_ingress_controller_requests{status=~"5.."}[1m]))'}
+              - {alert: Errors, expr: 'errors:rate > 0', labels: {severity: page}}
+              - {alert: ManyErrors, expr: 'errors:rate > 1e6'}
+              - {alert: Memory, expr: process_resident_memory_bytes > 1e12}
+              - {alert: Slow, expr: nginx_ingress_controller_request_duration_seconds_sum > 1e9}
+        """;
+
+    JsonNode result = analyze(server, incident + "/rules", Map.of("rules", rules, "firstPage", 1));
+
+    assertThat(texts(result.get("rules"), "name", "state"))
+        .containsExactly("Errors paged", "Memory untested", "Slow untested", "ManyErrors silent");
+    assertThat(result.get("verdict").asText())
+        .startsWith("These rules would have paged")
+        .contains("sooner than the recorded first page", "symptom replay");
+    assertThat(result.at("/check/result").asText()).isEqualTo("matches");
+    assertThat(result.at("/check/assumptions")).isEqualTo(assumptions);
+    assertThat(server.send("GET", incident + "/report", "", "").body())
+        .contains("matches the record", "symptom replay", "What ended the impact");
+  }
+
+  @Test
+  void everyVerdictSaysFirstThatTheReplayIsUnlikeTheRecord() throws ScenarioException {
+    String incident = create(server, UNEXPLAINED);
+    answer(incident, ANSWERS);
+    decide(incident, "\"chaos service fail --service shop --share 100%\"");
+    String never = "groups: [{name: g, rules: [{alert: A, expr: probe_success > 5}]}]";
+
+    assertThat(server.get(incident + "/drill").get("scenario").asText())
+        .contains("not been checked");
+    String summary = analyze(server, incident + "/replay", Map.of()).at("/check/summary").asText();
+
+    assertThat(summary).contains("differs from the record");
+    assertThat(analyze(server, incident + "/rules", Map.of("rules", never)).get("verdict").asText())
+        .startsWith(summary);
+    assertThat(
+            analyze(server, incident + "/what-if", Map.of("sooner", "10s")).get("verdict").asText())
+        .startsWith(summary);
+    Scenario drill =
+        ScenarioReader.read("drill", server.get(incident + "/drill").get("scenario").asText());
+    assertThat(drill.drill().orElseThrow().debrief()).endsWith(summary);
+    assertThat(drill.assumptions()).isNotEmpty();
+  }
+
+  @Test
+  void theTeamsScenarioIsUsedWithinTheLimitsOfTheServer() {
+    String own =
+        "name: own\nduration: 1m\ntopology: { nodes: [{ role: etcd, count: 5 }, { role: client }] }\nworkloads: [{ name: w, target: consensus, open: { rate: 2/s }, mix: { write: 1 } }]";
+    var timelines = List.of(Map.of("name", "p.md", "text", POSTMORTEM));
+    var request =
+        Map.of(
+            "timelines", timelines,
+            "answers", Map.of("ending", "restart"),
+            "scenario", Map.of("name", "own.yaml", "text", own));
+
+    JsonNode created = server.post(INCIDENTS, JsonText.of(request));
+
+    assertThat(created.get("teamScenario").asText()).as("%s", created).isEqualTo("own.yaml");
+    assertThat(created.get("nodes").toString()).contains("etcd-4");
+    assertThat(texts(created.get("facts"), "topic", "status")).contains("ending confirmed");
+    String path = INCIDENTS + "/" + created.get("id").asText() + "/scenario";
+    String large = own.replace("client }", "client, count: 200 }");
+    assertThat(
+            server
+                .post(path, JsonText.of(Map.of("scenario", Map.of("name", "a", "text", large))))
+                .toString())
+        .contains("skew.limits.nodes");
+    assertThat(server.post(path, "{\"scenario\": null}").get("nodes").toString())
+        .doesNotContain("etcd-4");
   }
 
   @Test
@@ -325,6 +449,10 @@ final class IncidentEndpointsTest {
   private JsonNode decide(String incident, String command) {
     return server.post(
         incident + "/decisions", "{\"decisions\": [{\"row\": 0, \"command\": " + command + "}]}");
+  }
+
+  private JsonNode answer(String incident, Map<String, String> answers) {
+    return server.post(incident + "/answers", JsonText.of(Map.of("answers", answers)));
   }
 
   private static JsonNode analyze(RunningServer server, String path, Map<String, ?> request) {

@@ -1,5 +1,6 @@
 package dev.skew.serve.incident;
 
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,20 +14,18 @@ import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The scenario of a built-in incident without the recorded response. */
-final class BuiltInDrill {
+/** Rewrites the text of a scenario for a drill. */
+final class DrillScenarios {
 
-  private BuiltInDrill() {}
+  private DrillScenarios() {}
 
   /**
-   * The first entry is the trigger, and keeps its duration: in several incidents, the lesson is
-   * that the outage outlasts it.
+   * A built-in incident without the recorded response. The first entry is the trigger, and keeps
+   * its duration: in several incidents, the lesson is that the outage outlasts it.
    */
-  static String of(Incident incident, String scenarioText) {
-    Set<Integer> response =
-        incident.response().stream().map(TimelineChange::entry).collect(Collectors.toSet());
-    Map<?, ?> scenario =
-        (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(scenarioText);
+  static String withoutResponse(String text, Scenario incident, List<TimelineChange> changes) {
+    Set<Integer> response = changes.stream().map(TimelineChange::entry).collect(Collectors.toSet());
+    Map<?, ?> scenario = load(text);
     List<?> timeline = list(scenario, "timeline");
     Map<Object, Object> drill = new LinkedHashMap<>(scenario);
     drill.put(
@@ -51,8 +50,29 @@ final class BuiltInDrill {
                 "briefing",
                 "You are on call. When something goes wrong, find the cause and repair it.",
                 "debrief",
-                incident.scenario().description().strip())));
-    return new Dump(DumpSettings.builder().build()).dumpToString(drill);
+                incident.description().strip())));
+    return dump(drill);
+  }
+
+  /** Adds a sentence and the assumptions to the debrief, which the trainee sees only afterwards. */
+  static String withDebrief(String text, String sentence, List<String> assumptions) {
+    Map<Object, Object> scenario = new LinkedHashMap<>(load(text));
+    Map<Object, Object> drill = new LinkedHashMap<>();
+    if (scenario.get("drill") instanceof Map<?, ?> given) {
+      drill.putAll(given);
+    }
+    drill.merge("debrief", sentence, (debrief, added) -> debrief + "\n\n" + added);
+    scenario.put("drill", drill);
+    scenario.putIfAbsent("assumptions", assumptions);
+    return dump(scenario);
+  }
+
+  private static Map<?, ?> load(String text) {
+    return (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(text);
+  }
+
+  private static String dump(Map<?, ?> scenario) {
+    return new Dump(DumpSettings.builder().build()).dumpToString(scenario);
   }
 
   private static List<?> list(Map<?, ?> scenario, String key) {

@@ -1,0 +1,44 @@
+package dev.skew.serve.incident;
+
+import dev.skew.rehearse.incident.ReplayCheck;
+import dev.skew.rehearse.incident.draft.ReplayKind;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * How a run compares with the record, as every result carries it.
+ *
+ * @param result the label of a {@link ReplayCheck.Result}
+ * @param assumptions the unconfirmed ones on which the result rests
+ */
+record Check(
+    String result, String summary, List<ReplayCheck.Comparison> rows, List<String> assumptions) {
+
+  static Check of(IncidentDocument incident, MonitoredRun run) {
+    ReplayCheck check =
+        ReplayCheck.of(
+            run.impact(),
+            !incident.replays(ReplayKind.NONE),
+            nanos -> incident.time(Documents.seconds(nanos)));
+    return new Check(check.result().label(), check.summary(), check.rows(), incident.assumptions());
+  }
+
+  /** Whether the run is known to be unlike the incident. */
+  boolean fails() {
+    return result.equals(ReplayCheck.Result.DIFFERS.label())
+        || result.equals(ReplayCheck.Result.NOT_REPRODUCED.label());
+  }
+
+  boolean matches() {
+    return result.equals(ReplayCheck.Result.MATCHES.label());
+  }
+
+  /** A verdict that is drawn from a run unlike the incident says so first. */
+  String qualify(String verdict) {
+    return fails()
+        ? "%s The result may not hold for the real incident. In this replay, %s%s"
+            .formatted(
+                summary, verdict.substring(0, 1).toLowerCase(Locale.ROOT), verdict.substring(1))
+        : verdict;
+  }
+}

@@ -1,0 +1,106 @@
+package dev.skew.serve.incident;
+
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.metrics.Finding;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.incident.IncidentDocument.Event;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Lists the rows and findings of an incident with their commands. */
+record IncidentEvents(List<Row> rows, IncidentClock clock) {
+
+  static String place(Row row) {
+    return row.file() + ":" + row.line();
+  }
+
+  List<Event> withoutCommands() {
+    return indexes().mapToObj(row -> event(row, "", "none", "")).toList();
+  }
+
+  /** In time order. The user's commands are numbered as in {@link Edits}. */
+  List<Event> drafted(Draft draft, List<Finding> findings, Map<Integer, String> commands) {
+    List<Draft.Step> steps = draft.steps();
+    return Stream.concat(
+            indexes().mapToObj(row -> event(draft, steps.get(row), commands.containsKey(row))),
+            detected(draft.scenario(), findings, commands).stream())
+        .sorted(Comparator.comparingDouble(Event::at))
+        .toList();
+  }
+
+  private IntStream indexes() {
+    return IntStream.range(0, rows.size()).filter(row -> Incident.isEvent(rows.get(row)));
+  }
+
+  private Event event(Draft draft, Draft.Step step, boolean isDecided) {
+    if (step.command().isEmpty()) {
+      return isDecided
+          ? event(step.row(), "", "removed", "")
+          : event(step.row(), "", "none", step.reason());
+    }
+    // It follows the facts, which a confirmed command would no longer do.
+    boolean isImpact =
+        step.origin() == Draft.Origin.SUGGESTED
+            && draft
+                .impactCommand()
+                .filter(each -> List.of(each, "end impact").contains(step.command()))
+                .isPresent();
+    String status = isImpact ? "facts" : step.origin().name().toLowerCase(Locale.ROOT);
+    return event(step.row(), step.command(), status, step.reason());
+  }
+
+  private Event event(int index, String command, String status, String reason) {
+    Row row = rows.get(index);
+    Instant datetime = row.datetime();
+    return new Event(
+        index,
+        datetime == null ? null : datetime.toString(),
+        Documents.seconds(row.offsetNanos()),
+        Documents.seconds(clock.virtualNanos(row.offsetNanos())),
+        row.actor(),
+        row.message(),
+        place(row),
+        command,
+        status,
+        reason,
+        false);
+  }
+
+  /** The findings that no row describes. */
+  private List<Event> detected(
+      Scenario scenario, List<Finding> findings, Map<Integer, String> commands) {
+    List<Event> events = new ArrayList<>();
+    for (int index = 0; index < findings.size(); index++) {
+      Finding finding = findings.get(index);
+      String id = Draft.findingId(index);
+      int row = rows.size() + index;
+      String chosen = commands.get(row);
+      if ("".equals(chosen)
+          || scenario.timeline().stream().anyMatch(each -> each.id().equals(id))) {
+        long atNanos = Duration.between(scenario.start(), finding.start()).toNanos();
+        events.add(
+            new Event(
+                row,
+                finding.start().toString(),
+                Documents.seconds(clock.offsetNanos(atNanos)),
+                Documents.seconds(atNanos),
+                "metrics",
+                finding.summary(),
+                "",
+                chosen == null ? finding.command() : chosen,
+                chosen == null ? "metrics" : chosen.isEmpty() ? "removed" : "confirmed",
+                "",
+                true));
+      }
+    }
+    return events;
+  }
+}

@@ -1,0 +1,164 @@
+package dev.skew.serve.incident;
+
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.metrics.Finding;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.serve.incident.IncidentDocument.Event;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries edits from the rows of a stored document to the rows that its files give now. They differ
+ * if another release stored the document.
+ */
+final class Redraft {
+
+  private static final Pattern ROW_ID = Pattern.compile("(?<![\\w-])row-(\\d{1,7})");
+  private static final int MAX_NOTICES = 20;
+
+  /** A line can have several rows, and a reader can change the text or the time of a row. */
+  private static final List<UnaryOperator<Key>> MATCHES =
+      List.of(
+          key -> key,
+          key -> new Key(key.place, "", key.message),
+          key -> new Key(key.place, key.time, ""));
+
+  private record Key(String place, String time, String message) {
+
+    static Key of(String place, @Nullable Object datetime, double offset, String message) {
+      return new Key(place, String.valueOf(datetime == null ? offset : datetime), message);
+    }
+  }
+
+  private final IncidentDocument stored;
+
+  /** The current number of each stored event that still exists. */
+  private final Map<Integer, Integer> numbers = new TreeMap<>();
+
+  private final Set<Integer> dropped = new TreeSet<>();
+
+  Redraft(IncidentDocument stored, List<Row> rows, List<Finding> findings) {
+    this.stored = stored;
+    Map<Integer, Key> current = new TreeMap<>();
+    for (int i = 0; i < rows.size(); i++) {
+      Row row = rows.get(i);
+      if (Incident.isEvent(row)) {
+        double offset = Documents.seconds(row.offsetNanos());
+        current.put(i, Key.of(IncidentEvents.place(row), row.datetime(), offset, row.message()));
+      }
+    }
+    for (int i = 0; i < findings.size(); i++) {
+      current.put(
+          rows.size() + i, Key.of("", findings.get(i).start(), 0, findings.get(i).summary()));
+    }
+    stored.events().forEach(event -> dropped.add(event.row()));
+    MATCHES.forEach(part -> match(current, part));
+  }
+
+  private void match(Map<Integer, Key> unmatched, UnaryOperator<Key> part) {
+    Map<Key, Deque<Integer>> rows = new HashMap<>();
+    unmatched.forEach(
+        (row, key) -> rows.computeIfAbsent(part.apply(key), any -> new ArrayDeque<>()).add(row));
+    for (Event event : stored.events()) {
+      Key key = Key.of(event.place(), event.datetime(), event.offset(), event.message());
+      Deque<Integer> same = rows.get(part.apply(key));
+      if (same != null && !same.isEmpty() && dropped.remove(event.row())) {
+        unmatched.remove(same.peek());
+        numbers.put(event.row(), same.remove());
+      }
+    }
+  }
+
+  /** Renumbers edits, and leaves out those that refer to a row that is no longer read. */
+  Edits apply(Edits edits) {
+    Map<Integer, String> commands = new TreeMap<>();
+    withEndedFaults(edits.commands())
+        .forEach(
+            (row, command) -> {
+              if (!dropped.contains(row) && isIntact(command)) {
+                commands.put(numbers.getOrDefault(row, row), renumber(command));
+              }
+            });
+    Map<String, String> answers = new TreeMap<>(edits.answers());
+    answers.values().removeIf(text -> !isIntact(text));
+    answers.replaceAll((topic, text) -> renumber(text));
+    return new Edits(commands, answers, edits.scenario(), edits.fit(), edits.model());
+  }
+
+  /** A decision to end a fault needs that fault, which this release may not suggest. */
+  private Map<Integer, String> withEndedFaults(Map<Integer, String> commands) {
+    Map<Integer, String> all = new TreeMap<>(commands);
+    commands.values().stream()
+        .filter(command -> stored.facts().isEmpty())
+        .flatMap(Redraft::rowsIn)
+        .flatMap(row -> stored.event(row).stream())
+        .filter(Event::isSuggested)
+        .forEach(event -> all.putIfAbsent(event.row(), event.command()));
+    return all;
+  }
+
+  private static Stream<Integer> rowsIn(String text) {
+    return ROW_ID.matcher(text).results().map(id -> Integer.parseInt(id.group(1)) - 1);
+  }
+
+  private boolean isIntact(String text) {
+    return rowsIn(text).noneMatch(dropped::contains);
+  }
+
+  private String renumber(String text) {
+    return ROW_ID
+        .matcher(text)
+        .replaceAll(
+            id -> {
+              int row = Integer.parseInt(id.group(1)) - 1;
+              return Timeline.entryId(numbers.getOrDefault(row, row));
+            });
+  }
+
+  /** Says that the incident was drafted again, and which of its commands are gone. */
+  List<String> notices(List<Event> events, Model model) {
+    boolean isRenumbered =
+        numbers.entrySet().stream().anyMatch(each -> !each.getKey().equals(each.getValue()));
+    if (!stored.facts().isEmpty() && dropped.isEmpty() && !isRenumbered) {
+      return List.of();
+    }
+    Map<Integer, String> commands = new HashMap<>();
+    events.forEach(event -> commands.put(event.row(), event.command()));
+    return Stream.concat(
+            Stream.of(
+                ("An earlier release imported this incident. It has been drafted again from its"
+                        + " files and your decisions, and runs under model %d. Review its facts"
+                        + " and suggestions.")
+                    .formatted(model.number())),
+            stored.events().stream()
+                .filter(old -> !old.command().isEmpty())
+                .flatMap(old -> change(old, commands).stream())
+                .limit(MAX_NOTICES))
+        .toList();
+  }
+
+  private Optional<String> change(Event old, Map<Integer, String> commands) {
+    Integer row = numbers.get(old.row());
+    if (row == null) {
+      return Optional.of(
+          "'%s' (%s) is no longer a row, so its command `%s` is gone."
+              .formatted(old.message(), old.place(), old.command()));
+    }
+    String command = isIntact(old.command()) ? renumber(old.command()) : old.command();
+    return command.equals(commands.get(row))
+        ? Optional.empty()
+        : Optional.of("Row %d no longer has the command `%s`.".formatted(row + 1, command));
+  }
+}
