@@ -5,6 +5,7 @@ import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.incident.metrics.RecordedApplication;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Placed;
@@ -23,6 +24,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.system.service.incident.ApplicationReader;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.ServiceFault;
@@ -76,6 +78,11 @@ public final class ServiceSystem
   @Override
   public String vocabulary() {
     return BundledText.read(ServiceSystem.class, "vocabulary.txt");
+  }
+
+  @Override
+  public Optional<RecordedApplication.Reader> applicationReader() {
+    return Optional.of(new ApplicationReader());
   }
 
   @Override

@@ -3,6 +3,8 @@ package dev.skew.rehearse.incident.draft;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
+import dev.skew.rehearse.incident.impact.Fact;
+import dev.skew.rehearse.incident.impact.Impact;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.ClusterDescription;
 import dev.skew.rehearse.incident.metrics.Finding;
@@ -105,6 +107,31 @@ record AlignedMetrics(
     return entries;
   }
 
+  boolean hasServices() {
+    return !analysis.cluster().services().isEmpty();
+  }
+
+  /**
+   * The record of the impact, to be checked at the affected service if the metrics have it. The
+   * faults of services reproduce symptoms, whatever caused them.
+   */
+  ImpactReplay replay(Impact impact, boolean hasFault) {
+    Set<String> services = analysis.cluster().services().keySet();
+    String service = impact.affected().map(Fact::value).filter(services::contains).orElse("");
+    boolean isSymptom =
+        !findings.isEmpty()
+            && findings.stream().allMatch(each -> services.containsAll(each.nodes()));
+    return hasFault && isSymptom
+        ? new ImpactReplay(
+            impact,
+            service,
+            Optional.empty(),
+            ReplayKind.SYMPTOM,
+            List.of(
+                "This is a symptom replay: the metrics show where the incident began, but not why."))
+        : ImpactReplay.without(impact, service, hasFault);
+  }
+
   void writeCluster(YamlWriter yaml) {
     analysis.cluster().sections().forEach((key, value) -> yaml.blankLine().put(key, value));
   }
@@ -121,11 +148,12 @@ record AlignedMetrics(
               name -> known.merge(name, node.name(), (one, other) -> one.equals(other) ? one : ""));
     }
     sizes.putAll(analysis.cluster().assumedNodes());
+    sizes.putAll(analysis.cluster().services());
     Map<String, String> nodes = new LinkedHashMap<>();
     hosts.stream()
         .filter(host -> !known.getOrDefault(host, "").isEmpty())
         .forEach(host -> nodes.put(host, known.get(host)));
-    List<String> assumptions = new ArrayList<>();
+    List<String> assumptions = new ArrayList<>(analysis.assumptions());
     List<String> unknown =
         hosts.stream().filter(host -> !nodes.containsKey(host)).limit(10).toList();
     if (!unknown.isEmpty()) {

@@ -191,6 +191,11 @@ public final class Draft {
     return build(inputs.on(TeamScenario.read(file, text)));
   }
 
+  /** The scenario that was given to {@link #on}. */
+  public Optional<Scenario> ownScenario() {
+    return Optional.ofNullable(inputs.team()).map(TeamScenario::scenario);
+  }
+
   /** The impact that the run must reproduce. */
   public Impact impact() {
     return plan.impact().impact();

@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.Draft.Origin;
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
+import dev.skew.rehearse.incident.impact.Impact;
 import dev.skew.rehearse.incident.metrics.Finding;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ final class MetricsMerge {
   private static final Set<String> OUTAGES = Words.of("crash pause partition");
 
   private final AlignedMetrics metrics;
+  private final Impact impact;
 
   /** The finding of each entry that has one, by ID. */
   private final Map<String, Finding> pairs = new HashMap<>();
@@ -33,7 +35,8 @@ final class MetricsMerge {
   private final List<Finding> unpaired;
 
   /** Pairs by kind first. A row whose nodes were a guess then takes any finding of its time. */
-  MetricsMerge(AlignedMetrics metrics, List<DraftEntry> entries) {
+  MetricsMerge(AlignedMetrics metrics, Impact impact, List<DraftEntry> entries) {
+    this.impact = impact;
     this.metrics = metrics;
     this.unpaired = new ArrayList<>(metrics.findings());
     pair(entries, MetricsMerge::isSame);
@@ -161,10 +164,23 @@ final class MetricsMerge {
     return merged;
   }
 
+  /** Whether it ends about when responders ended the impact, so that a what-if can move its end. */
+  private boolean isEndedByAction(Finding finding) {
+    DraftEntry.End stated = ImpactReplay.end(impact);
+    Instant end = finding.end();
+    return stated != null
+        && end != null
+        && impact.ending().filter(each -> each.value().isAction()).isPresent()
+        && Math.abs(metrics.offset(end) - stated.atNanos()) <= TOLERANCE_NANOS;
+  }
+
   private DraftEntry timed(DraftEntry entry, Finding finding) {
     long atNanos = metrics.offset(finding.start());
     DraftEntry.End stated = entry.end();
-    boolean isAction = entry.part().isAction() || (stated != null && stated.isAction());
+    boolean isAction =
+        entry.part().isAction()
+            || (stated != null && stated.isAction())
+            || isEndedByAction(finding);
     DraftEntry.End end =
         finding
             .duration()

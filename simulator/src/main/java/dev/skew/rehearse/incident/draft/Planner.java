@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Combines a draft's inputs into a plan. */
@@ -103,7 +105,8 @@ final class Planner {
   }
 
   private DraftPlan fromMetrics(AlignedMetrics metrics) {
-    MetricsMerge merge = new MetricsMerge(metrics, Schedule.entries(rows, inputs.suggestions()));
+    MetricsMerge merge =
+        new MetricsMerge(metrics, inputs.impact(), Schedule.entries(rows, inputs.suggestions()));
     List<RowDecision> revised = new ArrayList<>(inputs.suggestions());
     for (int row = 0; row < rows.size(); row++) {
       revised.set(row, merge.revise(revised.get(row), row, rows.get(row).offsetNanos()));
@@ -120,18 +123,22 @@ final class Planner {
     List<DraftEntry> entries = merge.apply(stated, Schedule.entries(rows, revised));
     IncidentWindow window = metrics.window(entries);
     DraftInventory inventory = metrics.inventory(inputs.inventory().hosts().keySet());
-    ImpactReplay replay = ImpactReplay.without(inputs.impact(), "", !entries.isEmpty());
+    ImpactReplay replay = metrics.replay(inputs.impact(), !entries.isEmpty());
+    TeamScenario team = inputs.team();
+    Consumer<YamlWriter> cluster = team == null ? metrics::writeCluster : team::write;
     return new DraftPlan(
         inputs.name(),
         metrics.start(),
         rows,
         decisions,
         Schedule.shiftActions(entries, inputs.sooner()),
-        metrics.setup(window),
+        team == null ? metrics.setup(window) : List.of(),
         window,
         inventory,
-        metrics::writeCluster,
-        new ClusterText(inventory, Optional.empty(), DrillText.NOMINAL_DURATION)::write,
+        cluster,
+        team != null || metrics.hasServices()
+            ? cluster
+            : new ClusterText(inventory, Optional.empty(), DrillText.NOMINAL_DURATION)::write,
         replay,
         inputs.sooner().isZero() ? ImpactExpectations.of(replay, window, false) : List.of(),
         new DraftAssumptions(inputs)
@@ -139,6 +146,7 @@ final class Planner {
             .addRows(decisions, entries)
             .addRejected(rejected.keySet(), decisions)
             .add(inventory.assumptions())
+            .add(team == null ? List.of() : team.assumptions(window.duration()))
             .list());
   }
 

@@ -59,6 +59,10 @@ final class TeamScenario {
     return new TeamScenario(scenario, List.copyOf(sections.values()));
   }
 
+  Scenario scenario() {
+    return scenario;
+  }
+
   void write(YamlWriter yaml) {
     sections.forEach(each -> yaml.blankLine().source(each));
   }

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.incident.fit;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlBlock;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
-import dev.skew.rehearse.incident.metrics.MetricNames;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
@@ -44,10 +44,15 @@ record FitTrial(
     long seconds = Math.max(1, Math.min(recorded, Math.max(recorded / OVERSAMPLING, affordable)));
     try {
       MonitoringProfile profile =
-          MonitoringProfile.read("fit", "scrape_interval: " + Math.min(3600, seconds) + "s");
+          MonitoringProfile.read(
+              "fit",
+              new YamlBlock()
+                  .put("scrape_interval", Math.min(3600, seconds) + "s")
+                  .put("metrics", analysis.bindings())
+                  .toString());
       RunRequest request = RunRequest.of(scenario.withMonitoring(profile), seed);
       Monitoring monitoring = new Monitoring(request, List.of());
-      monitoring.restrictTo(List.of(), MetricNames.ALL);
+      monitoring.restrictTo(List.of(), analysis.observedMetrics());
       Report report = runner.run(request, monitoring);
       Analysis.Observation observation =
           analysis.observe(monitoring.series().withoutHistory(), false);

@@ -154,7 +154,7 @@ public final class Fitter {
     }
     if (best.series().isEmpty()) {
       sentences.add(
-          "The scenario has none of the recorded nodes and times, so nothing was compared.");
+          "The scenario has none of the recorded series and times, so nothing was compared.");
     }
     for (Finding each : detected) {
       if (best.counterpart(each, tolerance()).isEmpty()) {

@@ -1,10 +1,19 @@
 package dev.skew.rehearse.incident.metrics;
 
+import dev.skew.kernel.text.YamlBlock;
 import dev.skew.observe.telemetry.SeriesSource;
+import dev.skew.rehearse.incident.metrics.RecordedApplication.Period;
 import dev.skew.rehearse.meter.Units;
+import dev.skew.rehearse.scenario.Scenario;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster and faults inferred from recorded metrics, without a simulation. */
 public final class Analysis {
@@ -22,14 +31,23 @@ public final class Analysis {
   private final ServerInventory inventory;
   private final ClusterDescription cluster;
   private final DetectorResults evidence;
+  private final Optional<RecordedApplication> application;
+  private final Period period;
 
-  private Analysis(RecordedMetrics metrics, ServerInventory inventory) {
+  private Analysis(
+      RecordedMetrics metrics,
+      ServerInventory inventory,
+      Optional<RecordedApplication> application) {
     this.metrics = metrics;
     this.inventory = inventory;
+    this.application = application;
+    this.period = period(metrics.source(), inventory, application);
     this.evidence = detect(inventory);
-    this.cluster = new ClusterDescription(inventory, evidence);
+    this.cluster = new ClusterDescription(inventory, application, evidence);
     inventory.detect(Detector.Stage.UNEXPLAINED, evidence);
     DetectionCoverage.note(inventory, evidence);
+    application.ifPresent(this::add);
+    metrics.notes().forEach(evidence::note);
   }
 
   /**
@@ -38,13 +56,74 @@ public final class Analysis {
    * @throws MetricsException unless they cover at most 48 hours of one cluster per system
    */
   public static Analysis of(RecordedMetrics metrics) {
-    ServerInventory inventory = ServerInventory.of(metrics);
-    if (inventory.firstMillis() < 0 || inventory.lastMillis() > LATEST_PLAUSIBLE_MILLIS) {
-      throw new MetricsException(
-          metrics.source() + ": implausible timestamps; expected seconds since 1970");
+    return of(metrics, null);
+  }
+
+  /** The same with the call graph and the services of the user's scenario, if there is one. */
+  public static Analysis of(RecordedMetrics metrics, @Nullable Scenario own) {
+    ServerInventory servers = ServerInventory.of(metrics, false);
+    boolean hasServers = !servers.servers().isEmpty();
+    // Servers count their own requests under the names that services use.
+    Set<String> targets =
+        servers.servers().stream()
+            .map(each -> RecordedTarget.key(each.target().labels()))
+            .collect(Collectors.toSet());
+    RecordedMetrics others =
+        metrics.keeping(labels -> !hasServers || !targets.contains(RecordedTarget.key(labels)));
+    Optional<RecordedApplication> application;
+    try {
+      application =
+          MetricNames.APPLICATIONS.flatMap(
+              reader -> reader.read(others, hasServers, Optional.ofNullable(own)));
+    } catch (MetricsException e) {
+      if (!hasServers) {
+        throw e;
+      }
+      return new Analysis(
+          metrics.withNotes(List.of("Services were not analyzed. " + e.getMessage() + ".")),
+          servers,
+          Optional.empty());
     }
-    requirePeriod(metrics.source(), inventory.firstMillis(), inventory.lastMillis());
-    return new Analysis(metrics, inventory);
+    ServerInventory inventory =
+        hasServers || application.isPresent() ? servers : ServerInventory.of(metrics, true);
+    if (inventory.servers().isEmpty() && application.isEmpty()) {
+      throw metrics.notes().isEmpty()
+          ? ServerInventory.noServers(metrics.source())
+          : new MetricsException(
+              "no series has a service, a signal and two samples:\n"
+                  + String.join("\n", metrics.notes()));
+    }
+    return new Analysis(metrics, inventory, application);
+  }
+
+  private static Period period(
+      String source, ServerInventory inventory, Optional<RecordedApplication> application) {
+    List<Period> parts =
+        new ArrayList<>(application.map(RecordedApplication::period).stream().toList());
+    if (!inventory.servers().isEmpty()) {
+      parts.add(
+          new Period(inventory.firstMillis(), inventory.lastMillis(), inventory.intervalMillis()));
+    }
+    long first = parts.stream().mapToLong(Period::firstMillis).min().orElseThrow();
+    long last = parts.stream().mapToLong(Period::lastMillis).max().orElseThrow();
+    if (first < 0 || last > LATEST_PLAUSIBLE_MILLIS) {
+      throw new MetricsException(source + ": implausible timestamps; expected seconds since 1970");
+    }
+    requirePeriod(source, first, last);
+    return new Period(
+        first, last, parts.stream().mapToLong(Period::intervalMillis).max().orElseThrow());
+  }
+
+  private void add(RecordedApplication services) {
+    for (DetectedFault server : evidence.all()) {
+      if (services.faults().stream().anyMatch(each -> each.when().overlaps(server.when(), 0))) {
+        evidence.note(
+            "The services changed during the %s, which can be the cause. The scenario does not connect them to those servers."
+                .formatted(server.toFinding().summary()));
+      }
+    }
+    services.faults().forEach(evidence::add);
+    services.notes().forEach(evidence::note);
   }
 
   /** Throws a {@link MetricsException} if a period is too long to analyze. */
@@ -90,18 +169,41 @@ public final class Analysis {
     return evidence.notes();
   }
 
+  /** The services, by how likely the incident began in them. */
+  public Ranking ranking() {
+    return application.map(RecordedApplication::ranking).orElse(Ranking.NONE);
+  }
+
+  /** What the description of the services and their faults rests on. */
+  public List<String> assumptions() {
+    return application.map(RecordedApplication::assumptions).orElse(List.of());
+  }
+
+  /** The metrics that {@link #observe} reads. */
+  public List<String> observedMetrics() {
+    return Stream.concat(
+            MetricNames.ALL.stream(),
+            application.stream().flatMap(each -> each.observedMetrics().stream()))
+        .toList();
+  }
+
+  /** The value of {@code metrics} in the monitoring profile of a run that is to be observed. */
+  public YamlBlock bindings() {
+    return application.map(RecordedApplication::bindings).orElseGet(YamlBlock::new);
+  }
+
   /** The latest start for a scenario, shortly before the first sample. */
   public Instant start() {
-    return Instant.ofEpochSecond(Math.max(0, inventory.firstMillis() - WARM_UP_MILLIS) / 1000);
+    return Instant.ofEpochSecond(Math.max(0, period.firstMillis() - WARM_UP_MILLIS) / 1000);
   }
 
   /** Shortly after the last sample. */
   public Instant end() {
-    return Instant.ofEpochSecond(inventory.lastMillis() / 1000 + 1);
+    return Instant.ofEpochSecond(period.lastMillis() / 1000 + 1);
   }
 
   public Duration scrapeInterval() {
-    return Duration.ofMillis(inventory.intervalMillis());
+    return Duration.ofMillis(period.intervalMillis());
   }
 
   public List<Setup> setup() {
@@ -113,7 +215,10 @@ public final class Analysis {
 
   /** The recorded quantities that a simulation can be compared with. */
   public List<Signal> signals() {
-    return Signal.of(inventory, role -> 1);
+    return Stream.concat(
+            Signal.of(inventory, role -> 1).stream(),
+            application.stream().flatMap(each -> each.signals().stream()))
+        .toList();
   }
 
   /**
@@ -128,9 +233,17 @@ public final class Analysis {
             counterparts.servers().stream().filter(each -> each.target().isPresent()).toList(),
             false,
             List.of());
-    return new Observation(
-        Signal.of(present, cluster::loadFactor),
-        present.servers().isEmpty() ? List.of() : detect(present).findings());
+    List<Signal> signals = new ArrayList<>(Signal.of(present, cluster::loadFactor));
+    DetectorResults observed =
+        present.servers().isEmpty() ? new DetectorResults() : detect(present);
+    application
+        .map(each -> each.observe(simulated))
+        .ifPresent(
+            services -> {
+              signals.addAll(services.signals());
+              services.faults().forEach(observed::add);
+            });
+    return new Observation(signals, observed.findings());
   }
 
   /** The signals of a simulation, and the findings that the detectors make in them. */

@@ -38,8 +38,15 @@ public final class ClusterDescription {
 
   private final Map<String, Integer> assumedNodes = new TreeMap<>();
 
-  ClusterDescription(ServerInventory inventory, DetectorResults evidence) {
+  private final Map<String, Integer> services;
+
+  ClusterDescription(
+      ServerInventory inventory,
+      Optional<RecordedApplication> application,
+      DetectorResults evidence) {
     this.inventory = inventory;
+    this.services = application.map(RecordedApplication::services).orElse(Map.of());
+    application.map(RecordedApplication::sections).ifPresent(systemSections::putAll);
     for (ServerRole role : inventory.roles()) {
       addSections(role, evidence);
       assumedNodes.putAll(role.spec().uses.apply(inventory.cluster(role)));
@@ -61,6 +68,11 @@ public final class ClusterDescription {
   /** The number of nodes of each role that the recorded servers need, and that the metrics lack. */
   public Map<String, Integer> assumedNodes() {
     return Collections.unmodifiableMap(assumedNodes);
+  }
+
+  /** The number of instances of each service behind the ingress. */
+  public Map<String, Integer> services() {
+    return Collections.unmodifiableMap(services);
   }
 
   private void addSections(ServerRole role, DetectorResults evidence) {
@@ -98,7 +110,9 @@ public final class ClusterDescription {
     measured.put("links", links());
     measured.put("nodes", disks());
     measured.put("workloads", workloads());
-    measured.put("monitoring", ProfileSection.of(inventory));
+    measured.put(
+        "monitoring",
+        inventory.servers().isEmpty() ? new YamlBlock() : ProfileSection.of(inventory));
     Map<String, YamlBlock> sections = new LinkedHashMap<>(Map.of("topology", topology()));
     // Empty blocks reserve the places of the systems' own sections.
     systemSections.keySet().stream()
@@ -140,7 +154,7 @@ public final class ClusterDescription {
             nodes
                 .item(new YamlFlow().put("role", role).put("count", count))
                 .remark("assumed; not in the metrics"));
-    if (!loads.isEmpty()) {
+    if (!loads.isEmpty() || !services.isEmpty()) {
       nodes.item(new YamlFlow().put("role", "client"));
     }
     YamlBlock topology = hasRegions ? new YamlBlock().list("regions", regions) : new YamlBlock();

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.metrics;
 
 import dev.skew.observe.telemetry.Samples;
+import dev.skew.observe.telemetry.Series;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +29,15 @@ public final class Curve {
     this.samples = samples;
   }
 
-  static Curve of(Map<Long, Double> sorted) {
+  /** The finite samples of a series in a closed range. */
+  public static Curve of(Series series, long fromMillis, long toMillis) {
+    Samples samples = new Samples();
+    series.read(fromMillis, toMillis, samples);
+    return new Curve(samples).map(value -> value);
+  }
+
+  /** From finite values in time order. */
+  public static Curve of(Map<Long, Double> sorted) {
     Samples samples = new Samples(sorted.size());
     sorted.forEach(samples::add);
     return new Curve(samples);
@@ -104,7 +113,7 @@ public final class Curve {
   }
 
   /** All samples of the curves; those with the same time are combined. */
-  static Curve merge(Collection<Curve> curves, DoubleBinaryOperator function) {
+  public static Curve merge(Collection<Curve> curves, DoubleBinaryOperator function) {
     if (curves.size() == 1) {
       return curves.iterator().next();
     }
@@ -170,7 +179,7 @@ public final class Curve {
   }
 
   /** The median gap between samples; 0 if there are fewer than two. */
-  long spacingMillis() {
+  public long spacingMillis() {
     long[] sorted =
         IntStream.range(1, size()).mapToLong(i -> time(i) - time(i - 1)).sorted().toArray();
     return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2];

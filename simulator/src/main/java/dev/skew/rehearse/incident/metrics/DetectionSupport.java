@@ -9,4 +9,9 @@ public interface DetectionSupport extends Plugin {
   default Optional<AnalysisSpec> analysisSpec() {
     return Optional.empty();
   }
+
+  /** Present for the system that simulates applications. */
+  default Optional<RecordedApplication.Reader> applicationReader() {
+    return Optional.empty();
+  }
 }

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A fault or operator action that the metrics show.
  *
- * @param nodes names of simulated nodes
+ * @param nodes names of simulated nodes or services
  * @param end null if it lasts to the end of the data, or has no duration
- * @param size in seconds: the added latency, the delay or the clock step; 0 for other kinds
+ * @param size the added latency, the delay or the clock step in seconds, or a factor or a share; 0
+ *     for other kinds
  * @param isSizeEstimated whether fitting may change the size
  * @param alternatives other kinds that the data does not rule out
  * @param evidence a sentence that describes the supporting metrics
@@ -48,13 +49,15 @@ public record Finding(
   /**
    * A kind of finding. A system can define its own.
    *
-   * @param template the command, with SIZE and NODES as placeholders; empty for a kind that is only
-   *     ever an alternative
+   * @param template the command, with NODES and one of SIZE, FACTOR and SHARE as placeholders;
+   *     empty for a kind that is only ever an alternative
    * @param topics those of the timeline phrases that can describe it, separated by spaces
    * @param isAction whether an operator or automation does this in response to a fault
    */
   public record Kind(String label, String template, String topics, boolean isAction) {
     public static final String SIZE = "SIZE";
+    public static final String FACTOR = "FACTOR";
+    public static final String SHARE = "SHARE";
     public static final String NODES = "NODES";
 
     public static final Kind CRASH =
@@ -114,16 +117,31 @@ public record Finding(
   }
 
   public Finding {
+    size = kind.template.contains(Kind.SHARE) ? Math.min(1, size) : size;
     nodes = List.copyOf(nodes);
     alternatives = List.copyOf(alternatives);
   }
 
   /** The {@code chaos} command, without a duration. */
   public String command() {
-    String amount = (kind.equals(Kind.CLOCK_STEP) && size > 0 ? "+" : "") + Units.duration(size);
+    String amount = (kind.equals(Kind.CLOCK_STEP) && size > 0 ? "+" : "") + amount();
     String command =
-        kind.template.replace(Kind.SIZE, amount).replace(Kind.NODES, String.join(",", nodes));
+        kind.template
+            .replaceAll(String.join("|", Kind.SIZE, Kind.FACTOR, Kind.SHARE), amount)
+            .replace(Kind.NODES, String.join(",", nodes));
     return flags.isEmpty() ? command : command + " " + flags;
+  }
+
+  /** Whether the size is a time in seconds. */
+  public boolean hasTimeAsSize() {
+    return !kind.template.contains(Kind.FACTOR) && !kind.template.contains(Kind.SHARE);
+  }
+
+  private String amount() {
+    if (kind.template.contains(Kind.SHARE)) {
+      return Units.percent(size);
+    }
+    return hasTimeAsSize() ? Units.duration(size) : Units.number(size);
   }
 
   public Optional<Duration> duration() {
@@ -139,7 +157,12 @@ public record Finding(
             .collect(Collectors.joining(" or "));
     return size == 0
         ? kinds + " of " + String.join(", ", nodes)
-        : kinds + " (" + Units.duration(size) + ") on " + String.join(", ", nodes);
+        : kinds
+            + " ("
+            + amount()
+            + (kind.template.contains(Kind.FACTOR) ? "x" : "")
+            + ") on "
+            + String.join(", ", nodes);
   }
 
   /** The same finding with other parameters. */

@@ -1,6 +1,8 @@
 package dev.skew.rehearse.incident.metrics;
 
+import dev.skew.world.plugin.Plugins;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The metrics that the analysis reads. */
@@ -25,8 +27,7 @@ public final class MetricNames {
   static final String SUM = "_sum";
   static final String COUNT = "_count";
 
-  /** Every name, for a query or a filter. */
-  public static final List<String> ALL =
+  static final List<String> OF_SERVERS =
       Stream.of(
               List.of(UP, SCRAPE_DURATION, START_TIME, CPU, APP_INFO),
               ServerRole.BY_NAME.stream().flatMap(role -> role.spec().metrics.stream()).toList(),
@@ -36,5 +37,22 @@ public final class MetricNames {
           .distinct()
           .toList();
 
+  static final Optional<RecordedApplication.Reader> APPLICATIONS =
+      Plugins.of(DetectionSupport.class).stream()
+          .flatMap(each -> each.applicationReader().stream())
+          .findFirst();
+
+  /** Every fixed name, for a query or a filter. */
+  public static final List<String> ALL =
+      Stream.concat(
+              OF_SERVERS.stream(), APPLICATIONS.stream().flatMap(each -> each.metrics().stream()))
+          .distinct()
+          .toList();
+
   private MetricNames() {}
+
+  /** Also true for the names that a team gives the metrics of its services. */
+  static boolean isRead(String metric) {
+    return ALL.contains(metric) || APPLICATIONS.filter(each -> each.reads(metric)).isPresent();
+  }
 }

@@ -6,12 +6,14 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.observe.exposition.OpenMetricsReader;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.rehearse.incident.sheet.MetricsSheet;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -20,14 +22,18 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
-/** Reads OpenMetrics text or JSON of the Prometheus query API. Either may be gzipped. */
+/** Reads OpenMetrics text, JSON of the Prometheus query API or CSV. Each may be gzipped. */
 public final class MetricsDump {
   /** Bounds the time and memory that a small compressed file can take. */
   private static final long MAX_CHARS = 4L << 30;
@@ -41,6 +47,9 @@ public final class MetricsDump {
   private final List<String> names = new ArrayList<>();
   private final long maxChars;
   private final LongConsumer memoryCheck;
+  private final List<String> notes = new ArrayList<>();
+  private @Nullable ZoneId zone;
+  private @Nullable LocalDate date;
   private long bytes;
 
   /**
@@ -57,13 +66,31 @@ public final class MetricsDump {
     this.memoryCheck = memoryCheck;
   }
 
+  /** Sets the zone and the date of the times in CSV files that lack them. */
+  public MetricsDump assuming(@Nullable ZoneId localZone, @Nullable LocalDate localDate) {
+    zone = localZone;
+    date = localDate;
+    return this;
+  }
+
   /** Reads one upload. */
   public static RecordedMetrics read(String name, byte[] content) {
-    MetricsDump dump = new MetricsDump(MAX_UPLOAD_CHARS, used -> {});
-    try {
-      dump.add(name, new ByteArrayInputStream(content));
-    } catch (IOException e) {
-      throw new MetricsException(name + ": the compressed data is damaged or incomplete");
+    return read(Map.of(name, content), null, null);
+  }
+
+  /** Reads uploads, by their names. */
+  public static RecordedMetrics read(
+      Map<String, byte[]> files, @Nullable ZoneId zone, @Nullable LocalDate date) {
+    MetricsDump dump =
+        new MetricsDump(MAX_UPLOAD_CHARS / Math.max(1, files.size()), used -> {})
+            .assuming(zone, date);
+    for (var file : files.entrySet()) {
+      try {
+        dump.add(file.getKey(), new ByteArrayInputStream(file.getValue()));
+      } catch (IOException e) {
+        throw new MetricsException(
+            file.getKey() + ": the compressed data is damaged or incomplete");
+      }
     }
     return dump.metrics();
   }
@@ -75,16 +102,21 @@ public final class MetricsDump {
     boolean isCompressed = raw.read() == GZIP_MAGIC;
     raw.reset();
     TimeSeriesStore part = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+    InputStream plain = isCompressed ? new BufferedInputStream(new GZIPInputStream(raw)) : raw;
     try {
-      LimitedReader limited =
-          new LimitedReader(name, isCompressed ? new GZIPInputStream(raw) : raw, part);
-      BufferedReader text = new BufferedReader(limited);
-      if (skipToContent(text) == '{') {
-        limited.isLineOriented = false;
-        readJson(name, text, part);
+      if (isSheet(name, plain)) {
+        byte[] sheet = plain.readNBytes((int) Math.min(maxChars, MetricsSheet.MAX_BYTES) + 1);
+        if (sheet.length > Math.min(maxChars, MetricsSheet.MAX_BYTES)) {
+          throw tooLarge(name, sheet.length);
+        }
+        // The cells take far more memory than their text.
+        memoryCheck.accept(bytes + 10L * sheet.length);
+        notes.addAll(MetricsSheet.read(name, sheet, zone, date, part));
       } else {
-        OpenMetricsReader.read(name, text, part);
+        readDump(name, plain, part);
       }
+    } catch (BadFileException e) {
+      throw new MetricsException(String.valueOf(e.getMessage()));
     } catch (OpenMetricsException e) {
       throw new MetricsException(String.join("\n", e.problems()));
     } catch (JsonProcessingException e) {
@@ -98,14 +130,39 @@ public final class MetricsDump {
     parts.addAll(part.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE));
   }
 
+  private static boolean isSheet(String name, InputStream content) throws IOException {
+    content.mark(MetricsSheet.HEAD_BYTES);
+    byte[] head = content.readNBytes(MetricsSheet.HEAD_BYTES);
+    content.reset();
+    return name.matches("(?is).*\\.([ct]sv|xlsx?)(\\.gz)?") || MetricsSheet.isTable(head);
+  }
+
+  private void readDump(String name, InputStream content, TimeSeriesStore part)
+      throws IOException, OpenMetricsException {
+    LimitedReader limited = new LimitedReader(name, content, part);
+    BufferedReader text = new BufferedReader(limited);
+    if (skipToContent(text) == '{') {
+      limited.isLineOriented = false;
+      readJson(name, text, part);
+    } else {
+      OpenMetricsReader.read(name, text, part);
+    }
+  }
+
+  private static MetricsException tooLarge(String name, long limit) {
+    return new MetricsException(
+        name + ": exceeds " + (limit >> 20) + " MiB; export a shorter range");
+  }
+
   /** The samples of all files that the analysis can use. */
   public RecordedMetrics metrics() {
     Map<Labels, List<Curve>> byLabels = new TreeMap<>();
+    Map<String, Boolean> isRead = new HashMap<>(); // never iterated
     for (Series each : parts) {
-      if (MetricNames.ALL.contains(each.labels().metric())) {
+      if (isRead.computeIfAbsent(each.labels().metric(), MetricNames::isRead)) {
         byLabels
             .computeIfAbsent(each.labels(), labels -> new ArrayList<>())
-            .add(RecordedTarget.read(each, Long.MIN_VALUE, Long.MAX_VALUE));
+            .add(Curve.of(each, Long.MIN_VALUE, Long.MAX_VALUE));
       }
     }
     byLabels.forEach(
@@ -115,7 +172,7 @@ public final class MetricsDump {
             store.offer(labels, merged.time(i), merged.value(i));
           }
         });
-    return RecordedMetrics.of(String.join(", ", names), store);
+    return RecordedMetrics.of(String.join(", ", names), store).withNotes(notes);
   }
 
   /** Skips a byte order mark, and returns the first character that is not white space. */
@@ -211,8 +268,7 @@ public final class MetricsDump {
         throw new MetricsException(name + ": a line exceeds 1 MiB; expected OpenMetrics or JSON");
       }
       if (total > maxChars) {
-        throw new MetricsException(
-            name + ": exceeds " + (maxChars >> 20) + " MiB; export a shorter range");
+        throw tooLarge(name, maxChars);
       }
       memoryCheck.accept(bytes + part.estimatedBytes());
       return count;

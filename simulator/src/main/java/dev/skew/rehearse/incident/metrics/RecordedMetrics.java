@@ -1,8 +1,11 @@
 package dev.skew.rehearse.incident.metrics;
 
 import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.observe.telemetry.TimeSeriesStore;
+import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The samples of an incident.
@@ -10,8 +13,18 @@ import dev.skew.observe.telemetry.TimeSeriesStore;
  * @param source a file name, or a URL without credentials
  * @param fromMillis the start of the period to analyze, since the epoch
  * @param toMillis its end, inclusive
+ * @param notes on parts of the files that were left out
  */
-public record RecordedMetrics(String source, SeriesSource series, long fromMillis, long toMillis) {
+public record RecordedMetrics(
+    String source, SeriesSource series, long fromMillis, long toMillis, List<String> notes) {
+  public RecordedMetrics(String source, SeriesSource series, long fromMillis, long toMillis) {
+    this(source, series, fromMillis, toMillis, List.of());
+  }
+
+  RecordedMetrics withNotes(List<String> others) {
+    return new RecordedMetrics(source, series, fromMillis, toMillis, List.copyOf(others));
+  }
+
   /** All samples of a store. */
   public static RecordedMetrics of(String source, TimeSeriesStore store) {
     return new RecordedMetrics(
@@ -19,17 +32,20 @@ public record RecordedMetrics(String source, SeriesSource series, long fromMilli
   }
 
   public RecordedMetrics between(long otherFromMillis, long otherToMillis) {
-    return new RecordedMetrics(source, series, otherFromMillis, otherToMillis);
+    return new RecordedMetrics(source, series, otherFromMillis, otherToMillis, notes);
   }
 
   /** Excludes the series that have the matcher's label with a non-matching value. */
   public RecordedMetrics matching(LabelMatcher matcher) {
+    return keeping(labels -> !labels.has(matcher.name()) || matcher.matches(labels));
+  }
+
+  RecordedMetrics keeping(Predicate<Labels> isKept) {
     SeriesSource filtered =
         (matchers, from, to) ->
             series.select(matchers, from, to).stream()
-                .filter(
-                    each -> !each.labels().has(matcher.name()) || matcher.matches(each.labels()))
+                .filter(each -> isKept.test(each.labels()))
                 .toList();
-    return new RecordedMetrics(source, filtered, fromMillis, toMillis);
+    return new RecordedMetrics(source, filtered, fromMillis, toMillis, notes);
   }
 }

@@ -2,7 +2,6 @@ package dev.skew.rehearse.incident.metrics;
 
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSource;
 import java.util.Collections;
@@ -56,24 +55,18 @@ public final class RecordedTarget {
   /** Groups series by target. A pod remains the same target when its address changes. */
   static List<RecordedTarget> all(SeriesSource source, long fromMillis, long toMillis) {
     Map<String, Map<Labels, Curve>> grouped = new TreeMap<>();
-    for (String name : MetricNames.ALL) {
+    for (String name : MetricNames.OF_SERVERS) {
       List<LabelMatcher> matchers = List.of(LabelMatcher.equal(Labels.NAME, name));
       for (Series series : source.select(matchers, fromMillis, toMillis)) {
         grouped
             .computeIfAbsent(key(series.labels()), key -> new TreeMap<>())
-            .put(series.labels(), read(series, fromMillis, toMillis));
+            .put(series.labels(), Curve.of(series, fromMillis, toMillis));
       }
     }
     return grouped.values().stream()
         .map(RecordedTarget::new)
         .filter(each -> each.intervalMillis > 0)
         .toList();
-  }
-
-  static Curve read(Series series, long fromMillis, long toMillis) {
-    Samples samples = new Samples();
-    series.read(fromMillis, toMillis, samples);
-    return new Curve(samples).map(value -> value);
   }
 
   static String key(Labels labels) {

@@ -25,7 +25,8 @@ record ServerInventory(
   private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
   private static final Pattern IP_ADDRESS = Pattern.compile("[\\d.]+|.*:.*");
 
-  static ServerInventory of(RecordedMetrics metrics) {
+  /** Can be empty. Without servers, it has the hosts if they are wanted. */
+  static ServerInventory of(RecordedMetrics metrics, boolean wantsHosts) {
     List<RecordedTarget> raw =
         RecordedTarget.all(metrics.series(), metrics.fromMillis(), metrics.toMillis());
     boolean isResampled = Resampling.isResampled(raw);
@@ -46,15 +47,12 @@ record ServerInventory(
                 role.name() + "-" + i, role, each, prefix -> beside(each, prefix, targets)));
       }
     }
-    if (servers.isEmpty()) {
+    if (servers.isEmpty() && wantsHosts) {
       requireWithinLimit(metrics.source(), "hosts", hosts);
       for (RecordedTarget each : hosts) {
         String name = ServerRole.HOST.name() + "-" + servers.size();
         servers.add(new RecordedServer(name, ServerRole.HOST, each, prefix -> each));
       }
-    }
-    if (servers.isEmpty()) {
-      throw noServers(metrics.source());
     }
     List<RecordedTarget> ignored = new ArrayList<>(hosts);
     servers.forEach(each -> ignored.remove(each.host()));
@@ -62,10 +60,10 @@ record ServerInventory(
         servers, isResampled, ignored.stream().map(RecordedTarget::instance).toList());
   }
 
-  private static MetricsException noServers(String source) {
+  static MetricsException noServers(String source) {
     List<AnalysisSpec> specs = ServerRole.BY_NAME.stream().map(ServerRole::spec).toList();
     return new MetricsException(
-        "%s: no target has two scrapes of %s or node_exporter metrics in this period; include series such as %s"
+        "%s: no target has two scrapes of %s or node_exporter metrics in this period; include series such as %s, or the request metrics of services"
             .formatted(
                 source,
                 specs.stream().map(spec -> spec.product).collect(Collectors.joining(", ")),

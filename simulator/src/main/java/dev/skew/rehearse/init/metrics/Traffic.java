@@ -107,7 +107,8 @@ public record Traffic(
         .sum();
   }
 
-  private static boolean isCheck(Labels series) {
+  /** Whether a series counts health checks or scrapes. */
+  public static boolean isCheck(Labels series) {
     return series.toMap().values().stream()
         .anyMatch(
             value ->

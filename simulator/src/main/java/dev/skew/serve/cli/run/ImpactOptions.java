@@ -91,11 +91,12 @@ final class ImpactOptions {
    * Rejects the options that have no effect without a draft.
    *
    * @param isChecked whether a run is checked against the impact, which the facts describe
+   * @param hasMetrics whether there are metrics, which use the call graph of a scenario
    */
-  void requireAbsent(boolean isChecked) {
+  void requireAbsent(boolean isChecked, boolean hasMetrics) {
     Stream.concat(
             answers().keySet().stream().filter(any -> !isChecked).map(ImpactOptions::flag),
-            Stream.ofNullable(system).map(any -> "--on"))
+            Stream.ofNullable(hasMetrics ? null : system).map(any -> "--on"))
         .findFirst()
         .ifPresent(
             flag -> {

@@ -31,6 +31,7 @@ import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
@@ -83,12 +84,14 @@ public final class ImportCommand extends CliCommand {
   @Override
   public Integer call() throws BadFileException {
     boolean writes = output.isGiven();
+    metrics.addFiles(files.takeSheets());
     if (writes) {
       metrics.addFiles(files.takeQueryResults(console));
-    } else {
-      impact.requireAbsent(source.isSpecified());
     }
     boolean hasMetrics = metrics.isGiven();
+    if (!writes) {
+      impact.requireAbsent(source.isSpecified(), hasMetrics);
+    }
     if (files.isEmpty() && !hasMetrics) {
       throw new BadInputException(
           "missing FILE; name a timeline, or metrics with --metrics or --prometheus");
@@ -137,11 +140,10 @@ public final class ImportCommand extends CliCommand {
 
   private Fitted fit(Timeline timeline, Draft draft) {
     List<Row> rows = timeline.rows();
+    Instant first = rows.isEmpty() ? null : rows.get(0).datetime();
+    Instant last = rows.isEmpty() ? null : rows.get(rows.size() - 1).datetime();
     Analysis analysis =
-        rows.isEmpty()
-            ? metrics.analyze(null, null, console)
-            : metrics.analyze(
-                rows.get(0).datetime(), rows.get(rows.size() - 1).datetime(), console);
+        metrics.analyze(first, last, draft.ownScenario().orElse(null), files, console);
     return new Fitted(
         analysis,
         metrics.fit(analysis, found -> draft.withMetrics(analysis, found).scenario(), 1, console));
@@ -162,7 +164,7 @@ public final class ImportCommand extends CliCommand {
       new DraftText(console).drill(output.file());
     } else {
       if (fitted != null) {
-        console.println(MetricsText.of(fitted.analysis(), fitted.fit()));
+        console.println(MetricsText.of(fitted.analysis(), fitted.fit(), written != null));
       }
       if (written != null) {
         new DraftText(console).scenario(output.file(), timeline, written);

@@ -43,8 +43,8 @@ final class MetricsOptions {
       names = "--metrics",
       paramLabel = "FILE",
       description =
-          "Find the cluster and its faults in a dump: OpenMetrics with timestamps, or JSON of the"
-              + " Prometheus query API, optionally gzipped. Repeatable.")
+          "Find the system and its faults in metrics: CSV of Grafana or a spreadsheet, OpenMetrics"
+              + " with timestamps, or JSON of the Prometheus query API, optionally gzipped. Repeatable.")
   private List<Path> files = new ArrayList<>();
 
   @Option(
@@ -112,17 +112,25 @@ final class MetricsOptions {
    *
    * @param first the time of the timeline's first row, if there is one
    * @param last the time of its last row
+   * @param own the scenario on which the faults are to run
    */
-  Analysis analyze(@Nullable Instant first, @Nullable Instant last, Console console) {
+  Analysis analyze(
+      @Nullable Instant first,
+      @Nullable Instant last,
+      @Nullable Scenario own,
+      TimelineInput input,
+      Console console) {
     List<LabelMatcher> matchers = MatchOption.parse(matches);
     try {
       console.live("reading metrics");
       RecordedMetrics metrics =
-          url == null ? readFiles() : download(url, serverRange(first, last), matchers, console);
+          url == null
+              ? readFiles(input)
+              : download(url, serverRange(first, last), matchers, console);
       for (LabelMatcher each : matchers) {
         metrics = metrics.matching(each);
       }
-      return Analysis.of(metrics);
+      return Analysis.of(metrics, own);
     } catch (MetricsException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     } finally {
@@ -148,10 +156,11 @@ final class MetricsOptions {
     }
   }
 
-  /** Each matcher also accepts a series without the label. */
-  static RecordedMetrics load(List<Path> dumps) {
+  static RecordedMetrics load(List<Path> dumps, TimelineInput input) {
     MemoryLimit memory = MemoryLimit.ofHeap();
-    MetricsDump dump = new MetricsDump(used -> memory.require(used, "--metrics"));
+    MetricsDump dump =
+        new MetricsDump(used -> memory.require(used, "--metrics"))
+            .assuming(input.zone(), input.date());
     for (Path file : dumps) {
       try (InputStream content = Files.newInputStream(file)) {
         dump.add(file.toString(), content);
@@ -162,8 +171,8 @@ final class MetricsOptions {
     return dump.metrics();
   }
 
-  private RecordedMetrics readFiles() {
-    RecordedMetrics all = load(files);
+  private RecordedMetrics readFiles(TimelineInput input) {
+    RecordedMetrics all = load(files, input);
     long now = all.toMillis();
     return all.between(
         from == null ? all.fromMillis() : HistoryTime.parse("--from", from, now),

@@ -6,6 +6,7 @@ import dev.skew.rehearse.incident.fit.Fit;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.ClusterDescription;
 import dev.skew.rehearse.incident.metrics.Finding;
+import dev.skew.rehearse.incident.metrics.Ranking;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.serve.cli.console.Console;
 import java.time.Instant;
@@ -15,30 +16,55 @@ import java.util.Locale;
 /** Reports what an incident's metrics show, and how well the simulation reproduces them. */
 final class MetricsText {
   private static final int MAX_SERIES = 15;
+  private static final int MAX_CANDIDATES = 8;
 
   private final StringBuilder out = new StringBuilder();
 
   private MetricsText() {}
 
-  static String of(Analysis analysis, Fit fit) {
+  /** The report of a written draft lists the assumptions, so this one then omits them. */
+  static String of(Analysis analysis, Fit fit, boolean isWritten) {
     MetricsText text = new MetricsText();
     text.cluster(analysis);
+    text.ranking(analysis.ranking());
     text.findings(fit.findings());
     text.series(fit);
     text.list("Not explained by the simulation", fit.unexplained());
     text.list("Limits of the data", analysis.notes());
+    text.list("Assumed for the services", isWritten ? List.of() : analysis.assumptions());
     return text.out.toString();
   }
 
   private void cluster(Analysis analysis) {
     line(
-        "Metrics of %s, %s to %s, scraped every %s",
+        "Metrics of %s, %s to %s, sampled every %s",
         analysis.metrics().source(),
         Units.time(analysis.metrics().fromMillis()),
         Units.time(analysis.metrics().toMillis()),
         Units.duration(analysis.scrapeInterval().toMillis() / 1000.0));
     for (ClusterDescription.Node each : analysis.cluster().nodes()) {
       line("  %-9s %s  %s", each.name(), each.instance(), each.version());
+    }
+    if (!analysis.cluster().services().isEmpty()) {
+      line("  Services: %s", String.join(", ", analysis.cluster().services().keySet()));
+    }
+  }
+
+  private void ranking(Ranking ranking) {
+    if (!ranking.summary().isEmpty()) {
+      line("");
+      ranking.summary().forEach(each -> line("%s", each));
+    }
+    List<Ranking.Candidate> all = ranking.candidates();
+    for (int i = 0; i < Math.min(MAX_CANDIDATES, all.size()); i++) {
+      Ranking.Candidate each = all.get(i);
+      String remark =
+          each.isTied() ? " (not separable from the first)" : each.isOrigin() ? "" : " (affected)";
+      line("  %d. %s%s", i + 1, each.service(), remark);
+      each.evidence().forEach(sentence -> line("     %s", sentence));
+    }
+    if (all.size() > MAX_CANDIDATES) {
+      line("  %d more services changed; --format json lists all", all.size() - MAX_CANDIDATES);
     }
   }
 
@@ -113,6 +139,16 @@ final class MetricsText {
             out.put("name", node.name())
                 .put("instance", node.instance())
                 .put("version", node.version()));
+    json.put("services", List.copyOf(analysis.cluster().services().keySet()))
+        .put("origin", analysis.ranking().summary());
+    json.putObjects(
+        "candidates",
+        analysis.ranking().candidates(),
+        (out, each) ->
+            out.put("service", each.service())
+                .put("origin", each.isOrigin())
+                .put("tied", each.isTied())
+                .put("evidence", each.evidence()));
     json.putObjects("findings", fit.findings(), MetricsText::finding);
     json.putObjects(
         "series",
@@ -126,7 +162,8 @@ final class MetricsText {
         .put("initialError", fit.initialError())
         .put("error", fit.error())
         .put("unexplained", fit.unexplained())
-        .put("notes", analysis.notes());
+        .put("notes", analysis.notes())
+        .put("assumptions", analysis.assumptions());
   }
 
   private static void finding(JsonObject json, Finding finding) {
@@ -135,7 +172,8 @@ final class MetricsText {
         .put("nodes", finding.nodes())
         .put("start", finding.start().toString())
         .put("end", finding.end() == null ? null : finding.end().toString())
-        .put("sizeSeconds", finding.size())
+        .put("sizeSeconds", finding.hasTimeAsSize() ? finding.size() : 0)
+        .put("size", finding.size())
         .put("command", finding.command())
         .put("evidence", finding.evidence());
   }

@@ -8,6 +8,7 @@ import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.incident.read.TimelineFile;
 import dev.skew.rehearse.incident.read.TimelineReader;
+import dev.skew.rehearse.incident.sheet.MetricsSheet;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.InputFiles;
@@ -67,6 +68,24 @@ final class TimelineInput {
     return name().equals(name) && Files.notExists(arguments.get(0));
   }
 
+  @Nullable ZoneId zone() {
+    return zone;
+  }
+
+  @Nullable LocalDate date() {
+    return date;
+  }
+
+  /** Removes the CSV files that hold metrics from the arguments, and returns them. */
+  List<Path> takeSheets() {
+    List<Path> sheets =
+        arguments.stream()
+            .filter(each -> MetricsSheet.isSheet(head(each, MetricsSheet.HEAD_BYTES)))
+            .toList();
+    arguments = arguments.stream().filter(each -> !sheets.contains(each)).toList();
+    return sheets;
+  }
+
   boolean isEmpty() {
     return arguments.isEmpty();
   }
@@ -79,7 +98,7 @@ final class TimelineInput {
     List<Path> results = arguments.stream().filter(TimelineInput::isQueryResult).toList();
     try {
       if (!results.isEmpty()) {
-        Analysis.of(MetricsOptions.load(results));
+        Analysis.of(MetricsOptions.load(results, this));
       }
     } catch (MetricsException e) {
       console.warn(e.getMessage() + "; its samples are kept as annotations");
@@ -89,17 +108,21 @@ final class TimelineInput {
     return results;
   }
 
-  /** A pipe can be read only once, so it is never examined. */
   private static boolean isQueryResult(Path file) {
+    return QUERY_RESULT
+        .matcher(new String(head(file, 512), StandardCharsets.ISO_8859_1))
+        .lookingAt();
+  }
+
+  /** A pipe can be read only once, so it is never examined. */
+  private static byte[] head(Path file, int length) {
     if (!Files.isRegularFile(file)) {
-      return false;
+      return new byte[0];
     }
     try (InputStream in = Files.newInputStream(file)) {
-      return QUERY_RESULT
-          .matcher(new String(in.readNBytes(512), StandardCharsets.ISO_8859_1))
-          .lookingAt();
+      return in.readNBytes(length);
     } catch (IOException reportedWhenRead) {
-      return false;
+      return new byte[0];
     }
   }
 

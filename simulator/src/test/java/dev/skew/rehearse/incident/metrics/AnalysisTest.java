@@ -259,7 +259,7 @@ class AnalysisTest {
     RecordedMetrics metrics = MetricsDump.read("dump.om", ETCD.getBytes(UTF_8));
     List<Object> result = new ArrayList<>();
     for (Series series : metrics.series().select(List.of(), 0, Long.MAX_VALUE)) {
-      Curve curve = RecordedTarget.read(series, 0, Long.MAX_VALUE);
+      Curve curve = Curve.of(series, 0, Long.MAX_VALUE);
       List<Object> values = new ArrayList<>();
       for (long time = metrics.fromMillis() / 1000;
           time * 1000 <= metrics.toMillis();

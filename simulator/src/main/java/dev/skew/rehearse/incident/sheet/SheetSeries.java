@@ -1,0 +1,199 @@
+package dev.skew.rehearse.incident.sheet;
+
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.rehearse.incident.sheet.SheetWords.Unit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Assigns a series of a table to a service and a quantity, and collects its samples. */
+public final class SheetSeries {
+  /** The metric name of an assigned series. */
+  public static final String METRIC = "sheet";
+
+  public static final String SERVICE = "service";
+
+  /** The label with the name of its {@link Quantity}. */
+  public static final String QUANTITY = "__quantity";
+
+  /** The label with its base unit, if the file gives one. Percentages are fractions. */
+  public static final String UNIT = "__unit";
+
+  /** The label with the HTTP status, if it counts only some of the requests. */
+  public static final String STATUS = "__status";
+
+  private static final Pattern LABEL =
+      Pattern.compile("([\\w.]{1,100})\\s*=~?\\s*(?:\"([^\"]*+)\"|([^,}\"]*+))");
+  private static final Pattern COUNTER =
+      Pattern.compile("[a-z][\\w:]*_(total|count|sum|bucket|requests|rq|xx)");
+
+  private final String title;
+  private final String text;
+  private final Map<String, String> labels = new TreeMap<>();
+  private final SortedMap<Long, Double> samples = new TreeMap<>();
+  private String writtenUnit = "";
+
+  /**
+   * Creates an empty series.
+   *
+   * @param cells the values of the columns that tell series apart, by header
+   */
+  SheetSeries(String header, Map<String, String> cells) {
+    title = (String.join(" ", cells.values()) + " " + header).strip();
+    String legend = SheetWords.value(cells, "series");
+    String name =
+        (legend.isEmpty() || !SheetWords.is(header.toLowerCase(Locale.ROOT), "filler")
+                ? legend + " " + header
+                : legend)
+            .strip();
+    cells.forEach((key, value) -> labels.put(SheetWords.is(key, "series") ? "" : key, value));
+    labels.remove("");
+    int open = name.indexOf('{');
+    int close = name.lastIndexOf('}');
+    boolean hasSelector = open >= 0 && close > open;
+    Matcher label = LABEL.matcher(hasSelector ? name.substring(open, close) : "");
+    while (label.find()) {
+      labels.put(
+          label.group(1), Objects.requireNonNullElse(label.group(2), label.group(3)).strip());
+    }
+    String rest = hasSelector ? name.substring(0, open) + " " + name.substring(close + 1) : name;
+    text = (Objects.requireNonNullElse(labels.remove(Labels.NAME), "") + " " + rest).strip();
+  }
+
+  String title() {
+    return title;
+  }
+
+  /** Returns false if the unit or an earlier value for the same time contradicts the value. */
+  boolean add(long millis, double value, Unit unit) {
+    if (writtenUnit.isEmpty()) {
+      writtenUnit = unit.base();
+    }
+    samples.putIfAbsent(millis, value * unit.factor());
+    return unit.base().isEmpty() || unit.base().equals(writtenUnit);
+  }
+
+  /**
+   * Stores the samples.
+   *
+   * @param file the words of the file's name
+   * @return what the series lacks for that; empty if it was stored
+   */
+  String store(List<String> file, TimeSeriesStore target) {
+    if (COUNTER.matcher(text).matches() && labels.containsKey("instance")) {
+      Labels raw = Labels.of(labels).with(Labels.NAME, text);
+      samples.forEach((millis, value) -> target.offer(raw, millis, value));
+      return "";
+    }
+    if (isCumulative()) {
+      return "rate";
+    }
+    String labeled = SheetWords.value(labels, "service");
+    String details =
+        " " + SheetWords.value(labels, "code") + " " + labels.getOrDefault("quantile", "");
+    SeriesName name =
+        SeriesName.of(
+            text + details,
+            labeled.equals(labels.get("pod"))
+                ? ServiceNames.ofInstance(labeled)
+                : ServiceNames.of(labeled),
+            file);
+    String signal = name.signal().isEmpty() ? signalOf(writtenUnit, name) : name.signal();
+    Unit unit = unit(signal, name);
+    Optional<Quantity> quantity = quantity(signal, name, unit.base());
+    if (quantity.isEmpty() || name.service().isEmpty()) {
+      return quantity.isEmpty() ? "signal" : "service";
+    }
+    Labels stored =
+        Labels.of(labels)
+            .with(Labels.NAME, METRIC)
+            .with("__column", text)
+            .with(SERVICE, name.service())
+            .with(QUANTITY, quantity.get().name())
+            .with(UNIT, unit.base())
+            .with(STATUS, name.first("status"));
+    samples.forEach(
+        (millis, written) -> {
+          double value = written * unit.factor();
+          target.offer(stored, millis, signal.equals("success") ? 1 - value : value);
+        });
+    return "";
+  }
+
+  /** A counter that was exported without {@code rate()} would look like a rising load. */
+  private boolean isCumulative() {
+    List<Double> values = List.copyOf(samples.values());
+    return COUNTER.matcher(text).matches()
+        && writtenUnit.isEmpty()
+        && IntStream.range(1, values.size()).filter(i -> values.get(i) > values.get(i - 1)).count()
+            > 0.9 * (values.size() - 1);
+  }
+
+  private static String signalOf(String written, SeriesName name) {
+    String base = written.isEmpty() ? name.units().map(Unit::base).findFirst().orElse("") : written;
+    return base.equals("/s") ? "traffic" : "";
+  }
+
+  /** That of the cells, of a unit column or of the name. */
+  private Unit unit(String signal, SeriesName name) {
+    if (!writtenUnit.isEmpty()) {
+      return new Unit(writtenUnit, 1);
+    }
+    Stream<Unit> ratio = Stream.of(new Unit("%", 1)).filter(any -> !name.first("ratio").isEmpty());
+    return Stream.of(
+            SheetWords.unit(SheetWords.value(labels, "unit")).stream(), name.units(), ratio)
+        .flatMap(Function.identity())
+        .filter(each -> !each.base().isEmpty() && fits(signal, each.base()))
+        .findFirst()
+        .orElse(Unit.NONE);
+  }
+
+  private static boolean fits(String signal, String base) {
+    return base.matches(
+        switch (signal) {
+          case "cpu" -> "|%|cores";
+          case "memory" -> "|%|B";
+          case "errors" -> "|%|/s";
+          case "success" -> "%";
+          case "latency" -> "|s";
+          case "traffic" -> "|/s";
+          default -> "none";
+        });
+  }
+
+  private static Optional<Quantity> quantity(String signal, SeriesName name, String base) {
+    String status = name.first("status");
+    if (!fits(signal, base) || (signal.equals("errors") && status.matches("[^5].*"))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        switch (signal) {
+          case "cpu" -> Quantity.CPU;
+          case "memory" -> Quantity.MEMORY;
+          case "latency" -> percentile(name.first("percentile", "number"));
+          case "traffic" -> status.startsWith("5") ? Quantity.FAILURES : Quantity.TRAFFIC;
+          default ->
+              base.equals("/s")
+                      || (base.isEmpty() && !status.isEmpty() && name.first("rate").isEmpty())
+                  ? Quantity.FAILURES
+                  : Quantity.ERRORS;
+        });
+  }
+
+  private static Quantity percentile(String word) {
+    String digits = word.replace("median", "50").replaceAll("^0\\.|\\D", "");
+    return digits.isEmpty()
+        ? Quantity.LATENCY
+        : Quantity.valueOf("P" + digits + (digits.length() == 1 ? "0" : ""));
+  }
+}

@@ -1,0 +1,139 @@
+package dev.skew.rehearse.incident.sheet;
+
+import dev.skew.kernel.text.CsvSource.Cell;
+import dev.skew.kernel.text.Timestamp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+
+/**
+ * A header and its rows. Grafana writes one after the other if series are not joined.
+ *
+ * @param roles by column
+ */
+record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows) {
+  private static final int MAX_TITLE_ROWS = 30;
+  private static final int SAMPLED_ROWS = 1000;
+
+  /** What the cells of a column are. */
+  enum Role {
+    TIME,
+    /** The date of the time column after it. */
+    DATE,
+    /** Tells series apart. */
+    LABEL,
+    VALUE,
+    TEXT,
+    EMPTY
+  }
+
+  /** The tables of a file. There are none unless a header is followed by a row with a time. */
+  static List<SheetTable> of(List<List<Cell>> records) {
+    List<List<Cell>> rows =
+        records.stream()
+            .filter(row -> row.stream().anyMatch(cell -> !cell.text().isBlank()))
+            .toList();
+    int start = 0;
+    while (start + 1 < rows.size() && !isHeader(rows.get(start), rows.get(start + 1))) {
+      if (++start > MAX_TITLE_ROWS) {
+        return List.of();
+      }
+    }
+    List<SheetTable> tables = new ArrayList<>();
+    for (int end = start + 1; end <= rows.size() && start + 1 < rows.size(); end++) {
+      if (end == rows.size() || repeatsTime(rows.get(start), rows.get(end))) {
+        tables.add(of(rows.get(start), rows.subList(start + 1, end)));
+        start = end;
+      }
+    }
+    return tables;
+  }
+
+  private static boolean isHeader(List<Cell> row, List<Cell> next) {
+    return row.stream().filter(cell -> !cell.text().isBlank()).count()
+                + (text(row, 0).isEmpty() ? 1 : 0)
+            > 1
+        && row.stream().noneMatch(cell -> isTime(cell.text()))
+        && IntStream.range(0, row.size())
+            .anyMatch(i -> isTimeColumn(i, text(row, i), text(next, i)));
+  }
+
+  private static boolean repeatsTime(List<Cell> header, List<Cell> row) {
+    return IntStream.range(0, Math.min(3, header.size()))
+        .anyMatch(i -> text(row, i).equals(text(header, i)) && namesTime(text(row, i)));
+  }
+
+  private static boolean isTime(String cell) {
+    return cell.length() < 64 && Timestamp.parse(cell).isPresent();
+  }
+
+  private static boolean namesTime(String header) {
+    return SheetWords.is(
+        key(header.replaceFirst("[ _]?([(\\[].*|UTC|utc)$", "")).replace('_', ' '), "time");
+  }
+
+  /** A number of bytes can look like Unix time, so only the first column needs no such header. */
+  private static boolean isTimeColumn(int column, String header, String cell) {
+    return isTime(cell) && (column == 0 || namesTime(header) || cell.contains(":"));
+  }
+
+  private static SheetTable of(List<Cell> header, List<List<Cell>> rows) {
+    List<String> headers =
+        IntStream.range(0, header.size()).mapToObj(i -> text(header, i)).toList();
+    List<Role> roles = new ArrayList<>();
+    for (int i = 0; i < headers.size(); i++) {
+      int column = i;
+      List<String> cells =
+          rows.stream()
+              .map(row -> text(row, column))
+              .filter(cell -> !SheetNumbers.isMissing(cell))
+              .limit(SAMPLED_ROWS)
+              .toList();
+      roles.add(cells.isEmpty() ? Role.EMPTY : role(column, headers.get(i), cells));
+      if (i > 0
+          && roles.get(i) == Role.TIME
+          && roles.get(i - 1) == Role.TIME
+          && Timestamp.parse(cells.get(0)).map(Timestamp::date).isEmpty()) {
+        roles.set(i - 1, Role.DATE);
+      }
+    }
+    return new SheetTable(headers, roles, rows);
+  }
+
+  private static Role role(int column, String header, List<String> cells) {
+    if (isTimeColumn(column, header, cells.get(0))) {
+      return Role.TIME;
+    }
+    boolean isNumeric = 2 * cells.stream().filter(SheetNumbers::isNumber).count() >= cells.size();
+    boolean isLabel =
+        SheetWords.is(key(header), "code", "detail")
+            || (!isNumeric && SheetWords.is(key(header), "service", "series", "unit"));
+    return isLabel ? Role.LABEL : isNumeric ? Role.VALUE : Role.TEXT;
+  }
+
+  /** A header as the name of a label. */
+  static String key(String header) {
+    return header.strip().toLowerCase(Locale.ROOT).replace(' ', '_');
+  }
+
+  static String text(List<Cell> row, int column) {
+    return column < row.size() ? row.get(column).text().strip() : "";
+  }
+
+  /** The time column of a value: the nearest one before it, or else the first. */
+  int timeColumn(int column) {
+    int before = roles.subList(0, column).lastIndexOf(Role.TIME);
+    return before < 0 ? roles.indexOf(Role.TIME) : before;
+  }
+
+  /** The time of a row as written, with the cell of a date column. */
+  String time(List<Cell> row, int column) {
+    boolean hasDate = column > 0 && roles.get(column - 1) == Role.DATE;
+    return ((hasDate ? text(row, column - 1) + " " : "") + text(row, column)).strip();
+  }
+
+  List<Integer> columns(Role role) {
+    return IntStream.range(0, roles.size()).filter(i -> roles.get(i) == role).boxed().toList();
+  }
+}

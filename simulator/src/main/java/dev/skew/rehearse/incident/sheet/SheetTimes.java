@@ -1,0 +1,82 @@
+package dev.skew.rehearse.incident.sheet;
+
+import dev.skew.kernel.text.TimeZones;
+import dev.skew.kernel.text.Timestamp;
+import dev.skew.kernel.text.WrittenDate;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the time cells of one file. */
+final class SheetTimes {
+  private final @Nullable ZoneId zone;
+  private final @Nullable LocalDate date;
+  private @Nullable Boolean isDayFirst;
+  private LocalTime previous = LocalTime.MIN;
+  private int days;
+
+  SheetTimes(@Nullable ZoneId zone, @Nullable LocalDate date) {
+    this.zone = zone;
+    this.date = date;
+  }
+
+  /** Takes the order of day and month from a date that shows it. */
+  void learn(Timestamp time) {
+    WrittenDate day = time.date();
+    if (day != null && day.isOrderUnknown() && day.day() != day.month()) {
+      if (!day.isAmbiguous()) {
+        isDayFirst = day.requiresDayFirst();
+      } else if (isDayFirst == null && date != null) {
+        int month = date.getMonthValue();
+        isDayFirst = day.day() == month ? Boolean.TRUE : day.month() == month ? false : null;
+      }
+    }
+  }
+
+  /**
+   * The time in epoch milliseconds.
+   *
+   * @param header that of its column, which can name a zone
+   * @throws DateTimeException with the reason and a remedy
+   */
+  long millis(Timestamp written, String header) {
+    LocalTime time = Objects.requireNonNullElse(written.time(), LocalTime.MIN);
+    String name = written.zone().isEmpty() ? TimeZones.find(header) : written.zone();
+    ZoneId known = name.isEmpty() ? zone : TimeZones.of(name).orElse(zone);
+    if (known == null) {
+      throw new DateTimeException(
+          "has no unique time zone; give it with --zone. Grafana exports the time of its dashboard");
+    }
+    LocalDate day = day(written.date(), time);
+    try {
+      return Timestamp.instant(day.atTime(time), known).toEpochMilli();
+    } catch (DateTimeException e) {
+      throw new DateTimeException(e.getMessage() + "; export the times in UTC", e);
+    }
+  }
+
+  private LocalDate day(@Nullable WrittenDate written, LocalTime time) {
+    if (written == null || written.year() == 0) {
+      if (date == null) {
+        throw new DateTimeException("has no complete date; give it with --date");
+      }
+      if (written != null) {
+        return day(written.inYear(date.getYear()), time);
+      }
+      days += Duration.between(time, previous).toHours() >= 12 ? 1 : 0;
+      previous = time;
+      return date.plusDays(days);
+    }
+    if (written.isAmbiguous() && isDayFirst == null) {
+      throw new DateTimeException(
+          "does not tell the month from the day; give the date with --date");
+    }
+    return written
+        .resolve(Boolean.TRUE.equals(isDayFirst))
+        .orElseThrow(() -> new DateTimeException("is not a day of the calendar"));
+  }
+}

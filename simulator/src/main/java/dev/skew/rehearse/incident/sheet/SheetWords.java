@@ -1,0 +1,74 @@
+package dev.skew.rehearse.incident.sheet;
+
+import dev.skew.kernel.text.BundledText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The tables {@code words.txt} and {@code units.txt}. */
+final class SheetWords {
+  private static final int MAX_WORD = 64;
+
+  private record Word(String kind, Pattern spellings) {}
+
+  /**
+   * A unit as written.
+   *
+   * @param base empty for a plain number
+   * @param factor converts a value to the base unit, or a percentage to a fraction
+   */
+  record Unit(String base, double factor) {
+    static final Unit NONE = new Unit("", 1);
+  }
+
+  private static final List<Word> WORDS = new ArrayList<>();
+  private static final List<Map.Entry<Pattern, Unit>> UNITS = new ArrayList<>();
+
+  static {
+    for (String line : BundledText.lines(SheetWords.class, "words.txt")) {
+      String[] cells = line.split(" +", 2);
+      WORDS.add(new Word(cells[0], Pattern.compile(cells[1])));
+    }
+    for (String line : BundledText.lines(SheetWords.class, "units.txt")) {
+      String[] cells = line.split(" +", 3);
+      Unit unit = new Unit(cells[0].replace("-", ""), Double.parseDouble(cells[1]));
+      UNITS.add(Map.entry(Pattern.compile(cells[2]), unit));
+    }
+  }
+
+  private SheetWords() {}
+
+  /** Whether a word in lowercase is of one of the kinds. */
+  static boolean is(String word, String... kinds) {
+    return word.length() <= MAX_WORD
+        && WORDS.stream()
+            .anyMatch(
+                each ->
+                    List.of(kinds).contains(each.kind) && each.spellings.matcher(word).matches());
+  }
+
+  /** The value of the most specific label of a kind; empty if there is none. */
+  static String value(Map<String, String> labels, String kind) {
+    return WORDS.stream()
+        .filter(each -> each.kind.equals(kind))
+        .flatMap(
+            each ->
+                labels.entrySet().stream()
+                    .filter(label -> each.spellings.matcher(label.getKey()).matches()))
+        .map(Map.Entry::getValue)
+        .filter(value -> !value.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  static Optional<Unit> unit(String text) {
+    String lower = text.toLowerCase(Locale.ROOT);
+    return UNITS.stream()
+        .filter(each -> each.getKey().matcher(lower).matches())
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+}

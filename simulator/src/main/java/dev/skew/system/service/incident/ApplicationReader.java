@@ -1,0 +1,73 @@
+package dev.skew.system.service.incident;
+
+import dev.skew.rehearse.incident.metrics.MetricsException;
+import dev.skew.rehearse.incident.metrics.RecordedApplication;
+import dev.skew.rehearse.incident.metrics.RecordedMetrics;
+import dev.skew.rehearse.incident.sheet.SheetSeries;
+import dev.skew.rehearse.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Finds services in CSV files and in raw Prometheus series. */
+public final class ApplicationReader implements RecordedApplication.Reader {
+  private static final int MAX_SERVICES = 100;
+
+  @Override
+  public List<String> metrics() {
+    return RawSeries.NAMES;
+  }
+
+  @Override
+  public boolean reads(String metric) {
+    return RawSeries.reads(metric);
+  }
+
+  @Override
+  public Optional<RecordedApplication> read(
+      RecordedMetrics metrics, boolean hasServers, Optional<Scenario> own) {
+    RawSeries raw = new RawSeries(metrics);
+    Set<String> assumptions = new LinkedHashSet<>();
+    List<Measured> series =
+        new ArrayList<>(SheetColumns.of(raw.series(SheetSeries.METRIC), assumptions));
+    Calls calls = new Calls();
+    if (raw.hasRequests() || !hasServers) {
+      Counters counters = raw.counters();
+      List<Measured> computed = new ArrayList<>();
+      if (raw.hasRequests()) {
+        computed.addAll(raw.requests(counters));
+        calls = raw.calls(counters);
+      }
+      computed.addAll(raw.resources(counters, services(computed)));
+      computed.removeIf(
+          each ->
+              series.stream()
+                  .anyMatch(
+                      other ->
+                          other.service().equals(each.service())
+                              && other.quantity() == each.quantity()));
+      series.addAll(computed);
+    }
+    series.removeIf(each -> each.curve().size() < 2);
+    Set<String> services = services(series);
+    if (services.size() > MAX_SERVICES) {
+      throw new MetricsException(
+          "%s: found %d services, and the limit is %d; select some with --match LABEL=REGEX"
+              .formatted(metrics.source(), services.size(), MAX_SERVICES));
+    }
+    services.remove(ApplicationDraft.INGRESS);
+    series.sort(Comparator.comparing(Measured::service).thenComparing(Measured::quantity));
+    return services.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new ServiceAnalysis(series, calls, own, assumptions));
+  }
+
+  private static Set<String> services(List<Measured> series) {
+    return series.stream().map(Measured::service).collect(Collectors.toCollection(TreeSet::new));
+  }
+}

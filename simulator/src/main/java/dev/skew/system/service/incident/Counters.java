@@ -1,0 +1,95 @@
+package dev.skew.system.service.incident;
+
+import dev.skew.rehearse.incident.metrics.Curve;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reads series that were scraped at different times at the same instants, and adds them up. */
+final class Counters {
+  /** A longer gap between two samples, in scrape intervals, is not interpolated. */
+  private static final int MAX_GAP = 3;
+
+  private final Curve instants;
+  private final long windowMillis;
+
+  /**
+   * Creates a reader.
+   *
+   * @param instants its values do not matter
+   * @param windowMillis the time before each instant over which a rate is taken
+   */
+  Counters(Curve instants, long windowMillis) {
+    this.instants = instants;
+    this.windowMillis = windowMillis;
+  }
+
+  /** At the multiples of the usual scrape interval that have samples near them. */
+  static Counters over(Collection<Curve> series) {
+    long step = Math.max(1000, Math.round(spacing(series) / 1000.0) * 1000);
+    Map<Long, Double> instants = new TreeMap<>();
+    for (Curve each : series) {
+      for (int i = 0; i < each.size(); i++) {
+        instants.put(each.time(i) / step * step, 0.0);
+      }
+    }
+    return new Counters(Curve.of(instants), step);
+  }
+
+  /** The median of the series' sample distances. */
+  static long spacing(Collection<Curve> series) {
+    long[] sorted =
+        series.stream().mapToLong(Curve::spacingMillis).filter(each -> each > 0).sorted().toArray();
+    return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
+  }
+
+  /** The total increase per second. It has no sample where no counter covers the window. */
+  Curve rate(List<Curve> counters) {
+    List<Curve> rates = new ArrayList<>();
+    for (Curve counter : counters) {
+      Curve total = withoutResets(counter);
+      long gap = MAX_GAP * counter.spacingMillis();
+      rates.add(
+          instants.compute(
+              time ->
+                  1000
+                      * (at(total, time, gap) - at(total, time - windowMillis, gap))
+                      / windowMillis));
+    }
+    return Curve.merge(rates, Double::sum);
+  }
+
+  Curve sum(List<Curve> gauges) {
+    List<Curve> values = new ArrayList<>();
+    for (Curve gauge : gauges) {
+      long gap = MAX_GAP * gauge.spacingMillis();
+      values.add(instants.compute(time -> at(gauge, time, gap)));
+    }
+    return Curve.merge(values, Double::sum);
+  }
+
+  private static Curve withoutResets(Curve counter) {
+    Map<Long, Double> totals = new LinkedHashMap<>();
+    double lost = 0;
+    for (int i = 0; i < counter.size(); i++) {
+      lost += i > 0 && counter.value(i) < counter.value(i - 1) ? counter.value(i - 1) : 0;
+      totals.put(counter.time(i), lost + counter.value(i));
+    }
+    return Curve.of(totals);
+  }
+
+  private static double at(Curve curve, long millis, long maxGapMillis) {
+    int i = curve.indexAt(millis);
+    if (i < 0 || curve.time(i) == millis) {
+      return i < 0 ? Double.NaN : curve.value(i);
+    }
+    if (i + 1 == curve.size() || curve.time(i + 1) - curve.time(i) > maxGapMillis) {
+      return Double.NaN;
+    }
+    double fraction = (double) (millis - curve.time(i)) / (curve.time(i + 1) - curve.time(i));
+    return curve.value(i) + fraction * (curve.value(i + 1) - curve.value(i));
+  }
+}

@@ -1,0 +1,160 @@
+package dev.skew.system.service.incident;
+
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.incident.metrics.Curve;
+import dev.skew.rehearse.incident.sheet.Quantity;
+import dev.skew.rehearse.incident.sheet.SheetSeries;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Combines the series of CSV files by service and quantity, and supplies missing units. */
+final class SheetColumns {
+  /** A usual latency without a unit is taken for milliseconds from this value. */
+  private static final double MIN_MILLISECONDS = 20;
+
+  private static final double MIN_BYTES = 1e6;
+
+  private final Map<Labels, Curve> columns;
+  private final Set<String> assumptions;
+
+  private SheetColumns(Map<Labels, Curve> columns, Set<String> assumptions) {
+    this.columns = columns;
+    this.assumptions = assumptions;
+  }
+
+  /** Adds a sentence to the assumptions for each unit that it has to infer. */
+  static List<Measured> of(Map<Labels, Curve> columns, Set<String> assumptions) {
+    Map<String, Map<Quantity, Map<Labels, Curve>>> byService = new TreeMap<>();
+    columns.forEach(
+        (labels, curve) ->
+            byService
+                .computeIfAbsent(
+                    Measured.nameOf(labels.get(SheetSeries.SERVICE)),
+                    key -> new EnumMap<>(Quantity.class))
+                .computeIfAbsent(quantityOf(labels), key -> new TreeMap<>())
+                .put(labels, curve.map(value -> Math.max(0, value))));
+    SheetColumns sheet = new SheetColumns(columns, assumptions);
+    Map<Quantity, Unit> units = new EnumMap<>(Quantity.class);
+    List<Measured> all = new ArrayList<>();
+    byService.forEach(
+        (service, quantities) -> {
+          Map<Quantity, Measured> own = new EnumMap<>(Quantity.class);
+          quantities.forEach(
+              (quantity, series) -> {
+                Measured each =
+                    combine(
+                        service,
+                        quantity,
+                        series,
+                        () -> units.computeIfAbsent(quantity, sheet::infer));
+                own.putIfAbsent(each.quantity(), each);
+              });
+          boolean isByStatus =
+              quantities.getOrDefault(Quantity.TRAFFIC, Map.of()).keySet().stream()
+                  .allMatch(each -> each.has(SheetSeries.STATUS));
+          relateFailures(own, isByStatus);
+          all.addAll(own.values());
+        });
+    return all;
+  }
+
+  private record Unit(Quantity quantity, String base, double factor) {}
+
+  private static Quantity quantityOf(Labels series) {
+    return Quantity.valueOf(series.get(SheetSeries.QUANTITY));
+  }
+
+  /** Pods and routes add up, or are averaged. A total takes precedence over parts by status. */
+  private static Measured combine(
+      String service, Quantity quantity, Map<Labels, Curve> series, Supplier<Unit> inferred) {
+    boolean hasTotal = series.keySet().stream().anyMatch(each -> !each.has(SheetSeries.STATUS));
+    Unit unit = null;
+    List<Curve> curves = new ArrayList<>();
+    for (var each : series.entrySet()) {
+      String written = each.getKey().get(SheetSeries.UNIT);
+      Unit own = written.isEmpty() ? inferred.get() : new Unit(quantity, written, 1);
+      unit = unit == null ? own : unit;
+      if (own.base.equals(unit.base) && hasTotal != each.getKey().has(SheetSeries.STATUS)) {
+        curves.add(each.getValue().map(value -> value * own.factor));
+      }
+    }
+    Unit used = Objects.requireNonNull(unit);
+    Curve sum = Curve.merge(curves, Double::sum);
+    Curve count =
+        Curve.merge(curves.stream().map(each -> each.map(value -> 1)).toList(), Double::sum);
+    boolean isMean = used.base.matches("s|%");
+    return new Measured(
+        service, used.quantity, used.base, isMean ? sum.with(count, (total, n) -> total / n) : sum);
+  }
+
+  /** Turns failed requests per second into a ratio, if the traffic is known. */
+  private static void relateFailures(Map<Quantity, Measured> own, boolean isByStatus) {
+    Measured traffic = own.get(Quantity.TRAFFIC);
+    Measured failures = traffic == null ? null : own.remove(Quantity.FAILURES);
+    if (traffic != null && failures != null) {
+      Curve total =
+          isByStatus
+              ? Curve.merge(List.of(traffic.curve(), failures.curve()), Double::sum)
+              : traffic.curve();
+      // Panels are exported one by one, so their times can differ.
+      long age = Math.max(0, failures.curve().spacingMillis() - 1);
+      Curve ratio =
+          total.compute(
+              time -> {
+                double failed = failures.curve().at(time, age);
+                return Math.min(1, (Double.isNaN(failed) ? 0 : failed) / total.at(time, 0));
+              });
+      own.put(Quantity.TRAFFIC, traffic.with(total));
+      own.putIfAbsent(
+          Quantity.ERRORS, new Measured(traffic.service(), Quantity.ERRORS, "%", ratio));
+    }
+  }
+
+  /** Changes are found by ratios, so the unit matters mostly for the scenario. */
+  private Unit infer(Quantity quantity) {
+    List<Curve> curves =
+        columns.entrySet().stream()
+            .filter(each -> !each.getKey().has(SheetSeries.UNIT) && !each.getValue().isEmpty())
+            .filter(
+                each ->
+                    quantity.isLatency()
+                        ? quantityOf(each.getKey()).isLatency()
+                        : quantityOf(each.getKey()) == quantity)
+            .map(Map.Entry::getValue)
+            .toList();
+    double usual = curves.stream().mapToDouble(Curve::baseline).max().orElse(0);
+    double peak = curves.stream().mapToDouble(Curve::max).max().orElse(0);
+    if (quantity.isLatency()) {
+      boolean isMillis =
+          usual >= MIN_MILLISECONDS || curves.stream().allMatch(each -> each.baseline() >= 1);
+      assume("Latencies", isMillis ? "milliseconds" : "seconds", "(ms) or (s)");
+      return new Unit(quantity, "s", isMillis ? 1e-3 : 1);
+    }
+    if (quantity == Quantity.ERRORS) {
+      assume(
+          "Errors",
+          peak <= 1 ? "ratios" : peak <= 100 ? "percentages" : "requests per second",
+          "ratio, (%) or (req/s)");
+      return peak <= 100
+          ? new Unit(quantity, "%", peak <= 1 ? 1 : 0.01)
+          : new Unit(Quantity.FAILURES, "/s", 1);
+    }
+    if (quantity.isResource()) {
+      return new Unit(quantity, quantity == Quantity.MEMORY && usual >= MIN_BYTES ? "B" : "", 1);
+    }
+    assume("Request rates", "per second", "(req/s) or (req/min)");
+    return new Unit(quantity, "/s", 1);
+  }
+
+  private void assume(String subject, String unit, String examples) {
+    assumptions.add(
+        "%s without a unit are read as %s; add %s to the header to confirm or change that."
+            .formatted(subject, unit, examples));
+  }
+}
