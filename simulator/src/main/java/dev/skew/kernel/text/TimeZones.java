@@ -56,14 +56,24 @@ public final class TimeZones {
 
   private static final Map<String, String> REGIONS =
       Map.of(
-          "PT", "America/Los_Angeles",
-          "MT", "America/Denver",
-          "CT", "America/Chicago",
-          "ET", "America/New_York",
-          "PACIFIC TIME", "America/Los_Angeles",
-          "MOUNTAIN TIME", "America/Denver",
-          "CENTRAL TIME", "America/Chicago",
-          "EASTERN TIME", "America/New_York");
+          "PT",
+          "America/Los_Angeles",
+          "MT",
+          "America/Denver",
+          "CT",
+          "America/Chicago",
+          "ET",
+          "America/New_York",
+          "PACIFIC TIME",
+          "America/Los_Angeles",
+          "MOUNTAIN TIME",
+          "America/Denver",
+          "CENTRAL TIME",
+          "America/Chicago",
+          "EASTERN TIME",
+          "America/New_York",
+          "UK TIME",
+          "Europe/London");
 
   /** Standard times that people also write in summer, and the regions that they then mean. */
   private static final Map<String, String> STANDARD_TIMES =
@@ -79,7 +89,7 @@ public final class TimeZones {
       "(?:(?:UTC|GMT)"
           + OFFSET
           + "|utc|gmt|(?:Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific|US|Etc)"
-          + "(?:/[A-Z]\\w*(?:[-+]\\w+)*){1,2}|(?i:Pacific|Mountain|Central|Eastern) (?i:time)|"
+          + "(?:/[A-Z]\\w*(?:[-+]\\w+)*){1,2}|(?i:Pacific|Mountain|Central|Eastern|UK) (?i:time)|"
           + String.join("|", abbreviations())
           + ")(?![\\w/])";
 
@@ -129,6 +139,10 @@ public final class TimeZones {
   /** The first zone that a text names, or the empty string. */
   public static String find(String text) {
     Matcher name = IN_TEXT.matcher(text);
-    return name.find() ? name.group() : "";
+    String first = name.find() ? name.group() : "";
+    // As in "IST (UTC+5:30)".
+    return isAmbiguous(first) && name.find() && name.group().matches("(UTC|GMT).+")
+        ? name.group()
+        : first;
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.kernel.text;
 
 import java.time.LocalTime;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -22,7 +23,8 @@ final class TimestampScanner {
   private static final Pattern WEEKDAY =
       ignoringCase("(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\\b\\.?,? +");
   private static final Pattern GAP =
-      ignoringCase("(?:[T_:]|,? +(?:(?:at|on|[-@\u2013\u2014]) +)?~?|,)");
+      ignoringCase(
+          "(?:[,:]? +(?:(?:at|on|[-@\u2013\u2014]) +)?(?:(?:ca?\\.?|approx\\.?|approximately|about|around) +|~ ?)?|[T_:,])");
   private static final Pattern TIME =
       ignoringCase(
           "(\\d\\d?)(?:[:h](\\d\\d)(?::(\\d\\d)(?:[.,](\\d{1,9}))?)?(?!\\d)|\\.(\\d\\d)(?="
@@ -31,10 +33,16 @@ final class TimestampScanner {
               + MERIDIEM
               + "))("
               + MERIDIEM
-              + ")?(?: Uhr\\b)?");
+              + ")?(?: Uhr\\b|-?ish\\b)?");
   private static final Pattern COMPACT_TIME =
       Pattern.compile(
           "(\\d\\d)(\\d\\d)(?:(\\d\\d)(?:\\.(\\d{1,9}))?)?()()(?=Z\\b| ?UTC\\b|[-+]\\d{4}\\b)");
+
+  /** After a date, 14.32 is a time, and so is 1432 if no word follows. */
+  private static final Pattern TIME_WITHOUT_COLON =
+      Pattern.compile(
+          "(\\d\\d|\\d(?=\\.\\d\\d$))(?:\\.|(?=\\d\\d(?:$|: | [-\u2013\u2014] )))(\\d\\d)()()()()(?![.,]?\\d|[%a-z]| ?(?:m?s|[KMG]i?B)\\b)");
+
   private static final Pattern RANGE =
       ignoringCase(" ?(?:[-\u2013\u2014]|to|until) ?(" + CLOCK + ")(?![\\d:])(" + MERIDIEM + ")?");
   private static final Pattern OFFSET =
@@ -117,12 +125,18 @@ final class TimestampScanner {
   private boolean readTime() {
     Matcher parts = peek(TIME);
     parts = parts == null ? peek(COMPACT_TIME) : parts;
+    if (parts == null && date != null && date.year() > 0) {
+      parts = peek(TIME_WITHOUT_COLON);
+    }
     if (parts == null) {
       return false;
     }
     int hour = number(parts.group(1));
     int minute = number(parts.group(2)) + number(parts.group(5));
     String meridiem = Objects.requireNonNullElse(parts.group(6), "");
+    if (hour > 12 && parts.group(2) != null && meridiem.toLowerCase(Locale.ROOT).contains("p")) {
+      meridiem = ""; // 15:10pm
+    }
     if (hour > (meridiem.isEmpty() ? 23 : 12) || minute > 59 || number(parts.group(3)) > 59) {
       return false;
     }

@@ -25,6 +25,10 @@ public record WrittenDate(int year, int month, int day, boolean isOrderUnknown) 
           + "|sep(?:t|tember)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)\\.?";
   private static final String DAY = "(?<d>\\d\\d?)(?:st|nd|rd|th)?";
   private static final String YEAR = "(?<y>(?:19|20|21)\\d\\d)";
+
+  /** The end of a range of days, of which the first counts. */
+  private static final String LAST_DAY = " ?[-\u2013] ?\\d\\d?(?:st|nd|rd|th)?";
+
   private static final String END = "(?![\\da-su-z])";
 
   /** A date format. Those with a numeric month before the year leave the order unknown. */
@@ -43,6 +47,8 @@ public record WrittenDate(int year, int month, int day, boolean isOrderUnknown) 
           Format.of("(?<m>\\d\\d?)[-/](?<d>\\d\\d?)[-/](?<y>\\d{4}|\\d\\d)", true),
           Format.of(YEAR + "[- ]" + MONTH + "[- ]" + DAY, false),
           Format.of(DAY + "[-/]" + MONTH + "[-/](?<y>\\d{4}|\\d\\d)", false),
+          Format.of(MONTH + " " + DAY + LAST_DAY + ",? " + YEAR, false),
+          Format.of(DAY + LAST_DAY + " " + MONTH + ",? " + YEAR, false),
           Format.of(DAY + "\\.?[- ](?:of )?" + MONTH + "(?:,? " + YEAR + ")?", false),
           Format.of(MONTH + " +" + DAY + "(?!:\\d)(?:,? " + YEAR + ")?", false),
           Format.of("(?<m>\\d\\d?)/(?<d>\\d\\d?)(?<y>)(?=,? +\\d\\d?:\\d\\d)", true));

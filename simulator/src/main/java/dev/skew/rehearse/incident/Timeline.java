@@ -1,6 +1,8 @@
 package dev.skew.rehearse.incident;
 
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,12 +12,18 @@ import java.util.Optional;
  * @param incident its name; empty if the file has none
  * @param rows in time order
  * @param prose the rest of its documents, in their order
+ * @param zone that of the times in the documents that name none
  */
-public record Timeline(String incident, List<Row> rows, List<Passage> prose) {
+public record Timeline(String incident, List<Row> rows, List<Passage> prose, ZoneId zone) {
 
   public Timeline {
     rows = List.copyOf(rows);
     prose = List.copyOf(prose);
+  }
+
+  /** A timeline whose documents use UTC. */
+  public Timeline(String incident, List<Row> rows, List<Passage> prose) {
+    this(incident, rows, prose, ZoneOffset.UTC);
   }
 
   /** A timeline without prose. */

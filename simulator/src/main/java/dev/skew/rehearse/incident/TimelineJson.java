@@ -62,6 +62,9 @@ public final class TimelineJson {
         .putUnlessEmpty("actor", row.actor())
         .putUnlessEmpty("message", row.message())
         .putUnlessEmpty("fault", row.fault());
+    if (row.isDateOnly()) {
+      json.put("date_only", true);
+    }
     Measurement measured = row.measured();
     if (measured != null) {
       json.put("metric", measured.expression()).put("value", measured.value());

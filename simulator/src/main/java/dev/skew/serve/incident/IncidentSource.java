@@ -102,7 +102,8 @@ public record IncidentSource(
       }
       TimelineReader.Result result =
           TimelineReader.read(
-              decoded, new TimelineReader.Options(zoneId(), localDate(), Instant.now()));
+              decoded,
+              new TimelineReader.Options(zoneId(), localDate(), Instant.now(), metrics != null));
       Timeline timeline = selected(result.incidents());
       requireFewEvents(timeline);
       return new Content(

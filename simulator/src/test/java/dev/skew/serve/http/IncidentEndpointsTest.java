@@ -79,8 +79,8 @@ final class IncidentEndpointsTest {
   }
 
   @Test
-  void missingZoneIsReportedAndOtherEncodingsAreRead() {
-    byte[] bytes = "Time;Event\n2024-03-05 14:32;Störung".getBytes(StandardCharsets.UTF_16);
+  void anAmbiguousZoneIsReportedAndOtherEncodingsAreRead() {
+    byte[] bytes = "Time;Event\n2024-03-05 14:32 IST;Störung".getBytes(StandardCharsets.UTF_16);
     var files =
         List.of(Map.of("name", "a.csv", "base64", Base64.getEncoder().encodeToString(bytes)));
 

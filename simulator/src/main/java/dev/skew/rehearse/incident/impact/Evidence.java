@@ -26,7 +26,8 @@ record Evidence(Clock clock, List<Sentence> sentences, List<Sentence> events, Li
             .filter(
                 each -> !each.has(Cue.PAST) || each.hasAny(Cue.RELIEF) || each.hasAny(Cue.REPAIRS))
             .toList();
-    return new Evidence(clock, sentences, events, StatedTimes.of(sentences, clock));
+    return new Evidence(
+        clock, sentences, events, StatedTimes.of(sentences, clock, timeline.zone()));
   }
 
   long at(Sentence event) {

@@ -50,8 +50,8 @@ final class StatedTimes {
   }
 
   /** The times, those of the most telling parts first. A range gives BEGINS and ENDS. */
-  static List<Stated> of(List<Sentence> sentences, Clock clock) {
-    StatedTimes times = new StatedTimes(clock, java.time.ZoneOffset.UTC);
+  static List<Stated> of(List<Sentence> sentences, Clock clock, ZoneId zone) {
+    StatedTimes times = new StatedTimes(clock, zone);
     sentences.stream()
         .filter(each -> each.hasAny(Cue.TROUBLE) || each.hasAny(Cue.RELIEF) || each.has(Cue.FIELD))
         .filter(each -> !each.has(Cue.ELSEWHERE) && !each.has(Cue.RESPONSE_TIME))

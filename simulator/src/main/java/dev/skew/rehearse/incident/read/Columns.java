@@ -28,6 +28,7 @@ final class Columns {
       List.of(
           "incident",
           DATETIME,
+          "date_only",
           OFFSET,
           "timestamp_desc",
           "actor",
@@ -176,7 +177,11 @@ final class Columns {
       Optional<String> suggestion =
           isMapped(i) || !canonical.isEmpty() || header.isBlank()
               ? Optional.empty()
-              : Suggestions.closest(header.toLowerCase(Locale.ROOT), FIELDS);
+              : Suggestions.closest(header.toLowerCase(Locale.ROOT), FIELDS)
+                  .filter(
+                      field ->
+                          !records.isHandwritten()
+                              || !List.of("actor", "source", "incident", "grade").contains(field));
       if (suggestion.isPresent()) {
         records.error(
             position.line(),

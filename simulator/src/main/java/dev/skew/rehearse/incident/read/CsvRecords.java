@@ -56,7 +56,13 @@ final class CsvRecords {
             .map(row -> row.stream().map(CsvRecords::restored).toList())
             .toList();
     TableRecords.layout(rows)
-        .ifPresent(layout -> TableRecords.read(rows, layout, TimeContext.NONE, records));
+        .ifPresent(
+            layout -> {
+              if (!layout.columns().isNative()) {
+                records.markHandwritten(List.of());
+              }
+              TableRecords.read(rows, layout, TimeContext.NONE, records);
+            });
   }
 
   private static Cell restored(Cell cell) {

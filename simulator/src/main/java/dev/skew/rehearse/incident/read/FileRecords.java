@@ -5,7 +5,10 @@ import dev.skew.rehearse.incident.Passage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The records, errors and warnings read from one file. */
 final class FileRecords {
@@ -13,10 +16,16 @@ final class FileRecords {
   private final List<SourceRecord> all = new ArrayList<>();
   private final Set<String> warned = new HashSet<>();
   private final List<Passage> prose = new ArrayList<>();
+
+  /** The first line of each list of a document, and whether the list is an aside. */
+  private final NavigableMap<Integer, Boolean> lists = new TreeMap<>(Map.of(0, false));
+
   private final String file;
   private final int limit;
   private final Problems problems;
   private final Problems warnings;
+  private Header header = new Header(null, false, 0, "", "");
+  private boolean isHandwritten;
 
   /** Aborts reading a file that has too many rows. */
   static final class LimitExceededException extends RuntimeException {
@@ -52,6 +61,34 @@ final class FileRecords {
     if (prose.isEmpty() || !prose.get(0).text().equals(text)) {
       prose.add(new Passage(file, line, section, text));
     }
+  }
+
+  /** Notes that people wrote the file, so that it can omit things and have slips. */
+  void markHandwritten(List<PostmortemLine> lines) {
+    isHandwritten = true;
+    header = Header.of(file, lines);
+  }
+
+  boolean isHandwritten() {
+    return isHandwritten;
+  }
+
+  Header header() {
+    return header;
+  }
+
+  /** Starts a list of rows. An aside, such as the key events, does not continue the other lists. */
+  void startList(int line, boolean isAside) {
+    lists.put(line, isAside);
+  }
+
+  /** The first line of the list that a line is in. */
+  int listOf(int line) {
+    return lists.floorKey(line);
+  }
+
+  boolean isAside(int line) {
+    return lists.floorEntry(line).getValue();
   }
 
   List<Passage> prose() {

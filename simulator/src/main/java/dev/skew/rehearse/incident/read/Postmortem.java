@@ -1,43 +1,31 @@
 package dev.skew.rehearse.incident.read;
 
-import dev.skew.kernel.text.TimeZones;
-import dev.skew.kernel.text.WrittenDate;
+import dev.skew.kernel.text.Timestamp;
+import dev.skew.rehearse.incident.Passage;
 import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
+import dev.skew.rehearse.incident.read.RowStart.Form;
+import dev.skew.rehearse.incident.read.Section.Role;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** Finds the timeline sections of a Markdown or plain-text document, and their date and zone. */
+/** Decides which sections of a document have rows, and keeps the rest as prose. */
 final class Postmortem {
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?]) (?=\\p{Lu})");
+  private static final Pattern BEFORE_TIME =
+      Pattern.compile("(?i)\\b(at|around|about|approximately|from|between) (?=~?\\d)");
 
-  private static final int MAX_TITLE_LENGTH = 100;
+  private final FileRecords records;
 
-  /** Below the levels of Markdown: a title in plain text ends at any heading. */
-  private static final int PLAIN_LEVEL = 7;
+  /** The numbers of the lines that are not prose. */
+  private final BitSet used = new BitSet();
 
-  private static final String TIMELINE = "time ?line|chronolog\\w+|sequence of events|event log";
-  private static final Pattern TIMELINE_HEADING = Pattern.compile("(?i)\\b(" + TIMELINE + ")\\b");
-  private static final Pattern TIMELINE_TITLE =
-      Pattern.compile(
-          "(?i)((incident|detailed|event) )?("
-              + TIMELINE
-              + ")( of \\w+( \\w+)?)?\\s*([-(,:\u2013].*)?");
-  private static final Pattern OTHER_TITLE =
-      Pattern.compile(
-          "(?i)(root causes?( analysis)?|action items|follow[- ]?ups?( actions)?|lessons( learn\\w+)?"
-              + "|what went \\w+|next steps|contributing factors|corrective actions|summary|impact|appendix):?");
-  private static final Pattern ABOUT_ZONES =
-      Pattern.compile("(?i)\\b(times|timestamps|time ?zone|tz)\\b");
-  private static final Pattern INCIDENT_DATE =
-      Pattern.compile(
-          "(?i)\\W*((incident|outage|event|start) date|date of (the )?(incident|outage)|occurred)\\b");
-  private static final Pattern CLOCK_TIME = Pattern.compile("\\d:\\d\\d|\\d ?[AaPp]\\.?[Mm]\\b");
-  private static final Pattern DATE = Pattern.compile("(?i)\\W*date\\b");
-
-  private Postmortem() {}
+  private Postmortem(FileRecords records) {
+    this.records = records;
+  }
 
   /** Whether the text has a Markdown table near its start. */
   static boolean hasTable(String text) {
@@ -46,114 +34,125 @@ final class Postmortem {
     return head.stream().anyMatch(PostmortemLine::isInTable);
   }
 
-  static void read(String text, FileRecords records) {
-    List<PostmortemLine> lines = PostmortemLine.split(text);
-    List<PostmortemLine> inside = new ArrayList<>();
-    List<PostmortemLine> outside = new ArrayList<>();
-    int level = 0; // of the current timeline heading
-    for (PostmortemLine line : lines) {
-      if (level > 0 && endsSection(line, level)) {
-        level = 0;
-      }
-      if (startsSection(line)) {
-        level = line.kind() == Kind.HEADING ? line.level() : PLAIN_LEVEL;
-        inside.add(new PostmortemLine(line.number(), Kind.HEADING, level, 0, line.raw()));
+  static void read(List<PostmortemLine> lines, FileRecords records) {
+    records.markHandwritten(lines);
+    Postmortem document = new Postmortem(records);
+    document.readRows(Section.split(lines));
+    Prose.read(lines, document.used, records);
+    if (records.all().isEmpty()) {
+      records.prose().forEach(document::readSentences);
+    }
+  }
+
+  private void readRows(List<Section> sections) {
+    TimeContext header =
+        Header.context(
+            sections.stream()
+                .takeWhile(section -> section.role() != Role.TIMELINE)
+                .flatMap(section -> section.lines().stream())
+                .toList());
+    TimelineSection timeline = new TimelineSection(header, records, used);
+    List<Section> others = new ArrayList<>();
+    for (Section section : sections) {
+      if (section.role() == Role.TIMELINE) {
+        records.startList(section.firstLine(), false);
+        timeline.read(section.role(), section.lines(), EnumSet.allOf(Form.class));
       } else {
-        (level > 0 ? inside : outside).add(line);
+        others.add(section);
       }
     }
-    int start = inside.isEmpty() ? 0 : inside.get(0).number();
-    TimeContext context = context(outside.stream().filter(line -> line.number() < start).toList());
-    BitSet rows = new TimelineSection(context, records).read(inside.isEmpty() ? lines : inside);
-    outside.stream()
-        .filter(line -> start > 0 && TimelineSection.startsWithTime(line))
-        .forEach(
-            line ->
-                records.warn(line.number(), "line is outside the timeline section and is ignored"));
-    Prose.read(lines, rows, records);
-  }
-
-  static boolean isSectionName(String text) {
-    return OTHER_TITLE.matcher(text).matches() || TIMELINE_TITLE.matcher(text).matches();
-  }
-
-  private static boolean startsSection(PostmortemLine line) {
-    if (line.raw().length() > MAX_TITLE_LENGTH) {
-      return false;
+    if (records.all().isEmpty()) {
+      readWithoutTimeline(others);
+    } else {
+      others.stream()
+          .filter(section -> section.role() == Role.OTHER)
+          .forEach(section -> readBesideTimeline(section, header));
     }
-    return line.kind() == Kind.HEADING
-        ? TIMELINE_HEADING.matcher(line.raw()).find() && !TimelineSection.startsWithTime(line)
-        : isTitle(line, TIMELINE_TITLE);
   }
 
-  private static boolean endsSection(PostmortemLine line, int level) {
-    if (line.kind() != Kind.HEADING) {
-      return level == PLAIN_LEVEL && isTitle(line, OTHER_TITLE);
-    }
-    boolean isDayOrEntry =
-        !TimeContext.dates(line.text()).isEmpty() || TimelineSection.startsWithTime(line);
-    // The first heading can be the title of the whole document.
-    return (line.level() <= level && !isDayOrEntry)
-        || (level == 1 && OTHER_TITLE.matcher(line.text()).matches());
-  }
-
-  /** A line of plain text, which can be numbered. */
-  private static boolean isTitle(PostmortemLine line, Pattern title) {
-    return (line.kind() == Kind.TEXT || line.kind() == Kind.ITEM)
-        && line.indent() == 0
-        && line.raw().length() <= MAX_TITLE_LENGTH
-        && title.matcher(line.text()).matches();
-  }
-
-  /**
-   * The date and zone in the text before the timeline. Of several dates, only a labeled one is
-   * used.
-   */
-  static TimeContext context(List<PostmortemLine> lines) {
-    String zone =
-        lines.stream()
-            .filter(line -> ABOUT_ZONES.matcher(line.raw()).find() || isDayWithZone(line))
-            .map(line -> TimeZones.find(line.text()))
-            .filter(name -> !name.isEmpty())
-            .findFirst()
-            .orElse("");
-    List<Predicate<PostmortemLine>> sources =
-        List.of(
-            line -> INCIDENT_DATE.matcher(line.raw()).lookingAt(),
-            line -> line.kind() == Kind.HEADING,
-            line -> true);
-    for (Predicate<PostmortemLine> source : sources) {
-      WrittenDate date = onlyDate(lines.stream().filter(source).toList());
-      if (date != null) {
-        return new TimeContext(date, zone);
-      }
-    }
-    return new TimeContext(null, zone);
-  }
-
-  /** As in "March 4, 2025 (Pacific Time)". A zone after a time applies only to that time. */
-  private static boolean isDayWithZone(PostmortemLine line) {
-    return line.raw().length() <= MAX_TITLE_LENGTH
-        && !CLOCK_TIME.matcher(line.raw()).find()
-        && !TimeContext.dates(line.text()).isEmpty();
-  }
-
-  private static @Nullable WrittenDate onlyDate(List<PostmortemLine> lines) {
-    List<WrittenDate> dates =
-        lines.stream()
-            .flatMap(line -> TimeContext.dates(line.text()).stream())
-            .filter(date -> date.year() > 0)
-            .distinct()
-            .limit(2)
+  /** A list with at least two times, such as the key events, adds to the timeline. */
+  private void readBesideTimeline(Section section, TimeContext header) {
+    List<PostmortemLine> timed =
+        section.lines().stream()
+            .filter(line -> line.level() != 1)
+            .filter(
+                line ->
+                    has(line, Form.TIME)
+                        || (line.kind() == Kind.ITEM
+                            && has(line, Form.LABEL)
+                            && Header.CLOCK_TIME.matcher(line.text()).find()))
             .toList();
-    return dates.size() == 1 ? dates.get(0) : null;
+    if (timed.size() > 1) {
+      records.startList(section.firstLine(), true);
+      new TimelineSection(header, records, used)
+          .read(
+              section.role(),
+              section.lines().stream()
+                  .filter(line -> line.kind() != Kind.CODE && !line.isInTable())
+                  .toList(),
+              EnumSet.of(Form.TIME, Form.LABEL));
+    } else if (timed.size() == 1 && has(timed.get(0), Form.TIME)) {
+      records.warn(timed.get(0).number(), "line is outside the timeline section and is not a row");
+    }
   }
 
-  static boolean isAboutZones(String text) {
-    return ABOUT_ZONES.matcher(text).find() && !TimeZones.find(text).isEmpty();
+  private void readWithoutTimeline(List<Section> sections) {
+    TimelineSection reader = new TimelineSection(TimeContext.NONE, records, used);
+    boolean hasList =
+        sections.stream()
+            .flatMap(section -> section.lines().stream())
+            .anyMatch(
+                line ->
+                    line.kind() == Kind.ITEM && (has(line, Form.TIME) || has(line, Form.LABEL)));
+    for (Section section : sections) {
+      // Beside a list of times, a code block is a quotation.
+      boolean hasCode = !hasList || section.lines().stream().anyMatch(line -> has(line, Form.TIME));
+      List<PostmortemLine> lines =
+          TableRecords.withFieldsAsItems(section.lines()).stream()
+              .filter(line -> hasCode || line.kind() != Kind.CODE)
+              .toList();
+      long labels = lines.stream().filter(line -> has(line, Form.LABEL)).count();
+      long times = lines.stream().filter(line -> has(line, Form.TIME)).count();
+      Set<Form> forms = EnumSet.of(Form.TIME, Form.SENTENCE);
+      if (section.role() == Role.OTHER) {
+        forms.addAll(labels + times > 1 ? List.of(Form.DATE, Form.LABEL) : List.of(Form.DATE));
+      }
+      records.startList(section.firstLine(), forms.contains(Form.LABEL) && labels > times);
+      reader.read(section.role(), lines, forms);
+    }
   }
 
-  static boolean isAboutDate(String text) {
-    return DATE.matcher(text).lookingAt() || INCIDENT_DATE.matcher(text).lookingAt();
+  private static boolean has(PostmortemLine line, Form form) {
+    return line.kind() != Kind.CODE
+        && !line.isWrapped()
+        && RowStart.of(line, line.text()).filter(start -> start.form() == form).isPresent();
+  }
+
+  /** In a document that has only prose, each sentence that names a time is a row. */
+  private void readSentences(Passage passage) {
+    for (String sentence : SENTENCE_END.split(passage.text(), -1)) {
+      BEFORE_TIME
+          .matcher(sentence)
+          .results()
+          .map(found -> sentence.substring(found.end()))
+          .flatMap(
+              tail ->
+                  Timestamp.prefix(tail)
+                      .filter(found -> found.timestamp().time() != null)
+                      .map(found -> tail.substring(0, found.end()))
+                      .stream())
+          .findFirst()
+          .ifPresent(
+              time -> {
+                records.warnOnce(
+                    passage.line(),
+                    "the document has no timeline, so its sentences that name a time are the rows");
+                records.startList(passage.line(), false);
+                records.add(
+                    new SourceRecord(passage.line(), 1, TimeContext.NONE)
+                        .put(Columns.DATETIME, time)
+                        .put(Columns.MESSAGE, sentence));
+              });
+    }
   }
 }

@@ -18,9 +18,26 @@ import org.commonmark.parser.Parser;
  * lines are not code, and consecutive lines are not a paragraph.
  *
  * @param level the heading level, from 1; otherwise 0
- * @param raw the text without heading, list or quotation markers
+ * @param text without markup
+ * @param cells those of a table row
+ * @param isWrapped whether it continues a sentence that the line above leaves open
  */
-record PostmortemLine(int number, Kind kind, int level, int indent, String raw) {
+record PostmortemLine(
+    int number,
+    Kind kind,
+    int level,
+    int indent,
+    String text,
+    Emphasis emphasis,
+    List<Cell> cells,
+    boolean isWrapped) {
+
+  /** How much of a line is bold. */
+  enum Emphasis {
+    NONE,
+    START,
+    WHOLE
+  }
 
   enum Kind {
     BLANK,
@@ -39,6 +56,10 @@ record PostmortemLine(int number, Kind kind, int level, int indent, String raw) 
   private static final Pattern ITEM =
       Pattern.compile("(?:[-*+\u2022\u2013\u25e6]|\\d{1,6}[.)])\\s+(?:\\[[ xX]] )?");
   private static final Pattern RULE = Pattern.compile("[-=_*|:+ ]{3,}+");
+  private static final Pattern BOLD = Pattern.compile("(\\*\\*|__)[^*_]+\\1:?");
+  private static final Pattern OPEN_END =
+      Pattern.compile(
+          "\\b(at|around|about|from|to|until|between|and|since|by|ca|of|on|before|after)$");
   private static final Pattern CELL_END = Pattern.compile("(?<!\\\\)\\|");
   private static final Pattern MARKUP = Pattern.compile("[*_`<&\\\\]|]\\(");
   private static final Parser INLINE = Parser.builder().enabledBlockTypes(Set.of()).build();
@@ -46,32 +67,52 @@ record PostmortemLine(int number, Kind kind, int level, int indent, String raw) 
   /** Longer lines keep their markup, because some markup takes quadratic time to parse. */
   private static final int MAX_MARKUP_LENGTH = 4_000;
 
+  /** A line without cells or bold text. */
+  PostmortemLine(int number, Kind kind, int indent, String text) {
+    this(number, kind, 0, indent, text, Emphasis.NONE, List.of(), false);
+  }
+
   static List<PostmortemLine> split(String text) {
     List<PostmortemLine> lines = new ArrayList<>();
-    boolean isInCode = false;
     int frontMatter = frontMatterLength(text);
+    boolean isInCode = false;
+    String commentEnd = "";
     for (String source : text.lines().toList()) {
       int number = lines.size() + 1;
       String content = source.strip();
       int indent = source.length() - source.stripLeading().length();
+      if (!isInCode && commentEnd.isEmpty()) {
+        commentEnd = content.startsWith("<!--") ? "-->" : content.startsWith("<%") ? "%>" : "";
+      }
       if (number <= frontMatter) {
         lines.add(
             new PostmortemLine(
-                number, Kind.METADATA, 0, indent, content.replaceFirst("^(\\w+) = ", "$1: ")));
-      } else if (content.startsWith("```") || content.startsWith("~~~")) {
+                number, Kind.METADATA, indent, content.replaceFirst("^(\\w+) = ", "$1: ")));
+      } else if (!commentEnd.isEmpty()) {
+        commentEnd = content.contains(commentEnd) ? "" : commentEnd;
+        lines.add(new PostmortemLine(number, Kind.BLANK, indent, ""));
+      } else if (isFence(content, isInCode)) {
         isInCode = !isInCode;
-        lines.add(new PostmortemLine(number, Kind.RULE, 0, indent, ""));
+        lines.add(new PostmortemLine(number, Kind.RULE, indent, ""));
       } else if (isInCode && !content.isEmpty()) {
-        lines.add(new PostmortemLine(number, Kind.CODE, 0, indent, content));
+        isInCode = !content.endsWith("```");
+        lines.add(new PostmortemLine(number, Kind.CODE, indent, content));
       } else if (RULE.matcher(content).matches()) {
         underline(lines, content);
-        lines.add(new PostmortemLine(number, Kind.RULE, 0, indent, content));
+        lines.add(new PostmortemLine(number, Kind.RULE, indent, content));
       } else {
         lines.add(
             of(number, indent, content.startsWith("> ") ? content.substring(2) : content, lines));
       }
     }
     return lines;
+  }
+
+  /** Backticks at both ends of a line are inline code. */
+  private static boolean isFence(String content, boolean isInCode) {
+    return content.startsWith("~~~")
+        || (content.startsWith("```")
+            && (isInCode || !content.replaceFirst("^`+", "").contains("```")));
   }
 
   /** The number of lines of YAML or TOML front matter, with its delimiters. */
@@ -89,19 +130,35 @@ record PostmortemLine(int number, Kind kind, int level, int indent, String raw) 
       int number, int indent, String content, List<PostmortemLine> before) {
     Matcher heading = HEADING.matcher(content);
     Matcher item = ITEM.matcher(content);
+    PostmortemLine above = before.isEmpty() ? null : before.get(before.size() - 1);
     if (heading.lookingAt()) {
       int level =
           heading.group(1) == null ? Integer.parseInt(heading.group(2)) : heading.group(1).length();
-      return new PostmortemLine(
-          number, Kind.HEADING, level, indent, content.substring(heading.end()));
+      return new PostmortemLine(number, Kind.TEXT, indent, plain(content.substring(heading.end())))
+          .as(Kind.HEADING, level);
     }
-    if (item.lookingAt()) {
-      return new PostmortemLine(number, Kind.ITEM, 0, indent, content.substring(item.end()));
-    }
-    boolean continuesTable =
-        content.contains("|") && !before.isEmpty() && before.get(before.size() - 1).isInTable();
-    Kind kind = content.startsWith("|") || continuesTable ? Kind.TABLE_ROW : Kind.TEXT;
-    return new PostmortemLine(number, content.isEmpty() ? Kind.BLANK : kind, 0, indent, content);
+    boolean isItem = item.lookingAt();
+    boolean isRow =
+        content.startsWith("|") || (content.contains("|") && above != null && above.isInTable());
+    Kind kind =
+        isItem ? Kind.ITEM : isRow ? Kind.TABLE_ROW : content.isEmpty() ? Kind.BLANK : Kind.TEXT;
+    String raw = isItem ? content.substring(item.end()) : content;
+    Matcher bold = BOLD.matcher(raw);
+    Emphasis emphasis =
+        bold.matches() ? Emphasis.WHOLE : bold.lookingAt() ? Emphasis.START : Emphasis.NONE;
+    boolean isWrapped =
+        kind == Kind.TEXT
+            && above != null
+            && above.text.length() > 40
+            && above.kind != Kind.HEADING
+            && OPEN_END.matcher(above.text.substring(above.text.length() - 10)).find();
+    List<Cell> cells = !isItem && raw.contains("|") ? cells(number, indent, raw) : List.of();
+    return new PostmortemLine(number, kind, 0, indent, plain(raw), emphasis, cells, isWrapped);
+  }
+
+  /** The same text as another kind of line. */
+  PostmortemLine as(Kind other, int headingLevel) {
+    return new PostmortemLine(number, other, headingLevel, indent, text, emphasis, cells, false);
   }
 
   /** A rule makes the line above it a heading, or the header of a table. */
@@ -110,34 +167,20 @@ record PostmortemLine(int number, Kind kind, int level, int indent, String raw) 
     if (above == null || above.kind != Kind.TEXT) {
       return;
     }
-    if (rule.contains("|")) {
-      lines.set(
-          lines.size() - 1,
-          new PostmortemLine(above.number, Kind.TABLE_ROW, 0, above.indent, above.raw));
+    if (rule.contains("|") && !above.cells.isEmpty()) {
+      lines.set(lines.size() - 1, above.as(Kind.TABLE_ROW, 0));
     } else if (rule.chars().distinct().count() == 1) {
-      int level = rule.startsWith("=") ? 1 : 2;
-      lines.set(
-          lines.size() - 1,
-          new PostmortemLine(above.number, Kind.HEADING, level, above.indent, above.raw));
+      lines.set(lines.size() - 1, above.as(Kind.HEADING, rule.startsWith("=") ? 1 : 2));
     }
   }
 
   boolean isInTable() {
     return kind == Kind.TABLE_ROW
-        || (kind == Kind.RULE && (raw.contains("|") || raw.startsWith("+")));
+        || (kind == Kind.RULE && (text.contains("|") || text.startsWith("+")));
   }
 
-  boolean isBoldOnly() {
-    return raw.matches("(\\*\\*|__)[^*_]+\\1:?");
-  }
-
-  /** The content without inline markup. */
-  String text() {
-    return kind == Kind.CODE ? raw : plain(raw);
-  }
-
-  /** The cells of a table row. Wikis separate header cells with two pipes. */
-  List<Cell> cells() {
+  /** Wikis separate header cells with two pipes. */
+  private static List<Cell> cells(int number, int indent, String raw) {
     String row = raw.startsWith("||") && raw.endsWith("||") ? raw.replace("||", "|") : raw;
     int column = indent + (row.startsWith("|") ? 2 : 1);
     List<Cell> cells = new ArrayList<>();

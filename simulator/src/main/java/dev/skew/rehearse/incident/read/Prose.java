@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.read;
 
 import dev.skew.kernel.text.CsvSource.Cell;
+import dev.skew.rehearse.incident.read.PostmortemLine.Emphasis;
 import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
 import java.util.BitSet;
 import java.util.List;
@@ -19,7 +20,7 @@ final class Prose {
               + "|affected|duration|severity|status|date|context|background|actions?)\\b");
 
   private static final Pattern EMOJI = Pattern.compile("^(:[\\w+-]+:|[^\\p{L}\\d\"'(\\[])+");
-  private static final Pattern NO_TEXT = Pattern.compile("<[!%].*|\\[[^]]+]: \\S+|!\\[.*\\)");
+  private static final Pattern NO_TEXT = Pattern.compile("<\\w.*>|\\[[^]]+]: \\S+");
 
   private final FileRecords records;
   private final StringBuilder text = new StringBuilder();
@@ -38,7 +39,7 @@ final class Prose {
   static void read(List<PostmortemLine> lines, BitSet rows, FileRecords records) {
     Prose prose = new Prose(records);
     for (PostmortemLine line : lines) {
-      if (rows.get(line.number()) || NO_TEXT.matcher(line.raw()).matches()) {
+      if (rows.get(line.number()) || NO_TEXT.matcher(line.text()).matches()) {
         prose.end();
       } else {
         prose.read(line);
@@ -64,7 +65,7 @@ final class Prose {
 
   private void readHeading(PostmortemLine line) {
     String name = EMOJI.matcher(line.text()).replaceFirst("").replaceFirst(":$", "");
-    boolean isTitle = !hasTitle && heading.isEmpty() && !Postmortem.isSectionName(name);
+    boolean isTitle = !hasTitle && heading.isEmpty() && !Section.isTitle(name);
     hasTitle = true;
     label = "";
     heading = isTitle ? "" : name;
@@ -73,7 +74,7 @@ final class Prose {
   }
 
   private void readMetadata(PostmortemLine line) {
-    String[] pair = line.raw().split(": +", 2);
+    String[] pair = line.text().split(": +", 2);
     if (pair.length == 2) {
       String value = pair[1].replaceFirst("^([\"'])(.*)\\1$", "$2");
       start(line, pair[0].equalsIgnoreCase("title") ? "" : pair[0], value);
@@ -82,22 +83,20 @@ final class Prose {
   }
 
   private void readText(PostmortemLine line, String content) {
-    boolean isBold = line.isBoldOnly() && content.length() <= 40;
+    boolean isBold = line.emphasis() == Emphasis.WHOLE && content.length() <= 40;
     Matcher named = LABEL.matcher(isBold && !content.endsWith(":") ? content + ":" : content);
     boolean isSibling = label.isEmpty() ? heading.isEmpty() : line.indent() <= labelIndent;
     boolean startsBlock = text.isEmpty() || line.kind() != Kind.TEXT;
     if (named.lookingAt()
         && (TOPIC.matcher(named.group(1)).find()
-            || (isSibling && (startsBlock || line.raw().startsWith("**"))))) {
+            || (isSibling && (startsBlock || line.emphasis() != Emphasis.NONE)))) {
       String rest = content.substring(Math.min(named.end(), content.length()));
       if (rest.isEmpty() || line.kind() == Kind.ITEM) {
         label = named.group(1);
         labelIndent = line.indent();
       }
       start(line, named.group(1), rest);
-    } else if (line.indent() == 0
-        && line.kind() == Kind.TEXT
-        && Postmortem.isSectionName(content)) {
+    } else if (line.indent() == 0 && line.kind() == Kind.TEXT && Section.isTitle(content)) {
       readHeading(line);
     } else if (startsBlock) {
       start(line, label.isEmpty() ? heading : label, content);

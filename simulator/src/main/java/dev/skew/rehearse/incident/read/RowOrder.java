@@ -29,7 +29,11 @@ final class RowOrder {
       long gap = row.offsetNanos() - rows.get(i - 1).offsetNanos();
       isAscending |= gap > 0;
       // The series of one response follow each other.
-      if (gap < 0 && row.line() != rows.get(i - 1).line()) {
+      int above = rows.get(i - 1).line();
+      if (gap < 0
+          && row.line() != above
+          && records.listOf(above) == records.listOf(row.line())
+          && !records.isAside(above)) {
         late.add(row);
       }
     }

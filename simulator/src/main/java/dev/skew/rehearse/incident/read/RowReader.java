@@ -75,9 +75,10 @@ final class RowReader {
             fields.line(),
             text(fields, "incident"),
             datetime,
-            Timestamp.parse(fields.text("datetime"))
-                .filter(written -> written.time() == null)
-                .isPresent(),
+            fields.text("date_only").equals("true")
+                || Timestamp.parse(fields.text("datetime"))
+                    .filter(written -> written.time() == null)
+                    .isPresent(),
             0,
             text(fields, "timestamp_desc"),
             text(fields, "actor"),

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a spreadsheet or a Markdown table. */
@@ -62,6 +63,47 @@ final class TableRecords {
         .filter(i -> filled(texts(rows.get(i))).size() > 1 && timeColumn(rows.get(i)) >= 0)
         .mapToObj(i -> unnamedLayout(rows.subList(0, end), i))
         .findFirst();
+  }
+
+  /** Whether a table lists events, and not the properties of an incident or other data. */
+  static boolean isTimed(List<List<Cell>> rows, Layout layout) {
+    List<List<Cell>> data =
+        rows.subList(layout.isNamed() ? layout.data() : Math.min(1, layout.data()), rows.size());
+    long timed =
+        data.stream()
+            .filter(
+                row ->
+                    texts(row).stream()
+                        .anyMatch(
+                            cell ->
+                                Timestamp.prefix(cell).isPresent()
+                                    || Offsets.seconds(cell).isPresent()))
+            .count();
+    return layout.columns().isNative() || timed * 4 >= data.size() * (layout.isNamed() ? 2L : 3L);
+  }
+
+  /** Rewrites a section's table of names and values as labeled items. */
+  static List<PostmortemLine> withFieldsAsItems(List<PostmortemLine> lines) {
+    List<List<Cell>> rows =
+        lines.stream()
+            .filter(line -> line.kind() == PostmortemLine.Kind.TABLE_ROW)
+            .map(PostmortemLine::cells)
+            .toList();
+    if (rows.stream().anyMatch(row -> row.size() != 2)
+        || layout(rows).filter(found -> isTimed(rows, found)).isPresent()) {
+      return lines;
+    }
+    return lines.stream()
+        .map(
+            line ->
+                line.kind() == PostmortemLine.Kind.TABLE_ROW
+                    ? new PostmortemLine(
+                        line.number(),
+                        PostmortemLine.Kind.ITEM,
+                        0,
+                        String.join(": ", texts(line.cells())))
+                    : line)
+        .toList();
   }
 
   private static Layout unnamedLayout(List<List<Cell>> rows, int data) {
@@ -158,8 +200,15 @@ final class TableRecords {
       records.warn(row.line(), "row has no time; it gets that of the row above");
       row.put(DATETIME, above.text(DATETIME)).put(OFFSET, above.text(OFFSET));
     }
-    records.add(row);
-    previous = row;
+    boolean hasContent =
+        Stream.of(MESSAGE, "fault", "metric").anyMatch(name -> row.get(name) != null);
+    boolean isComplete = hasContent && (hasTime || above != null);
+    if (isComplete || columns.isNative() || row.get("fault") != null) {
+      records.add(row);
+      previous = row;
+    } else {
+      records.warn(row.line(), "row is left out: it has no " + (hasContent ? "time" : "text"));
+    }
   }
 
   private static List<Field> fields(List<Cell> cells) {

@@ -35,8 +35,9 @@ record TimeContext(@Nullable WrittenDate date, String zone) {
     if (next.year() > 0 || date == null || date.year() == 0) {
       return new TimeContext(next, zone);
     }
-    boolean isNewYear = date.month() == 12 && next.month() == 1;
-    return new TimeContext(next.inYear(date.year() + (isNewYear ? 1 : 0)), zone);
+    // From December to January, or back, the year changes.
+    int years = date.month() * next.month() == 12 ? (date.month() - next.month()) / 11 : 0;
+    return new TimeContext(next.inYear(date.year() + years), zone);
   }
 
   TimeContext withZone(String name) {

@@ -2,55 +2,50 @@ package dev.skew.rehearse.incident.read;
 
 import static dev.skew.rehearse.incident.read.Columns.DATETIME;
 
-import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.kernel.text.WrittenDate;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.rehearse.incident.read.SourceRecord.Field;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the written times of one file to timestamps, using headings, neighbors and options. */
 final class TimeResolver {
-
-  /** A time that is at most this much earlier than the row above is out of order. */
-  private static final Duration MAX_DISORDER = Duration.ofHours(2);
-
-  /** One that is at least this much earlier is on the next day. */
-  private static final Duration MIN_ROLLOVER = Duration.ofHours(12);
-
   private final TimelineReader.Options options;
   private final FileRecords records;
   private final List<Entry> entries = new ArrayList<>();
-  private final Set<String> reported = new HashSet<>();
-  private final Duration step;
-  private final String onlyZone;
-  private final @Nullable Boolean isDayFirst;
+  private final List<@Nullable Instant> instants = new ArrayList<>();
 
-  private @Nullable WrittenDate heading;
-  private @Nullable WrittenDate lastWritten;
-  private @Nullable LocalDate day;
-  private @Nullable Instant previous;
-  private boolean wasTwelveHour;
+  /** Why a record has no time, by its index. */
+  private final Map<Integer, DateTimeException> failures = new TreeMap<>();
+
+  private @Nullable ZoneId zone;
 
   /** A record with a readable time. {@code date} is that of the row itself. */
-  private record Entry(
+  record Entry(
       int index, SourceRecord fields, Timestamp written, @Nullable WrittenDate date, String zone) {}
 
+  /** A record and its timestamp, which is null if it is missing or invalid. */
+  record Timed(SourceRecord fields, @Nullable Instant instant) {}
+
   /** A problem that one fix solves for all rows, so it is reported once. */
-  private static final class MissingContextException extends DateTimeException {
+  static final class MissingContextException extends DateTimeException {
     private static final long serialVersionUID = 1L;
 
     MissingContextException(String message) {
@@ -61,69 +56,144 @@ final class TimeResolver {
   TimeResolver(FileRecords records, TimelineReader.Options options) {
     this.records = records;
     this.options = options;
-    for (int i = 0; i < records.all().size(); i++) {
-      parse(i, records.all().get(i));
+  }
+
+  /** The zone of the first row that was resolved. */
+  ZoneId zone() {
+    return zone == null ? ZoneOffset.UTC : zone;
+  }
+
+  /** The records, without those that are left out with a warning. */
+  List<Timed> resolve() {
+    for (SourceRecord fields : records.all()) {
+      try {
+        parse(instants.size(), fields);
+      } catch (DateTimeException e) {
+        failures.put(instants.size(), e);
+      }
+      instants.add(null);
     }
-    List<String> zones =
-        entries.stream().map(Entry::zone).filter(zone -> !zone.isEmpty()).distinct().toList();
-    this.onlyZone = zones.size() == 1 ? zones.get(0) : "";
-    this.step = Duration.ofDays(isNewestFirst() ? -1 : 1);
-    this.isDayFirst = findOrder();
+    Map<Integer, List<Entry>> lists = new TreeMap<>();
+    for (Entry entry : entries) {
+      int line = entry.fields().line();
+      lists
+          .computeIfAbsent(
+              records.isAside(line) ? records.listOf(line) : 0, key -> new ArrayList<>())
+          .add(entry);
+    }
+    Boolean isDayFirst = findOrder();
+    lists.values().forEach(list -> resolve(list, defaults(list, isDayFirst)));
+    Set<Integer> omitted = report();
+    return IntStream.range(0, instants.size())
+        .filter(i -> !omitted.contains(i))
+        .mapToObj(i -> new Timed(records.all().get(i), instants.get(i)))
+        .toList();
   }
 
   private void parse(int index, SourceRecord fields) {
+    if (records.isHandwritten()) {
+      TimeCells.normalize(fields);
+    }
     String text = fields.text(DATETIME);
     if (fields.get(DATETIME) == null) {
       return;
     }
-    Timestamp written = Timestamp.parse(text).orElse(null);
+    Timestamp written =
+        Timestamp.parse(text)
+            .orElseThrow(
+                () ->
+                    new DateTimeException(
+                        "must be a timestamp such as 2018-10-21T22:52:00Z, got "
+                            + YamlNodes.shorten(text)));
     String dateText = fields.text(Columns.DATE);
     Timestamp date = dateText.isEmpty() ? Timestamp.NONE : Timestamp.parse(dateText).orElse(null);
-    if (written == null) {
-      reject(
-          fields,
-          "must be a timestamp such as 2018-10-21T22:52:00Z, got " + YamlNodes.shorten(text));
-    } else if (date == null && written.date() == null) {
-      reject(fields, "must have a date such as 2018-10-21, got " + YamlNodes.shorten(dateText));
-    } else {
-      String zone =
-          Stream.of(written.zone(), fields.text(Columns.ZONE), fields.context().zone())
-              .filter(name -> !name.isEmpty())
-              .findFirst()
-              .orElse("");
-      WrittenDate own = written.date() != null || date == null ? written.date() : date.date();
-      entries.add(new Entry(index, fields, written, own, zone));
-      if (!written.until().isEmpty()) {
-        fields.put(
-            Columns.MESSAGE, fields.text(Columns.MESSAGE) + " (until " + written.until() + ")");
+    if (date == null && written.date() == null) {
+      throw new DateTimeException(
+          "must have a date such as 2018-10-21, got " + YamlNodes.shorten(dateText));
+    }
+    String name =
+        Stream.of(written.zone(), fields.text(Columns.ZONE), fields.context().zone())
+            .filter(each -> !each.isEmpty())
+            .findFirst()
+            .orElse("");
+    WrittenDate own = written.date() != null || date == null ? written.date() : date.date();
+    entries.add(new Entry(index, fields, written, own, name));
+    if (!written.until().isEmpty()) {
+      fields.put(
+          Columns.MESSAGE, fields.text(Columns.MESSAGE) + " (until " + written.until() + ")");
+    }
+  }
+
+  private void resolve(List<Entry> list, DayResolver.Defaults defaults) {
+    int direction = isNewestFirst(list) ? -1 : 1;
+    // In a newest-first list without dates, the date of the heading is that of the last row.
+    if (direction < 0 && list.stream().allMatch(entry -> entry.date() == null)) {
+      Collections.reverse(list);
+      direction = 1;
+    }
+    ZoneResolver zones = new ZoneResolver(list, entries, records, options);
+    DayResolver days = new DayResolver(list, direction, defaults, records);
+    for (int i = 0; i < list.size(); i++) {
+      Entry entry = list.get(i);
+      try {
+        Instant instant = days.resolve(i, zones);
+        if (instant.isAfter(options.now())) {
+          throw new DateTimeException("is in the future; check the date and time zone");
+        }
+        instants.set(entry.index(), instant);
+        zone =
+            zone == null
+                ? zones.of(entry, instant.atOffset(ZoneOffset.UTC).toLocalDateTime())
+                : zone;
+      } catch (MissingContextException e) {
+        failures.put(entry.index(), e);
+      } catch (DateTimeException e) {
+        failures.put(
+            entry.index(),
+            new DateTimeException(entry.fields().text(DATETIME) + " " + e.getMessage()));
       }
     }
   }
 
   /** Whether most times go back from row to row, by the shorter way round the clock. */
-  private boolean isNewestFirst() {
+  private static boolean isNewestFirst(List<Entry> list) {
     int balance = 0;
-    for (int i = 1; i < entries.size(); i++) {
-      LocalTime from = entries.get(i - 1).written().time();
-      LocalTime to = entries.get(i).written().time();
+    for (int i = 1; i < list.size(); i++) {
+      LocalTime from = list.get(i - 1).written().time();
+      LocalTime to = list.get(i).written().time();
       if (from != null && to != null && !from.equals(to)) {
-        balance +=
-            Math.floorMod(to.toSecondOfDay() - from.toSecondOfDay(), 86_400)
-                    > 86_400 - MAX_DISORDER.toSeconds()
-                ? -1
-                : 1;
+        int seconds = Math.floorMod(from.toSecondOfDay() - to.toSecondOfDay(), 86_400);
+        balance += seconds < DayResolver.MAX_DISORDER.toSeconds() ? -1 : 1;
       }
     }
     return balance < 0;
   }
 
+  private static Stream<WrittenDate> dates(List<Entry> list) {
+    return list.stream()
+        .flatMap(entry -> Stream.of(entry.fields().context().date(), entry.date()))
+        .filter(Objects::nonNull);
+  }
+
+  private DayResolver.Defaults defaults(List<Entry> list, @Nullable Boolean isDayFirst) {
+    LocalDate given = options.date();
+    if (given != null) {
+      return new DayResolver.Defaults(WrittenDate.of(given), true, given.getYear(), isDayFirst);
+    }
+    Header header = records.header();
+    WrittenDate ofRows = dates(entries).filter(date -> date.year() > 0).findFirst().orElse(null);
+    boolean mayBorrow = header.date() == null && dates(list).findAny().isEmpty();
+    return new DayResolver.Defaults(
+        mayBorrow ? ofRows : header.date(),
+        header.isDateCertain(),
+        header.year() > 0 || ofRows == null ? header.year() : ofRows.year(),
+        isDayFirst);
+  }
+
   /** Whether dates such as 3/5/2024 start with the day; null if unknown. */
   private @Nullable Boolean findOrder() {
     List<WrittenDate> dates =
-        entries.stream()
-            .flatMap(entry -> Stream.of(entry.fields().context().date(), entry.date()))
-            .filter(Objects::nonNull)
-            .toList();
+        Stream.concat(dates(entries), Stream.ofNullable(records.header().date())).toList();
     List<WrittenDate> open = dates.stream().filter(WrittenDate::isOrderUnknown).toList();
     if (open.stream().anyMatch(date -> date.month() > 12 || date.day() > 12)) {
       return open.stream().anyMatch(WrittenDate::requiresDayFirst);
@@ -150,152 +220,35 @@ final class TimeResolver {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** The timestamp of each record; null if it is missing or invalid. */
-  List<@Nullable Instant> resolve() {
-    List<@Nullable Instant> instants = new ArrayList<>();
-    records.all().forEach(record -> instants.add(null));
-    // In a newest-first list without dates, the date of the heading is that of the last row.
-    boolean isBackward =
-        step.isNegative() && entries.stream().allMatch(entry -> entry.date() == null);
-    for (int i = 0; i < entries.size(); i++) {
-      Entry entry = entries.get(isBackward ? entries.size() - 1 - i : i);
-      try {
-        instants.set(entry.index(), resolve(entry, isBackward ? step.abs() : step));
-      } catch (MissingContextException e) {
-        if (reported.add(String.valueOf(e.getMessage()).split(" ", 4)[2])) {
-          reject(entry.fields(), String.valueOf(e.getMessage()));
-        }
-      } catch (DateTimeException e) {
-        reject(entry.fields(), entry.fields().text(DATETIME) + " " + e.getMessage());
-      }
-    }
-    return instants;
-  }
-
-  private Instant resolve(Entry entry, Duration direction) {
-    LocalTime time = entry.written().time();
-    if (time == null) {
-      records.warnOnce(entry.fields().line(), "rows with a date and no time are placed at 00:00");
-      time = LocalTime.MIDNIGHT;
-    } else if (wasTwelveHour
-        && !entry.written().isTwelveHour()
-        && time.getHour() >= 1
-        && time.getHour() < 12) {
-      throw new DateTimeException("has no AM or PM, unlike the row above; add it");
-    }
-    wasTwelveHour = entry.written().isTwelveHour();
-    boolean isStated = selectDay(entry);
-    LocalDate date = Objects.requireNonNull(day);
-    ZoneId zone = zone(entry, date.atTime(time).toString());
-    Instant instant = Timestamp.instant(date.atTime(time), zone);
-    if (!isStated
-        && previous != null
-        && passesMidnight(Duration.between(instant, previous), direction)) {
-      day = date.plusDays(direction.toDays());
-      instant = Timestamp.instant(day.atTime(time), zone);
-    }
-    previous = instant;
-    check(entry, instant);
-    return instant;
-  }
-
-  private static boolean passesMidnight(Duration earlierBy, Duration direction) {
-    Duration back = direction.isNegative() ? earlierBy.negated() : earlierBy;
-    if (back.compareTo(MAX_DISORDER) > 0 && back.compareTo(MIN_ROLLOVER) < 0) {
-      throw new DateTimeException(
-          "is either out of order or on another day than the row before; add its date");
-    }
-    return back.compareTo(MIN_ROLLOVER) >= 0;
-  }
-
-  /** Sets the day of an entry, and returns whether it is stated or continues from the last row. */
-  private boolean selectDay(Entry entry) {
-    WrittenDate above = entry.fields().context().date();
-    WrittenDate written =
-        entry.date() != null ? entry.date() : Objects.equals(above, heading) ? null : above;
-    if (written == null && day == null) {
-      day = options.date();
-      if (day == null) {
-        throw new MissingContextException(
-            "has no date; add one to the row or a heading, or use --date YYYY-MM-DD");
-      }
-    }
-    if (written != null) {
-      WrittenDate yearFrom =
-          lastWritten != null && Objects.equals(above, heading) ? lastWritten : above;
-      lastWritten = new TimeContext(yearFrom, "").withDate(written).date();
-      day = dayOf(Objects.requireNonNull(lastWritten));
-      heading = above;
-    }
-    return written != null;
-  }
-
-  private LocalDate dayOf(WrittenDate written) {
-    WrittenDate date = written;
-    if (date.year() == 0) {
-      LocalDate given = options.date();
-      if (given == null) {
-        throw new MissingContextException(
-            "has no year; add one, or give the date of the incident with --date YYYY-MM-DD");
-      }
-      date = date.inYear(given.getYear());
-      lastWritten = date;
-    }
-    if (date.isAmbiguous() && isDayFirst == null) {
-      throw new MissingContextException(
-          "could be on %s or %s; give the right date with --date"
-              .formatted(
-                  date.resolve(false).map(LocalDate::toString).orElse("?"),
-                  date.resolve(true).map(LocalDate::toString).orElse("?")));
-    }
-    return date.resolve(Boolean.TRUE.equals(isDayFirst))
-        .orElseThrow(
-            () -> new DateTimeException("is not on a day of the calendar; check the date"));
-  }
-
-  private ZoneId zone(Entry entry, String local) {
-    ZoneId given = options.zone();
-    boolean mayBorrow = given == null && entry.written().date() == null;
-    String name = entry.zone().isEmpty() && mayBorrow ? onlyZone : entry.zone();
-    if (given != null && (name.isEmpty() || TimeZones.isAmbiguous(name))) {
-      return given;
-    }
-    if (name.isEmpty()) {
-      String full = local.length() == 16 ? local + ":00" : local;
-      throw new MissingContextException(
-          "has no time zone; use %sZ for UTC, or name the zone with --zone, such as --zone UTC or --zone America/New_York"
-              .formatted(full));
-    }
-    if (TimeZones.isAmbiguous(name)) {
-      throw new MissingContextException(
-          "is in %s, which several time zones are called; name the zone with --zone, such as --zone Asia/Kolkata"
-              .formatted(name));
-    }
-    return TimeZones.of(name)
-        .orElseThrow(
-            () ->
-                new DateTimeException(
-                    "has the unknown time zone "
-                        + YamlNodes.shorten(name)
-                        + "; use a name such as UTC or Europe/Paris"));
-  }
-
-  private void check(Entry entry, Instant instant) {
-    if (instant.isAfter(options.now())) {
-      throw new DateTimeException("is in the future; check the date and time zone");
-    }
-    TimeZones.regionOfStandardTime(entry.zone())
-        .filter(region -> region.getRules().isDaylightSavings(instant))
-        .ifPresent(
-            region ->
-                records.warnOnce(
-                    entry.fields().line(),
-                    "%s is read as standard time, although %s had summer time on that date; check the zone"
-                        .formatted(entry.zone(), region)));
-  }
-
-  private void reject(SourceRecord fields, String message) {
-    Field field = Objects.requireNonNull(fields.get(DATETIME));
-    records.error(field.line(), field.column(), DATETIME, message);
+  /**
+   * Reports the failures, and returns the indexes of the records to leave out. A few unusable rows
+   * do not reject what people wrote, unless they have a command.
+   */
+  private Set<Integer> report() {
+    boolean isUsable =
+        records.isHandwritten()
+            && instants.size() - failures.size() >= Math.min(2, failures.size());
+    Set<String> reported = new HashSet<>();
+    Set<Integer> omitted = new HashSet<>();
+    failures.forEach(
+        (index, failure) -> {
+          SourceRecord fields = records.all().get(index);
+          String message = String.valueOf(failure.getMessage());
+          boolean isShared = failure instanceof MissingContextException;
+          if (isUsable
+              && fields.get("fault") == null
+              && (!isShared || records.isAside(fields.line()))) {
+            omitted.add(index);
+            records.warn(
+                fields.line(),
+                "row is left out: "
+                    + (message.startsWith("must ") || isShared ? "its time " : "")
+                    + message);
+          } else if (!isShared || reported.add(message.split(" ", 4)[2])) {
+            Field field = Objects.requireNonNull(fields.get(DATETIME));
+            records.error(field.line(), field.column(), DATETIME, message);
+          }
+        });
+    return omitted;
   }
 }

@@ -92,7 +92,15 @@ final class TimelineMerger {
     }
     rows.sort(Comparator.comparingLong(Row::offsetNanos));
     return new Timeline(
-        name, rows, parts.stream().flatMap(part -> part.timeline().prose().stream()).toList());
+        name,
+        rows,
+        parts.stream().flatMap(part -> part.timeline().prose().stream()).toList(),
+        parts.stream()
+            .map(Part::timeline)
+            .filter(each -> !each.prose().isEmpty())
+            .findFirst()
+            .orElse(parts.get(0).timeline())
+            .zone());
   }
 
   private static Optional<Instant> earliestStart(List<Part> parts) {

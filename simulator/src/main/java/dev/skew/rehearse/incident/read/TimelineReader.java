@@ -30,8 +30,15 @@ public final class TimelineReader {
    * @param date the date of the first row that has none; it also gives the year and the order of
    *     day and month
    * @param now the latest allowed time of a row
+   * @param isCombined whether the rows are combined with other sources, so that no zone is assumed
    */
-  public record Options(@Nullable ZoneId zone, @Nullable LocalDate date, Instant now) {}
+  public record Options(
+      @Nullable ZoneId zone, @Nullable LocalDate date, Instant now, boolean isCombined) {
+    /** Options for files that are not combined with metrics. */
+    public Options(@Nullable ZoneId zone, @Nullable LocalDate date, Instant now) {
+      this(zone, date, now, false);
+    }
+  }
 
   /**
    * The contents of the files.
@@ -48,7 +55,10 @@ public final class TimelineReader {
    *
    * @throws BadFileException with the errors of all files
    */
-  public static Result read(List<TimelineFile> files, Options options) throws BadFileException {
+  public static Result read(List<TimelineFile> files, Options given) throws BadFileException {
+    Options options =
+        new Options(
+            given.zone(), given.date(), given.now(), given.isCombined() || files.size() > 1);
     List<FileRecords> all = new ArrayList<>();
     List<PagerDuty.Page> pages = new ArrayList<>();
     TimelineMerger merger = new TimelineMerger();
@@ -106,22 +116,24 @@ public final class TimelineReader {
             ? Optional.empty()
             : CsvRecords.separator(text, !name.matches("(?i).*\\.[ct]sv"));
     separator.ifPresentOrElse(
-        found -> CsvRecords.read(text, found, records), () -> Postmortem.read(text, records));
+        found -> CsvRecords.read(text, found, records),
+        () -> Postmortem.read(PostmortemLine.split(text), records));
   }
 
   private static List<Timeline> timelines(String file, FileRecords records, Options options) {
-    List<? extends @Nullable Instant> instants = new TimeResolver(records, options).resolve();
+    TimeResolver times = new TimeResolver(records, options);
     RowReader reader = new RowReader(file, records.problems());
     Map<String, List<UnresolvedRow>> byIncident = new LinkedHashMap<>();
-    for (int i = 0; i < instants.size(); i++) {
-      UnresolvedRow row = reader.read(records.all().get(i), instants.get(i));
+    for (TimeResolver.Timed each : times.resolve()) {
+      UnresolvedRow row = reader.read(each.fields(), each.instant());
       byIncident.computeIfAbsent(row.row().incident(), name -> new ArrayList<>()).add(row);
     }
     List<Timeline> timelines = new ArrayList<>();
     if (records.problems().count() == 0) {
       byIncident.forEach(
           (name, rows) ->
-              timelines.add(new Timeline(name, RowOrder.sort(rows, records), records.prose())));
+              timelines.add(
+                  new Timeline(name, RowOrder.sort(rows, records), records.prose(), times.zone())));
     }
     return timelines;
   }

@@ -4,29 +4,18 @@ import dev.skew.kernel.text.CsvSource.Cell;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
+import dev.skew.rehearse.incident.read.RowStart.Form;
+import dev.skew.rehearse.incident.read.Section.Role;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the lists, tables and timed headings in the timeline section of a postmortem. */
+/** Reads the lists, tables and timed headings in sections of a postmortem. */
 final class TimelineSection {
-
-  private static final Pattern RELATIVE =
-      Pattern.compile(
-          "T ?[-+\u2212] ?(\\d[\\d.]* ?(hours?|hrs?|h|minutes?|mins?|m|seconds?|secs?|s) ?)+\\b|T ?\\+? ?0\\b(?![.:]\\d)");
-  private static final Pattern LEAD =
-      Pattern.compile(
-          "^[\\])]?\\s*(?:(?:--|[-:|,;.\u2013\u2014\u2192])(?:\\s+|$)|:(?!\\w+:)|[,;\u2013\u2014])?");
-
-  /** A bracket, or the words with which a sentence introduces its time. */
-  private static final Pattern OPENING =
-      Pattern.compile(
-          "[\\[(]|(?:By|(?:Starting|Beginning) at|At (?:approximately|about|around|roughly)|Approximately|Around) (?=\\d\\d?:\\d\\d)");
 
   /** Between the sentences of a paragraph, before one that starts with its time. */
   private static final Pattern NEXT_EVENT =
@@ -41,35 +30,41 @@ final class TimelineSection {
   private final List<List<Cell>> table = new ArrayList<>();
   private final List<PostmortemLine> preamble = new ArrayList<>();
   private final StringBuilder message = new StringBuilder();
-  private final BitSet used = new BitSet();
+  private final BitSet used;
   private TimeContext context;
-  private @Nullable SourceRecord entry;
-
-  /** Whether the entry is a heading or a time alone, so that paragraphs below belong to it. */
-  private boolean takesParagraphs;
-
+  private boolean isTimeline;
+  private Set<Form> forms = Set.of();
+  private @Nullable Entry entry;
+  private int lastLine;
   private boolean isAfterBlank;
   private boolean isTimelineInCode;
 
-  TimelineSection(TimeContext context, FileRecords records) {
+  /**
+   * The row that is being read.
+   *
+   * @param takesParagraphs whether it is a heading or a time alone, so that paragraphs below belong
+   *     to it
+   * @param isDay whether it is the heading of a day, which is a row only if text and no times
+   *     follow
+   */
+  private record Entry(
+      PostmortemLine line,
+      RowStart start,
+      TimeContext context,
+      boolean takesParagraphs,
+      boolean isDay) {}
+
+  /** The numbers of the lines of rows are added to {@code used}. */
+  TimelineSection(TimeContext context, FileRecords records, BitSet used) {
     this.context = context;
     this.records = records;
+    this.used = used;
   }
 
-  static boolean startsWithTime(PostmortemLine line) {
-    return line.kind() != Kind.CODE
-        && Timestamp.prefix(unbracketed(line.text()))
-            .map(found -> found.timestamp().time())
-            .isPresent();
-  }
-
-  private static String unbracketed(String text) {
-    Matcher opening = OPENING.matcher(text);
-    return opening.lookingAt() ? text.substring(opening.end()) : text;
-  }
-
-  /** Adds the rows, and returns the numbers of their lines. */
-  BitSet read(List<PostmortemLine> lines) {
+  /** Adds the rows of a section that have one of the forms. The date and zone carry over. */
+  void read(Role role, List<PostmortemLine> lines, Set<Form> rowForms) {
+    isTimeline = role == Role.TIMELINE;
+    forms = rowForms;
     for (PostmortemLine line : lines) {
       if (!line.isInTable()) {
         endTable();
@@ -77,17 +72,16 @@ final class TimelineSection {
       switch (line.kind()) {
         case TABLE_ROW -> table.add(line.cells());
         case BLANK, RULE -> {}
-        case METADATA -> preamble.add(line);
+        case METADATA -> {
+          readContext(line, line.text());
+          preamble.add(line);
+        }
         default -> readText(line);
-      }
-      if (entry != null && !line.isInTable()) {
-        used.set(line.number());
       }
       isAfterBlank = line.kind() == Kind.BLANK;
     }
     endTable();
     endEntry();
-    return used;
   }
 
   private void readText(PostmortemLine line) {
@@ -101,68 +95,92 @@ final class TimelineSection {
 
   private void readText(PostmortemLine line, String text) {
     // Log lines below an entry are its details, but a whole timeline can be in a code block too.
-    isTimelineInCode = line.kind() == Kind.CODE && (isTimelineInCode || entry == null);
+    isTimelineInCode =
+        line.kind() == Kind.CODE
+            && (isTimelineInCode || entry == null || (entry.isDay() && message.isEmpty()));
     boolean isQuoted = line.kind() == Kind.CODE && !isTimelineInCode;
-    if (!isQuoted && (startEntry(line, unbracketed(text)) || readContext(line, text))) {
+    if (!isQuoted && !line.isWrapped() && (startEntry(line, text) || readContext(line, text))) {
       return;
     }
-    if (line.kind() == Kind.ITEM && line.indent() == 0 && LIKE_A_TIME.matcher(text).lookingAt()) {
-      endEntry();
-      records.add(
-          new SourceRecord(line.number(), 1, context)
-              .put(Columns.DATETIME, text.split("\\s", 2)[0])
-              .put(Columns.MESSAGE, text));
-    } else if (entry != null
-        && (takesParagraphs
-            || isQuoted
-            || line.indent() > 0
-            || !isAfterBlank
-            || line.kind() == Kind.ITEM)) {
-      if (line.kind() == Kind.ITEM && line.indent() == 0 && !takesParagraphs) {
+    boolean isOuterItem = line.kind() == Kind.ITEM && line.indent() == 0;
+    if (isOuterItem && (isTimeline || entry != null) && LIKE_A_TIME.matcher(text).lookingAt()) {
+      start(line, new RowStart(Form.TIME, Columns.DATETIME, text.split("\\s", 2)[0], text), false);
+    } else if (entry != null && (isQuoted || continues(entry, line))) {
+      if (isOuterItem && !entry.takesParagraphs() && entry.line().kind() == Kind.ITEM) {
         records.warn(line.number(), "item has no time; it is added to the row above");
       }
       message.append(message.isEmpty() ? "" : line.kind() == Kind.ITEM ? "; " : " ").append(text);
+      lastLine = line.number();
     } else {
       endEntry();
       preamble.add(line);
-      records.warn(line.number(), "line does not start with a time and is ignored");
+      if (isTimeline
+          && ((isOuterItem && records.all().isEmpty()) || Header.CLOCK_TIME.matcher(text).find())) {
+        records.warn(line.number(), "line does not start with a time and is not a row");
+      }
     }
   }
 
-  /** Starts a row if the text starts with a time, or with a date that more text follows. */
+  private boolean continues(Entry above, PostmortemLine line) {
+    boolean isDeeper = line.indent() > above.line().indent();
+    if (above.start().form() == Form.LABEL) {
+      return isDeeper;
+    }
+    if (line.kind() == Kind.ITEM) {
+      return isTimeline
+          || above.takesParagraphs()
+          || isDeeper
+          || (line.indent() == above.line().indent() && above.start().form() != Form.SENTENCE);
+    }
+    return above.takesParagraphs() || line.indent() > 0 || !isAfterBlank;
+  }
+
   private boolean startEntry(PostmortemLine line, String text) {
-    Matcher relative = RELATIVE.matcher(text);
-    Optional<Timestamp.Prefix> prefix = Timestamp.prefix(text);
-    boolean isRelative = relative.lookingAt();
-    if (!isRelative && prefix.isEmpty()) {
+    RowStart start =
+        RowStart.of(line, text).filter(found -> forms.contains(found.form())).orElse(null);
+    boolean isDetail =
+        entry != null
+            && !entry.isDay()
+            && (entry.takesParagraphs() || line.indent() > entry.line().indent());
+    if (start == null || (start.form() == Form.LABEL && isDetail)) {
       return false;
     }
-    int end = isRelative ? relative.end() : prefix.get().end();
-    String rest = LEAD.matcher(text.substring(end)).replaceFirst("").strip();
-    boolean hasTime = isRelative || prefix.get().timestamp().time() != null;
-    if (!hasTime
-        && (line.kind() != Kind.ITEM || rest.isEmpty() || !TimeZones.find(rest).isEmpty())) {
-      return false;
+    if (entry != null
+        && entry.isDay()
+        && (!start.hasDate() || start.time().startsWith(entry.start().time()))) {
+      entry = null;
     }
-    endEntry();
-    entry =
-        new SourceRecord(line.number(), line.indent() + 1, currentContext())
-            .put(isRelative ? Columns.OFFSET : Columns.DATETIME, text.substring(0, end));
-    message.append(rest);
-    takesParagraphs = rest.isEmpty() || line.kind() == Kind.HEADING;
+    start(line, start, false);
     return true;
+  }
+
+  private void start(PostmortemLine line, RowStart start, boolean isDay) {
+    endEntry();
+    boolean takesParagraphs = isDay || start.message().isEmpty() || line.kind() == Kind.HEADING;
+    entry = new Entry(line, start, currentContext(), takesParagraphs, isDay);
+    message.append(start.message());
+    lastLine = line.number();
   }
 
   /** Takes the date and zone of a heading, a line with a date alone, or a note on time zones. */
   private boolean readContext(PostmortemLine line, String text) {
-    boolean isDay =
-        Timestamp.prefix(text)
-            .filter(found -> text.length() - found.end() < 12 || Postmortem.isAboutZones(text))
-            .isPresent();
-    if (line.kind() == Kind.HEADING || isDay || (entry == null && Postmortem.isAboutDate(text))) {
+    int dateEnd = Timestamp.prefix(text).map(Timestamp.Prefix::end).orElse(0);
+    boolean isDay = dateEnd > 0 && (text.length() - dateEnd < 12 || Header.isAboutZones(text));
+    boolean isOpen = entry == null || (entry.isDay() && message.isEmpty());
+    if (line.kind() == Kind.HEADING || isDay || (isOpen && Header.isAboutDate(text))) {
+      if (entry != null && entry.isDay() && dateEnd == 0 && message.isEmpty()) {
+        entry = null;
+      }
       endEntry();
       context = context.withHeading(text);
-    } else if (Postmortem.isAboutZones(text) && (entry == null || isAfterBlank)) {
+      if (isTimeline && dateEnd > 0) {
+        String title = isDay ? "" : text.substring(dateEnd).replaceFirst("^\\W+", "");
+        start(
+            line,
+            new RowStart(Form.DATE, Columns.DATETIME, text.substring(0, dateEnd), title),
+            true);
+      }
+    } else if (Header.isAboutZones(text) && (isOpen || isAfterBlank)) {
       endEntry();
       context = context.withZone(TimeZones.find(text));
     } else {
@@ -173,16 +191,26 @@ final class TimelineSection {
 
   /** Without a heading that gives the date, the text before the first row can. */
   private TimeContext currentContext() {
-    if (context.date() == null && records.all().isEmpty()) {
-      context = context.withDate(Postmortem.context(preamble).date());
+    if (context.date() == null && !preamble.isEmpty() && records.all().isEmpty()) {
+      context = context.withDate(Header.context(preamble).date());
     }
     return context;
   }
 
   private void endEntry() {
-    SourceRecord ended = entry;
-    if (ended != null) {
-      records.add(ended.put(Columns.MESSAGE, message.toString()));
+    if (entry != null && message.isEmpty() && !entry.isDay()) {
+      records.warn(entry.line().number(), "row is left out: it has a time and no text");
+    } else if (entry != null && !message.isEmpty()) {
+      RowStart start = entry.start();
+      records.add(
+          new SourceRecord(entry.line().number(), entry.line().indent() + 1, entry.context())
+              .put(start.field(), start.time())
+              .put(Columns.MESSAGE, message.toString()));
+      // A paragraph outside the timeline, and a labeled period, also describe the incident.
+      boolean isPeriod = Header.CLOCK_TIME.matcher(entry.line().text()).results().count() > 1;
+      boolean isProse =
+          start.form() == Form.LABEL ? isPeriod : start.form() == Form.SENTENCE && !isTimeline;
+      used.set(entry.line().number(), lastLine + 1, !isProse);
     }
     entry = null;
     message.setLength(0);
@@ -192,14 +220,20 @@ final class TimelineSection {
     if (table.isEmpty()) {
       return;
     }
+    TableRecords.Layout layout =
+        TableRecords.layout(table)
+            .filter(found -> isTimeline || TableRecords.isTimed(table, found))
+            .orElse(null);
+    if (layout != null && entry != null && entry.isDay()) {
+      entry = null;
+    }
     endEntry();
-    TableRecords.Layout layout = TableRecords.layout(table).orElse(null);
-    if (layout == null) {
-      records.warn(table.get(0).get(0).line(), "table has no time column and is ignored");
-    } else {
+    if (layout != null) {
       table.forEach(row -> used.set(row.get(0).line()));
       table.replaceAll(row -> joinExcess(row, layout.columns()));
       TableRecords.read(table, layout, currentContext(), records);
+    } else if (isTimeline) {
+      records.warn(table.get(0).get(0).line(), "table has no time column and gives no rows");
     }
     table.clear();
   }

@@ -117,7 +117,7 @@ public final class ImportCommand extends CliCommand {
   }
 
   private List<Timeline> read() throws BadFileException {
-    TimelineReader.Result found = files.read();
+    TimelineReader.Result found = files.read(metrics.isGiven());
     found.warnings().forEach(console.err()::println);
     return selectIncident(found.incidents());
   }

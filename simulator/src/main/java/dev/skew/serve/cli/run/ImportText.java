@@ -98,7 +98,8 @@ record ImportText(Console console) {
       parts.add(measured.expression() + " is " + Quantities.number(measured.value()));
     }
     parts.removeIf(String::isEmpty);
-    return String.join(": ", parts).replaceAll("\\p{Cc}+", " ");
+    return (row.isDateOnly() ? "(no time of day) " : "")
+        + String.join(": ", parts).replaceAll("\\p{Cc}+", " ");
   }
 
   private static String signed(double deviation) {

@@ -126,7 +126,7 @@ final class TimelineInput {
     }
   }
 
-  TimelineReader.Result read() throws BadFileException {
+  TimelineReader.Result read(boolean hasMetrics) throws BadFileException {
     List<TimelineFile> files = new ArrayList<>();
     int remaining = TimelineReader.MAX_BYTES;
     for (Path argument : arguments) {
@@ -138,7 +138,8 @@ final class TimelineInput {
         files.add(TimelineFile.decode((isDirectory ? file : argument).toString(), bytes));
       }
     }
-    return TimelineReader.read(files, new TimelineReader.Options(zone, date, Instant.now()));
+    return TimelineReader.read(
+        files, new TimelineReader.Options(zone, date, Instant.now(), hasMetrics));
   }
 
   /** A Slack export has a directory per channel, with a file per day. */

@@ -98,13 +98,6 @@ class TimelineFormatsTest {
     assertThat(rows(result)).extracting(Row::message).containsExactly("Ran dmesg | tail");
   }
 
-  @Test
-  void theZoneOfOneTimeAboveTheTimelineIsNotThatOfItsRows() {
-    assertThatThrownBy(
-            () -> read("Date: 2024-03-05 9:00 PST\n\n## Timeline\n- 14:32 A switch fails"))
-        .hasMessageContaining("--zone");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
   void encodingsAreRecognized(String encoding) throws BadFileException {
@@ -136,7 +129,6 @@ class TimelineFormatsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "2024-03-05 15:32 a | --zone",
         "15:32 CET a | --date",
         "Mar 5 15:32 CET a | --date",
         "05/03/2024 15:32 CET a | could be on 2024-05-03 or 2024-03-05; give the right date with --date",
@@ -155,22 +147,8 @@ class TimelineFormatsTest {
         .containsExactly(FAILURE);
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "18:00 a;09:00 b | add its date",
-        "2:32 PM a;2:35 b | has no AM or PM",
-        "14:32 a;25:61 b | must be a timestamp"
-      })
-  void anUnclearTimeIsAnError(String items, String message) {
-    assertThatThrownBy(() -> read("# Timeline 2024-03-05 UTC\n- " + items.replace(";", "\n- ")))
-        .hasMessageContaining("a:3:")
-        .hasMessageContaining(message);
-  }
-
   @Test
-  void allIgnoredContentIsReported() throws BadFileException {
+  void contentThatCouldBeARowIsReported() throws BadFileException {
     Result result =
         read(
             """
@@ -178,7 +156,7 @@ class TimelineFormatsTest {
             - 06:32 PST A switch fails
             - Later, it recovers
 
-            That was all.
+            That was all, by 07:00.
 
             | Time | Event | Impact |
             | --- | --- | --- |

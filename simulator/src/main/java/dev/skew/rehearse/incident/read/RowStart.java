@@ -1,0 +1,134 @@
+package dev.skew.rehearse.incident.read;
+
+import dev.skew.kernel.text.Timestamp;
+import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The time with which a line of a postmortem starts a row.
+ *
+ * @param field the field that takes the time
+ * @param message the rest of the line
+ */
+record RowStart(Form form, String field, String time, String message) {
+  enum Form {
+    /** "14:32 A switch fails" */
+    TIME,
+    /** "At 14:32, a switch fails" */
+    SENTENCE,
+    /** "2024-03-05: A switch fails" */
+    DATE,
+    /** "Detected: 14:32" */
+    LABEL
+  }
+
+  private static final Pattern RELATIVE =
+      Pattern.compile(
+          "T ?[-+\u2212] ?(\\d[\\d.]* ?(hours?|hrs?|h|minutes?|mins?|m|seconds?|secs?|s) ?)+\\b|T ?\\+? ?0\\b(?![.:]\\d)");
+  private static final Pattern LEAD =
+      Pattern.compile(
+          "^[\\])]?\\s*(?:(?:--|[-:|,;.\u2013\u2014\u2192])(?:\\s+|$)|:(?!\\w+:)|[,;\u2013\u2014])?");
+
+  /** A bracket, an emoji, or the words with which a sentence introduces its time. */
+  private static final Pattern OPENING =
+      Pattern.compile(
+          "[\\[(]|(?:\\p{So}\ufe0f?|:\\w+:) |(?:By|(?:Starting|Beginning) at|At (?:approximately|about|around|roughly)|Approximately|Around) (?=\\d\\d?:\\d\\d)");
+
+  private static final Pattern SENTENCE =
+      Pattern.compile("(?i)(at|on|by|about|around|approximately|starting|beginning) ");
+
+  /** 14.32 or 1432 before a separator. */
+  private static final Pattern WITHOUT_COLON =
+      Pattern.compile(
+          "^((?:[01]\\d|2[0-3])(?=\\.)|0\\d|1[0-8]|2[1-3])\\.?([0-5]\\d)(?=:? [-\u2013\u2014] |: )");
+
+  private static final Pattern AFTER_LABELED_TIME =
+      Pattern.compile("\\.?| ?\\(.*|( [-\u2013\u2014]|:) .*");
+
+  /** Durations, dates of the document itself, and parts of a sentence. */
+  private static final Pattern NO_EVENT =
+      Pattern.compile(
+          "(?i)\\b(duration|time to|M?TT[ADMR]|downtime|elapsed|total|length|due|meeting|author|status)\\b"
+              + "|^(last )?(publish|updat|modifi|edit|creat|review|writ)\\w+( on| at| date)?$|^date( and time|/time)?$"
+              + "|\\b(from|until|since|between|and|to|before|after|the|of|for|in)$");
+
+  private static final Pattern SEPARATOR = Pattern.compile(": | [-\u2013\u2014] ");
+
+  static Optional<RowStart> of(PostmortemLine line, String whole) {
+    Matcher opening = OPENING.matcher(whole);
+    String opened = opening.lookingAt() ? whole.substring(opening.end()) : whole;
+    String text = WITHOUT_COLON.matcher(opened).replaceFirst("$1:$2");
+    Matcher relative = RELATIVE.matcher(text);
+    if (relative.lookingAt()) {
+      return Optional.of(
+          new RowStart(Form.TIME, Columns.OFFSET, relative.group(), rest(text, relative.end())));
+    }
+    Timestamp.Prefix prefix = Timestamp.prefix(text).orElse(null);
+    if (prefix == null) {
+      return labeled(line, text);
+    }
+    String rest = rest(text, prefix.end());
+    Form form = SENTENCE.matcher(whole).lookingAt() ? Form.SENTENCE : Form.TIME;
+    if (prefix.timestamp().time() == null) {
+      boolean isListed =
+          line.kind() == Kind.ITEM
+              || (line.kind() == Kind.TEXT
+                  && rest.length() >= 12
+                  && SEPARATOR.matcher(text.substring(prefix.end())).lookingAt());
+      if (!isListed || rest.matches("(\\([^()]*\\):?)?") || Header.isAboutZones(rest)) {
+        return Optional.empty();
+      }
+      form = Form.DATE;
+    }
+    return Optional.of(new RowStart(form, Columns.DATETIME, text.substring(0, prefix.end()), rest));
+  }
+
+  /** Whether the line starts with a time of day. */
+  static boolean isTimed(PostmortemLine line) {
+    return of(line, line.text())
+        .filter(start -> start.form == Form.TIME || start.form == Form.SENTENCE)
+        .isPresent();
+  }
+
+  private static String rest(String text, int from) {
+    return LEAD.matcher(text.substring(from)).replaceFirst("").strip();
+  }
+
+  private static Optional<RowStart> labeled(PostmortemLine line, String text) {
+    boolean isItem = line.kind() == Kind.ITEM;
+    if ((!isItem && line.kind() != Kind.TEXT) || text.chars().noneMatch(Character::isDigit)) {
+      return Optional.empty();
+    }
+    // Each place where a label could end is tried, until a time follows it.
+    for (int end = 2; end < Math.min(text.length(), isItem ? 100 : 40); end++) {
+      String tail = text.substring(end);
+      Timestamp.Prefix found =
+          text.charAt(end - 1) == ' ' ? Timestamp.prefix(tail).orElse(null) : null;
+      if (found != null) {
+        String label = text.substring(0, end).replaceFirst("( *:| [-\u2013\u2014])? +$", "");
+        boolean hasSeparator = label.length() + 1 < end;
+        boolean isComplete = found.timestamp().date() != null && found.timestamp().time() != null;
+        boolean isEvent =
+            label.matches("\\p{Lu}[^:.,;]+")
+                && !NO_EVENT.matcher(label).find()
+                && (found.timestamp().time() != null
+                    || (label.length() <= 20 && !label.matches("(?i).*\\bdates?\\b.*")))
+                && (isItem || hasSeparator || isComplete)
+                && AFTER_LABELED_TIME.matcher(tail.substring(found.end())).matches();
+        String rest = rest(tail, found.end());
+        String message = label + (rest.isEmpty() ? "" : rest.startsWith("(") ? " " : ": ") + rest;
+        return Optional.of(
+                new RowStart(Form.LABEL, Columns.DATETIME, tail.substring(0, found.end()), message))
+            .filter(start -> isEvent);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether the time includes a date. */
+  boolean hasDate() {
+    return Timestamp.parse(time).map(Timestamp::date).isPresent();
+  }
+}

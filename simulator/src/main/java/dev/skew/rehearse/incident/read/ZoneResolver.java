@@ -1,0 +1,90 @@
+package dev.skew.rehearse.incident.read;
+
+import dev.skew.kernel.text.TimeZones;
+import dev.skew.kernel.text.YamlNodes;
+import dev.skew.rehearse.incident.read.TimeResolver.Entry;
+import dev.skew.rehearse.incident.read.TimeResolver.MissingContextException;
+import java.time.DateTimeException;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Gives each time in a list of rows its zone. */
+final class ZoneResolver {
+  private final FileRecords records;
+  private final TimelineReader.Options options;
+  private final String onlyZone;
+
+  /** The best guess for a row that has no zone: that of the row above, or any in the file. */
+  private String likelyZone;
+
+  ZoneResolver(
+      List<Entry> list, List<Entry> all, FileRecords records, TimelineReader.Options options) {
+    this.records = records;
+    this.options = options;
+    List<String> zones = named(list).distinct().toList();
+    this.onlyZone = zones.size() == 1 ? zones.get(0) : "";
+    this.likelyZone =
+        Stream.of(named(list), named(all), Stream.of(records.header().mentionedZone()))
+            .flatMap(names -> names)
+            .filter(name -> TimeZones.of(name).isPresent())
+            .findFirst()
+            .orElse("UTC");
+  }
+
+  private static Stream<String> named(List<Entry> entries) {
+    return entries.stream().map(Entry::zone).filter(zone -> !zone.isEmpty());
+  }
+
+  ZoneId of(Entry entry, LocalDateTime local) {
+    ZoneId given = options.zone();
+    if (given != null && (entry.zone().isEmpty() || TimeZones.isAmbiguous(entry.zone()))) {
+      return given;
+    }
+    String name = entry.zone().isEmpty() ? missing(entry, local) : entry.zone();
+    if (TimeZones.isAmbiguous(name)) {
+      throw new MissingContextException(
+          "is in %s, which several time zones are called; name the zone with --zone, such as --zone Asia/Kolkata"
+              .formatted(name));
+    }
+    ZoneId zone =
+        TimeZones.of(name)
+            .orElseThrow(
+                () ->
+                    new DateTimeException(
+                        "has the unknown time zone "
+                            + YamlNodes.shorten(name)
+                            + "; use a name such as UTC or Europe/Paris"));
+    likelyZone = name;
+    TimeZones.regionOfStandardTime(name)
+        .filter(region -> region.getRules().isDaylightSavings(local.atZone(zone).toInstant()))
+        .ifPresent(
+            region ->
+                records.warnOnce(
+                    entry.fields().line(),
+                    "%s is read as standard time, although %s had summer time on that date; check the zone"
+                        .formatted(name, region)));
+    return zone;
+  }
+
+  /** A guess is safe only if no other source has times to compare with. */
+  private String missing(Entry entry, LocalDateTime local) {
+    if (entry.written().date() == null && !onlyZone.isEmpty()) {
+      return onlyZone;
+    }
+    if (!records.header().statedZone().isEmpty()) {
+      return records.header().statedZone();
+    }
+    if (options.isCombined() || !records.isHandwritten()) {
+      throw new MissingContextException(
+          "has no time zone; use %s for UTC, or name the zone with --zone, such as --zone UTC or --zone America/New_York"
+              .formatted(local.toInstant(ZoneOffset.UTC)));
+    }
+    records.warnOnce(
+        entry.fields().line(),
+        "times without a zone are read as %s; name another zone with --zone".formatted(likelyZone));
+    return likelyZone;
+  }
+}
