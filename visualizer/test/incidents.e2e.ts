@@ -73,67 +73,68 @@ async function importPostmortem(page: Page, fault: string): Promise<void> {
   await screenshot(page, "incidents-command");
   await command.fill("end");
   await page.getByRole("option", { name: "end row-1" }).click();
-  await page.getByRole("button", { name: "Save" }).click();
+  await page.getByRole("button", { name: "Save", exact: true }).click();
   await page.getByRole("button", { name: "Reset for row 4" }).waitFor();
   await page.getByRole("img", { name: "Chart of etcd members with a leader" }).waitFor();
 }
 
-test("a bad release shows which rules page sooner, and becomes a scored drill", async ({
-  open,
-}) => {
-  const page = await open("/incidents", { width: 1400 });
-  await page.getByLabel("Timeline", { exact: true }).fill(BAD_RELEASE);
-  await page.getByRole("button", { name: "Import" }).click();
-  expect(await page.getByLabel("How badly?").inputValue()).toBe("35%");
-  await page.getByText("About 35% of checkout requests fail with 500").first().waitFor();
-  await page.getByRole("row", { name: /^Size agrees 35% fail/ }).waitFor();
-  await page.getByRole("img", { name: "Chart of Failed requests at the ingress" }).waitFor();
-  await screenshot(page, "incidents-facts");
+soakTest(
+  "a bad release shows which rules page sooner, and becomes a scored drill",
+  async ({ open }) => {
+    const page = await open("/incidents", { width: 1400 });
+    await page.getByLabel("Timeline", { exact: true }).fill(BAD_RELEASE);
+    await page.getByRole("button", { name: "Import" }).click();
+    expect(await page.getByLabel("How badly?").inputValue()).toBe("35%");
+    await page.getByText("About 35% of checkout requests fail with 500").first().waitFor();
+    await page.getByRole("row", { name: /^Size agrees 35% fail/ }).waitFor();
+    await page.getByRole("img", { name: "Chart of Failed requests at the ingress" }).waitFor();
+    await screenshot(page, "incidents-facts");
 
-  await page.getByRole("tab", { name: /^Would these rules/ }).click();
-  const rules = page.getByLabel("Alert rules", { exact: true });
-  await rules.fill(ERROR_RULES);
-  await page
-    .getByLabel("Alertmanager configuration")
-    .setInputFiles({ name: "routing.yml", mimeType: "text/yaml", buffer: Buffer.from(ROUTING) });
-  await page.getByRole("button", { name: "Check the rules" }).click();
-  const verdict = page.getByRole("heading", {
-    name: /^These rules would have paged \dm sooner than the recorded first page/,
-  });
-  await verdict.waitFor();
-  await page
-    .getByRole("region", { name: /^This rests on/ })
-    .getByText(/severity 35%/)
-    .waitFor();
+    await page.getByRole("tab", { name: /^Would these rules/ }).click();
+    const rules = page.getByLabel("Alert rules", { exact: true });
+    await rules.fill(ERROR_RULES);
+    await page
+      .getByLabel("Alertmanager configuration")
+      .setInputFiles({ name: "routing.yml", mimeType: "text/yaml", buffer: Buffer.from(ROUTING) });
+    await page.getByRole("button", { name: "Check the rules" }).click();
+    const verdict = page.getByRole("heading", {
+      name: /^These rules would have paged \dm sooner than the recorded first page/,
+    });
+    await verdict.waitFor();
+    await page
+      .getByRole("region", { name: /^This rests on/ })
+      .getByText(/severity 35%/)
+      .waitFor();
 
-  await page.reload();
-  await verdict.waitFor();
-  expect(await rules.inputValue()).toBe(ERROR_RULES);
-  await page.getByRole("button", { name: "Remove custom routing" }).waitFor();
-  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("secret");
+    await page.reload();
+    await verdict.waitFor();
+    expect(await rules.inputValue()).toBe(ERROR_RULES);
+    await page.getByRole("button", { name: "Remove custom routing" }).waitFor();
+    expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("secret");
 
-  await page.getByRole("button", { name: "Make this a drill" }).click();
-  await screen(page).getByText("oncall@skew").first().waitFor();
-  await page.getByRole("button", { name: "Skip ahead" }).click();
-  await screen(page).getByText("] PAGE ").first().waitFor();
-  await page.locator(".xterm-helper-textarea").focus();
-  await enter(
-    page,
-    "claim bad-release checkout; kubectl rollout undo deployment/checkout; echo status $?",
-    "status 0",
-  );
-  await enter(page, "finish", "] END ");
-  await page.getByText("Time to resolve").waitFor();
-  await page.getByText("gold").first().waitFor();
-  await page
-    .getByText(/The replay matches the record/)
-    .first()
-    .waitFor();
-  await page
-    .getByText(/Read from the text and not confirmed/)
-    .first()
-    .waitFor();
-});
+    await page.getByRole("button", { name: "Make this a drill" }).click();
+    await screen(page).getByText("oncall@skew").first().waitFor();
+    await page.getByRole("button", { name: "Skip ahead" }).click();
+    await screen(page).getByText("] PAGE ").first().waitFor();
+    await page.locator(".xterm-helper-textarea").focus();
+    await enter(
+      page,
+      "claim bad-release checkout; kubectl rollout undo deployment/checkout; echo status $?",
+      "status 0",
+    );
+    await enter(page, "finish", "] END ");
+    await page.getByText("Time to resolve").waitFor();
+    await page.getByText("gold").first().waitFor();
+    await page
+      .getByText(/The replay matches the record/)
+      .first()
+      .waitFor();
+    await page
+      .getByText(/Read from the text and not confirmed/)
+      .first()
+      .waitFor();
+  },
+);
 
 soakTest("answers to open questions give a symptom replay", async ({ open }) => {
   const page = await open("/incidents");

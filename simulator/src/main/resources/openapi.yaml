@@ -3073,7 +3073,7 @@ components:
                   origin: { type: boolean, description: "No other service explains its changes." }
                   tied: { type: boolean, description: "The data cannot separate it from the first candidate." }
                   evidence: { type: array, items: { type: string } }
-        notices: { type: array, items: { type: string }, description: "What else the last edit changed in an incident from an earlier release." }
+        notices: { type: array, items: { type: string }, description: "What else the last edit changed, as when an incident from an earlier release is drafted again." }
         fit: { $ref: "#/components/schemas/IncidentFitResult" }
         warnings: { type: array, items: { type: string } }
         scenario: { type: string, description: "The scenario file." }
@@ -3147,7 +3147,7 @@ components:
             properties:
               start: { type: string }
               end: { type: [string, "null"] }
-              size: { type: number, description: "The latency, delay or clock step in seconds; otherwise 0." }
+              size: { type: number, description: "The latency, delay or clock step in seconds, a share or a factor; otherwise 0." }
     IncidentFit:
       type: object
       required: [state, percent, outdated, error, result]

@@ -7,6 +7,7 @@ import dev.skew.rehearse.scenario.Model;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,8 +62,9 @@ record Edits(
     return new Edits(commands, all, scenario, fit, model);
   }
 
+  /** The metrics can give other findings on another scenario, so the fit does not carry over. */
   Edits withScenario(IncidentSource.@Nullable File file) {
-    return new Edits(commands, answers, file, fit, model);
+    return new Edits(commands, answers, file, Objects.equals(file, scenario) ? fit : null, model);
   }
 
   Edits withFit(FitResult result) {

@@ -10,6 +10,7 @@ import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.ImpactReader;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
+import dev.skew.rehearse.incident.metrics.Ranking;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.incident.IncidentDocument.Event;
@@ -37,6 +38,12 @@ record IncidentBuilder(Function<String, Scenario> parser) {
 
   /** A new revision of an incident, as it is stored. */
   record Drafted(IncidentDocument document, Edits edits) {}
+
+  /** Reads the files, after it has applied the server's limits to the team's scenario. */
+  Content read(IncidentSource source, Edits edits) {
+    IncidentSource.File team = edits.scenario();
+    return source.read(team == null ? null : parser.apply(team.decoded()));
+  }
 
   /** Takes the edits in the current numbering, and the previous revision if there is one. */
   Drafted drafted(String id, int revision, Content content, Edits given, @Nullable Redraft before) {
@@ -79,7 +86,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
             scenario.assumptions(),
             team == null ? null : team.checkedName(),
             metrics == null ? List.of() : findings(metrics),
-            null,
+            metrics == null ? null : ranking(metrics.ranking()),
             edits.fit(),
             before == null ? List.of() : before.notices(events, scenario.model()),
             warnings(content),
@@ -182,9 +189,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
       Draft draft = Draft.of(content.timeline()).named(content.name());
       IncidentSource.File team = edits.scenario();
       if (team != null) {
-        String text = team.decoded();
-        Scenario unused = parser.apply(text); // applies the limits before anything is drafted
-        draft = draft.on(team.checkedName(), text);
+        draft = draft.on(team.checkedName(), team.decoded());
       }
       Analysis metrics = content.metrics();
       if (metrics != null) {
@@ -254,6 +259,19 @@ record IncidentBuilder(Function<String, Scenario> parser) {
     return metrics.findings().stream()
         .map(each -> each.start() + " " + each.summary() + ": " + each.evidence())
         .toList();
+  }
+
+  private static IncidentDocument.@Nullable Ranking ranking(Ranking ranking) {
+    return ranking.equals(Ranking.NONE)
+        ? null
+        : new IncidentDocument.Ranking(
+            String.join(" ", ranking.summary()),
+            ranking.candidates().stream()
+                .map(
+                    each ->
+                        new IncidentDocument.Candidate(
+                            each.service(), each.isOrigin(), each.isTied(), each.evidence()))
+                .toList());
   }
 
   private static List<String> warnings(Content content) {

@@ -8,6 +8,8 @@ import dev.skew.rehearse.incident.metrics.MetricsDump;
 import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.incident.read.TimelineFile;
 import dev.skew.rehearse.incident.read.TimelineReader;
+import dev.skew.rehearse.incident.sheet.MetricsSheet;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.incident.IncidentException.Kind;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -16,11 +18,13 @@ import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,16 +88,14 @@ public record IncidentSource(
     return (answers == null ? Edits.NONE : Edits.NONE.withAnswers(answers)).withScenario(scenario);
   }
 
-  Content read() {
-    if (files().isEmpty() && metrics == null) {
+  /** The metrics are analyzed with the call graph of the team's scenario, if there is one. */
+  Content read(@Nullable Scenario own) {
+    if (uploads(timelines).isEmpty() && metricsUploads().isEmpty()) {
       throw IncidentException.invalid("timelines or metrics is required");
-    }
-    if (files().size() > MAX_FILES) {
-      throw IncidentException.invalid("timelines: at most " + MAX_FILES + " files are allowed");
     }
     if (files().isEmpty()) {
       Timeline empty = new Timeline("", List.of());
-      return new Content(title(empty, List.of()), empty, readMetrics(), List.of());
+      return new Content(title(empty, List.of()), empty, readMetrics(own), List.of());
     }
     try {
       List<TimelineFile> decoded = new ArrayList<>();
@@ -109,27 +111,52 @@ public record IncidentSource(
       return new Content(
           title(timeline, decoded),
           timeline,
-          readMetrics(),
+          readMetrics(own),
           result.warnings().stream().map(Object::toString).toList());
     } catch (BadFileException e) {
       throw new IncidentException(Kind.INVALID, "invalid timeline", e.problems());
     }
   }
 
+  /** The timelines, without the CSV files of metrics among them. */
   private List<File> files() {
+    return uploads(timelines).stream().filter(file -> !MetricsSheet.isSheet(file.bytes())).toList();
+  }
+
+  private List<File> metricsUploads() {
+    List<File> all = new ArrayList<>(Stream.ofNullable(metrics).toList());
+    all.addAll(uploads(metricsFiles));
+    uploads(timelines).stream()
+        .filter(file -> MetricsSheet.isSheet(file.bytes()))
+        .forEach(all::add);
+    return all;
+  }
+
+  private static List<File> uploads(@Nullable List<@Nullable File> given) {
     List<File> files = new ArrayList<>();
-    if (timelines != null) {
-      timelines.forEach(
+    if (given != null) {
+      given.forEach(
           file -> files.add(Objects.requireNonNullElse(file, new File(null, null, null))));
+    }
+    if (files.size() > MAX_FILES) {
+      throw IncidentException.invalid(
+          "at most " + MAX_FILES + " timeline files and as many metrics files are allowed");
     }
     return files;
   }
 
-  private @Nullable Analysis readMetrics() {
+  private @Nullable Analysis readMetrics(@Nullable Scenario own) {
+    Map<String, byte[]> byName = new LinkedHashMap<>();
+    for (File file : metricsUploads()) {
+      if (byName.put(file.checkedName(), file.bytes()) != null) {
+        throw IncidentException.invalid(
+            "two metrics files are called " + file.name() + "; rename one");
+      }
+    }
     try {
-      return metrics == null
+      return byName.isEmpty()
           ? null
-          : Analysis.of(MetricsDump.read(metrics.checkedName(), metrics.bytes()));
+          : Analysis.of(MetricsDump.read(byName, zoneId(), localDate()), own);
     } catch (MetricsException e) {
       throw new IncidentException(
           Kind.INVALID, "invalid metrics", List.of(String.valueOf(e.getMessage())));
@@ -171,7 +198,7 @@ public record IncidentSource(
       return timeline.incident();
     }
     if (decoded.isEmpty()) {
-      return Objects.requireNonNull(metrics).checkedName();
+      return metricsUploads().get(0).checkedName();
     }
     var heading = TITLE.matcher(decoded.get(0).text());
     return heading.lookingAt() ? heading.group(1).strip() : decoded.get(0).name();

@@ -83,7 +83,8 @@ public final class Incidents {
 
   public Created create(IncidentSource source) {
     String id = UUID.randomUUID().toString().replace("-", "").substring(0, 10);
-    Drafted drafted = builder.drafted(id, 1, source.read(), source.edits(), null);
+    Edits edits = source.edits();
+    Drafted drafted = builder.drafted(id, 1, builder.read(source, edits), edits, null);
     IncidentDocument document = drafted.document();
     Input input = new Input(1, Documents.write(source), Documents.write(drafted.edits()));
     String json = Documents.write(document);
@@ -142,11 +143,11 @@ public final class Incidents {
   /** The change refers to the rows of the stored document. */
   private String edit(String id, UnaryOperator<Edits> change) {
     Input input = stored(id);
-    IncidentSource.Content content = content(input);
-    Redraft redraft = redraft(id, content, edits(input));
+    Edits after = change.apply(edits(input));
+    IncidentSource.Content content = content(input, after);
+    Redraft redraft = redraft(id, content, edits(input).withScenario(after.scenario()));
     int revision = input.revision() + 1;
-    Drafted drafted =
-        builder.drafted(id, revision, content, redraft.apply(change.apply(edits(input))), redraft);
+    Drafted drafted = builder.drafted(id, revision, content, redraft.apply(after), redraft);
     String json = Documents.write(drafted.document());
     if (!store.revise(id, revision, Documents.write(drafted.edits()), json)) {
       throw new IncidentException(Kind.CONFLICT, "the incident changed meanwhile; try again");
@@ -161,7 +162,7 @@ public final class Incidents {
   /** Fits the faults in the metrics, and then changes the incident to use their times and sizes. */
   public String fit(String id, long seed) {
     Input input = stored(id);
-    IncidentSource.Content content = content(input);
+    IncidentSource.Content content = content(input, edits(input));
     Analysis metrics = content.metrics();
     if (metrics == null || metrics.findings().isEmpty()) {
       throw IncidentException.invalid(
@@ -291,7 +292,7 @@ public final class Incidents {
       return builtIn.get();
     }
     Input input = stored(id);
-    return builder.stored(document(id), content(input), edits(input));
+    return builder.stored(document(id), content(input, edits(input)), edits(input));
   }
 
   private int revision(String id) {
@@ -306,8 +307,8 @@ public final class Incidents {
     return store.input(id).orElseThrow(() -> unknown(id));
   }
 
-  private static IncidentSource.Content content(Input input) {
-    return Documents.read(input.source(), IncidentSource.class).read();
+  private IncidentSource.Content content(Input input, Edits edits) {
+    return builder.read(Documents.read(input.source(), IncidentSource.class), edits);
   }
 
   private static Edits edits(Input input) {

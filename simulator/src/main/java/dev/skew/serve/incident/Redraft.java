@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries edits from the rows of a stored document to the rows that its files give now. They differ
- * if another release stored the document.
+ * if another release stored the document. Findings also change with the team's scenario.
  */
 final class Redraft {
 
@@ -138,7 +138,7 @@ final class Redraft {
     events.forEach(event -> commands.put(event.row(), event.command()));
     return Stream.concat(
             Stream.of(
-                ("An earlier release imported this incident. It has been drafted again from its"
+                ("The incident has been drafted again from its"
                         + " files and your decisions, and runs under model %d. Review its facts"
                         + " and suggestions.")
                     .formatted(model.number())),

@@ -240,6 +240,7 @@ final class IncidentEndpointsTest {
   }
 
   @Test
+  @Tag("soak")
   void everyVerdictSaysFirstThatTheReplayIsUnlikeTheRecord() throws ScenarioException {
     String incident = create(server, UNEXPLAINED);
     answer(incident, ANSWERS);

@@ -60,7 +60,7 @@ class RedraftTest {
               Documents.write(
                   Map.of("timelines", List.of(Map.of("name", "a.md", "text", TIMELINE)))),
               IncidentSource.class)
-          .read();
+          .read(null);
 
   @Test
   void analysesUseTheStoredScenarioAndItsTimes() {
