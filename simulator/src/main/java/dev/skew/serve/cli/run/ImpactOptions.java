@@ -79,10 +79,18 @@ final class ImpactOptions {
   }
 
   private Map<Topic, String> answers() {
-    List<@Nullable String> given = Arrays.asList(affected, severity, start, end, ending, cause);
     Map<Topic, String> answers = new EnumMap<>(Topic.class);
     for (Topic topic : Topic.values()) {
-      Optional.ofNullable(given.get(topic.ordinal())).ifPresent(text -> answers.put(topic, text));
+      String text =
+          switch (topic) {
+            case AFFECTED -> affected;
+            case SEVERITY -> severity;
+            case START -> start;
+            case END -> end;
+            case ENDING -> ending;
+            case CAUSE -> cause;
+          };
+      Optional.ofNullable(text).ifPresent(given -> answers.put(topic, given));
     }
     return answers;
   }
