@@ -77,6 +77,11 @@ final class ClusterFaultTargets implements FaultTargets {
         .orElseGet(this::leader);
   }
 
+  @Override
+  public boolean sharesSelections() {
+    return cluster.scenario().model().sharesSelections();
+  }
+
   private Stream<Deployment> selectable() {
     boolean selectsPrimaries = cluster.scenario().model().selectsPrimaries();
     return cluster.deployments().stream()

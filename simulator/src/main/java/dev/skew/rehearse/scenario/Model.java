@@ -219,6 +219,14 @@ public enum Model {
     };
   }
 
+  /** Whether a command for one role selects the same nodes as the other commands of its line. */
+  public boolean sharesSelections() {
+    return switch (this) {
+      case V1, V2 -> false;
+      case V3 -> true;
+    };
+  }
+
   /** Whether the selector {@code leader} also selects a primary that is not elected. */
   public boolean selectsPrimaries() {
     return switch (this) {

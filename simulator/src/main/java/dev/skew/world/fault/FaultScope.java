@@ -25,6 +25,11 @@ public interface FaultScope {
   /** A system's valid scenario section or, in a running cluster, its deployment. */
   <T> Optional<T> find(Class<T> type);
 
+  /** Whether a command for one role selects the same nodes as the other commands of its line. */
+  default boolean sharesSelections() {
+    return false;
+  }
+
   /** False if errors in the topology may have hidden members. */
   default boolean isTopologyValid() {
     return true;

@@ -57,7 +57,11 @@ public final class Choices {
   public List<NodeId> only(
       List<Member> eligible, NodeSelector selector, Function<Member, Reason> refusal) {
     boolean named = selector.amount() instanceof NodeSelector.Named;
-    List<NodeId> nodes = among(named ? scope.members() : eligible, selector);
+    String role = selector.role();
+    boolean isShared =
+        scope.sharesSelections() && role != null && eligible.equals(scope.withRole(role));
+    List<NodeId> nodes =
+        isShared ? of(selector) : among(named ? scope.members() : eligible, selector);
     for (Member member : scope.members()) {
       if (nodes.contains(member.id()) && !eligible.contains(member)) {
         throw new SelectionRefusedException(refusal.apply(member));
