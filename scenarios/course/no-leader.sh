@@ -13,7 +13,7 @@ elif echo "$host" | grep netem; then
 elif ssh $peer sudo iptables -S | grep DROP; then
   claim firewall $(echo $peers | tr ' ' ,)
   for peer in $peers; do ssh $peer sudo iptables -F; done
-elif promql 'node_network_receive_errs_total > 0' | grep $node; then
+elif promql 'node_network_receive_errs_total + node_network_transmit_errs_total > 0' | grep $node; then
   claim message-loss $node
   ssh $node sudo ethtool -r eth0
 else

@@ -75,5 +75,5 @@ drill:
     - name: cable
       debrief: >
         A damaged link lost most frames of one host. `ip -s link` and
-        `node_network_receive_errs_total` counted them as interface errors, which a firewall or a
+        `node_network_transmit_errs_total` counted them as interface errors, which a firewall or a
         switch does not cause. `ethtool -r` renegotiated the link.

@@ -12,6 +12,7 @@ if kubectl logs -l app=$callee --tail 5 | grep 'invalid credentials'; then
 fi
 
 node=$(skewed)
+unit=$(ssh $node systemctl is-active ntp)
 ssh $node sudo systemctl restart ntp
 sleep 20
 if skewed; then
@@ -19,6 +20,8 @@ if skewed; then
   claim clock-drift $node
   until escalate status | grep resolved; do sleep 15; done
   ssh $node sudo systemctl restart ntp
+elif [ $unit = inactive ]; then
+  claim ntp-stopped $node
 else
   claim clock-skew $node
 fi

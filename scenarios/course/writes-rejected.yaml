@@ -33,7 +33,7 @@ timeline:
   - id: stalled-disk
     cause: stalled-disk
     at: [40s, 90s]
-    fault: chaos node disk --fault stall --nodes leader
+    fault: chaos node disk --fault stall --nodes followers
   - id: busy-disks
     cause: busy-disks
     at: [40s, 90s]
@@ -69,8 +69,8 @@ drill:
         alarm could be disarmed.
     - name: stalled-disk
       debrief: >
-        There was no alarm. The leader's disk stopped completing writes, as `iostat -x` showed, and
-        no other process used it. The data center had to replace it.
+        There was no alarm. The disks of both followers stopped completing writes, as `iostat -x`
+        showed, and no other process used them. The data center had to replace them.
     - name: busy-disks
       debrief: >
         There was no alarm. Maintenance jobs saturated the disks of both followers, so the leader

@@ -15,6 +15,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Soak;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -54,6 +55,11 @@ class CourseDrillsTest {
       return new RunRequest(drill.scenario(), seed, List.of(), OptionalLong.of(nanos));
     }
 
+    /** Every clock has jumped, so restarting every time daemon is the right repair. */
+    boolean isRepairedByRestartingAll() {
+      return drill.scenario().cause(seed).equals(Optional.of("all-clocks"));
+    }
+
     boolean isFirstOfItsCause() {
       return LongStream.range(1, seed)
           .noneMatch(other -> drill.scenario().cause(other).equals(drill.scenario().cause(seed)));
@@ -83,7 +89,9 @@ class CourseDrillsTest {
       reference.drill().monitor().reuseUnattendedRunOf(idle.drill().monitor());
       assertExpectedPages(each, idle);
       assertNeedsRepair(idle.drill(), reference.drill());
-      assertNoGold("restart-everything.sh", each, reference.drill());
+      if (!each.isRepairedByRestartingAll()) {
+        assertNoGold("restart-everything.sh", each, reference.drill());
+      }
       assertNoGold("try-everything.sh", each, reference.drill());
     }
     assertGold(each, reference);

@@ -136,7 +136,7 @@ class CourseRunbooksTest {
           new Walkthrough(
               "no-leader",
               "cable",
-              nodeWith("node_network_receive_errs_total > 0"),
+              nodeWith("node_network_transmit_errs_total > 0"),
               "interface errors"),
           new Walkthrough("no-leader", "peer-firewall", LEADERLESS, "all clean", "rules on peers"),
           new Walkthrough("no-leader", "switch", LEADERLESS, "all clean", "peers clean"),
