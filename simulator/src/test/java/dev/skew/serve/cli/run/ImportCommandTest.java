@@ -141,6 +141,50 @@ class ImportCommandTest {
   }
 
   @Test
+  void aScriptIsToldTheFlagsOfMissingFactsAndCanGiveThem() throws IOException {
+    String timeline = file("notes.md", "- 2024-03-05 14:32 UTC A meeting starts\n");
+    String draft = directory.resolve("incident.yaml").toString();
+
+    Answer asked = skew("import", timeline, "--write", draft);
+    Answer wrong = skew("import", timeline, "--write", draft, "--force", "--severity", "lots");
+    Answer given =
+        skew(
+            "import",
+            timeline,
+            "--write",
+            draft,
+            "--force",
+            "--impact-start",
+            "14:40",
+            "--impact-end",
+            "10m",
+            "--severity",
+            "20%",
+            "--affected",
+            "search");
+
+    assertThat(asked.out()).contains("Give --impact-start", "does not reproduce the incident");
+    assertThat(wrong.err()).contains("--severity:");
+    assertThat(given.out()).contains("a symptom replay", "fail --service search --share 20%");
+    assertThat(skew("import", timeline, "--cause", "dns").err()).contains("--cause requires");
+  }
+
+  @Test
+  void aTerminalAsksUntilAnAnswerIsValidOrSkipped() throws IOException {
+    String timeline = file("notes.md", "- 2024-03-05 14:32 UTC A meeting starts\n");
+    Path draft = directory.resolve("incident.yaml");
+
+    Answer result =
+        Terminal.real()
+            .interactive()
+            .piped("search\nlots\n20%\nrow-1\n14:42\n\n")
+            .type("import", timeline, "--write", draft.toString());
+
+    assertThat(result.out()).contains("How badly?", "severity:", "Give --ended-by");
+    assertThat(Files.readString(draft)).contains("for: 10m", "--service search --share 20%");
+  }
+
+  @Test
   void writesADrillThatIsScored() throws IOException {
     String drill = directory.resolve("drill.yaml").toString();
     String timeline = file("notes.md", "- 2024-03-05 14:32 UTC etcd-1 crashed\n");
