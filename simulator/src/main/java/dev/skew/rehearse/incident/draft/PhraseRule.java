@@ -1,5 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,8 +68,11 @@ record PhraseRule(
 
   /** This reboot or restart as an outage that a later row ends. */
   PhraseRule untilBack() {
-    String crash = "chaos node crash --kind %s --nodes {nodes}";
-    String command = crash.formatted(topic.equals("restart") ? "kill" : "power");
+    String command =
+        ChaosLine.chaos(NodeFault.Crash.class)
+            .with("kind", topic.equals("restart") ? "kill" : "power")
+            .on("{nodes}")
+            .toString();
     return new PhraseRule(kind, "crash", scope, system, ends, after, with, command);
   }
 

@@ -67,6 +67,12 @@ class ImpactDraftTest {
     assertThat(impact.endNanos()).hasValue(impact.startNanos() + minutes * SimTime.MINUTE);
     assertThat(draft.scenario().duration().toNanos() - impact.endNanos().orElseThrow())
         .isEqualTo(impact.startNanos());
+  }
+
+  @Test
+  void anUnrecognizedCauseIsCalledASymptomReplay() throws Exception {
+    Draft draft = read("found-afterwards.md");
+
     assertThat(draft.kind()).isEqualTo(ReplayKind.SYMPTOM);
     assertThat(draft.warnings()).anyMatch(each -> each.startsWith("This is a symptom replay"));
   }
@@ -76,8 +82,7 @@ class ImpactDraftTest {
     Draft draft =
         Timelines.draft(
             "Upload success drops to 0%",
-            "Upload success is back to 100%",
-            "Found that the disk of the MySQL primary db7 was full");
+            "Upload success is back to 100%", "Found a full disk on the MySQL primary db7");
 
     assertThat(DraftTest.entries(draft.scenario()))
         .singleElement()
