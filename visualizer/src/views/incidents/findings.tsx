@@ -49,7 +49,7 @@ export function Findings({ incident }: { incident: Incident }) {
                       ? "possible origin"
                       : "affected by another service"}
                 </span>
-                <p>{evidence.join(" ")}</p>
+                <p>{evidence.join("; ")}</p>
               </li>
             ))}
           </ol>

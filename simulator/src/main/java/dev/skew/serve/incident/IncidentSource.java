@@ -105,7 +105,8 @@ public record IncidentSource(
       TimelineReader.Result result =
           TimelineReader.read(
               decoded,
-              new TimelineReader.Options(zoneId(), localDate(), Instant.now(), metrics != null));
+              new TimelineReader.Options(
+                  zoneId(), localDate(), Instant.now(), !metricsUploads().isEmpty()));
       Timeline timeline = selected(result.incidents());
       requireFewEvents(timeline);
       return new Content(

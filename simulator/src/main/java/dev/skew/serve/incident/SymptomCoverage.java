@@ -55,7 +55,9 @@ final class SymptomCoverage {
             .collect(Collectors.toSet());
     this.coverage = new SelectorCoverage(groups, List.of());
     this.isSymptom = incident.replays(ReplayKind.SYMPTOM);
-    this.hasLatency = incident.impact() != null && incident.impact().latency() != null;
+    this.hasLatency =
+        !incident.findings().isEmpty()
+            || (incident.impact() != null && incident.impact().latency() != null);
   }
 
   /** Why the silence of a rule proves nothing; empty if the symptom drives all that it reads. */
@@ -72,12 +74,7 @@ final class SymptomCoverage {
         .stream()
             .filter(name -> isSymptom && !isDriven(name))
             .findFirst()
-            .map(
-                name ->
-                    "a replay of "
-                        + (hasLatency ? "slow" : "failed")
-                        + " requests does not drive "
-                        + name);
+            .map(name -> "the replayed symptom does not drive " + name);
   }
 
   private boolean isDriven(String name) {

@@ -208,6 +208,9 @@ final class IncidentEndpointsTest {
     JsonNode reset = server.post(incident + "/answers", "{\"answers\": {\"severity\": null}}");
     assertThat(texts(reset.get("facts"), "topic", "status"))
         .contains("start confirmed", "severity missing");
+    JsonNode check = analyze(server, incident + "/replay", Map.of()).get("check");
+    assertThat(check.get("result").asText()).isEqualTo("unchecked");
+    assertThat(check.get("summary").asText()).endsWith("missing or doubtful: severity.");
   }
 
   @Test

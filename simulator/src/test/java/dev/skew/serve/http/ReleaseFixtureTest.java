@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.journal.PostgresServer;
+import dev.skew.testkit.Poll;
 import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +115,26 @@ class ReleaseFixtureTest {
     assertCompatible(SECOND, data, "");
     if (Soak.ENABLED) {
       assertCompatibleAfterRestart(SECOND, data, "");
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void storedIncidentReplaysWithItsReleasedHashAndIsDraftedAgain(@TempDir Path data)
+      throws Exception {
+    SECOND.copyJournal(data);
+    String incident = "/api/incidents/" + SECOND.json("answers/incident.json").get("id").asText();
+    try (RunningServer server = new RunningServer(data, "")) {
+      server.post(incident + "/replay", "{}");
+      Poll.until(() -> !server.get(incident + "/replay").get("state").asText().equals("running"));
+
+      JsonNode result = server.get(incident + "/replay").get("result");
+      assertThat(result.get("check").get("assumptions")).hasSize(1);
+      assertThat(result.get("traceHash"))
+          .isEqualTo(SECOND.json("answers/incident-replay.json").at("/result/traceHash"));
+      JsonNode edited = server.post(incident + "/answers", "{\"answers\": {}}");
+      assertThat(edited.at("/notices/0").asText()).contains("drafted again", "model 2");
+      assertThat(edited.at("/events/0/status").asText()).isEqualTo("confirmed");
     }
   }
 
