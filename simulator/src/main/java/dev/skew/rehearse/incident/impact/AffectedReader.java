@@ -48,7 +48,7 @@ final class AffectedReader {
   private static void count(Sentence sentence, Set<String> people, Map<String, Votes> votes) {
     boolean isProminent = sentence.part().compareTo(Sentence.Part.TITLE) <= 0;
     Votes usual = new Votes(sentence, isProminent ? PROMINENT : 1, true);
-    sentence.values(Cue.SERVICE).distinct().forEach(word -> vote(word.text(), usual, votes));
+    sentence.values(Cue.USUAL_NAME).distinct().forEach(word -> vote(word.text(), usual, votes));
     if (sentence.has(Cue.LOGINS)) {
       vote("logins", usual, votes);
     }
@@ -71,7 +71,7 @@ final class AffectedReader {
 
   private static boolean isName(Word word) {
     List<Cue> cues = Phrases.find(word.text()).stream().map(Phrases.Match::cue).toList();
-    return cues.contains(Cue.SERVICE)
+    return cues.contains(Cue.USUAL_NAME)
         || (cues.isEmpty() && word.text().matches("[a-z][a-z\\d._-]{2,}(?<!ed|ly|ing)"));
   }
 

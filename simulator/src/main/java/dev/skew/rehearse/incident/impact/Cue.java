@@ -60,7 +60,7 @@ enum Cue implements Keyword {
   SLOW,
 
   /** A usual name of a service. */
-  SERVICE,
+  USUAL_NAME,
   LOGINS,
   /** Something that is unavailable, which could be a person. */
   SUBJECT,
@@ -109,7 +109,7 @@ enum Cue implements Keyword {
   static final Set<Cue> CAUSES = EnumSet.range(CERTIFICATE, MACHINE);
 
   private static final Set<Cue> UNCONDITIONAL =
-      EnumSet.of(EARLIER, ELSEWHERE, INCOMPLETE, PAST, SERVICE, LOGINS, NO_NAME, INSTRUCTION);
+      EnumSet.of(EARLIER, ELSEWHERE, INCOMPLETE, PAST, USUAL_NAME, LOGINS, NO_NAME, INSTRUCTION);
 
   /** Whether a negation or a hypothesis cancels it. */
   boolean isClaim() {

@@ -45,9 +45,9 @@ public final class ImpactReader {
         time ->
             end.stream().flatMap(to -> evidence.between(Math.max(from, to - time), to)).toList();
     return lastRepair(within.apply(Evidence.NEAR))
+        .or(() -> action(within.apply(Evidence.NEAR).stream()))
         .or(() -> repair(prose))
         .or(() -> lastRepair(within.apply(REPAIR_TIME)))
-        .or(() -> action(within.apply(Evidence.NEAR).stream()))
         .or(() -> action(prose.stream().filter(each -> each.part() == Part.RESOLUTION)))
         .or(
             () ->
@@ -104,6 +104,21 @@ public final class ImpactReader {
                         .map(cue -> each.fact(Cause.valueOf(cue.name()), ""))
                         .stream())
             .toList();
-    return causes.stream().min(Comparator.comparing(cause -> Cue.valueOf(cause.value().name())));
+    return causes.stream()
+        .min(Comparator.comparing(cause -> Cue.valueOf(cause.value().name())))
+        .map(best -> compared(best, causes));
+  }
+
+  /** A release can bring any other cause, so it is no rival. */
+  private static Fact<Cause> compared(Fact<Cause> best, List<Fact<Cause>> causes) {
+    return causes.stream()
+        .filter(other -> other.value() != best.value() && other.value() != Cause.RELEASE)
+        .findFirst()
+        .map(
+            other ->
+                best.doubted(
+                    "The document also suggests %s (%s)."
+                        .formatted(other.value().label(), other.place())))
+        .orElse(best);
   }
 }

@@ -22,7 +22,12 @@ final class StartReader {
 
   static Optional<Fact<Long>> read(Evidence evidence) {
     StartReader reader = new StartReader(evidence);
-    return reader.stated().or(reader::reported).or(reader::responded).map(reader::withChange);
+    return reader
+        .stated()
+        .or(reader::reported)
+        .or(reader::responded)
+        .map(reader::afterRecovery)
+        .map(reader::withChange);
   }
 
   private static boolean isTrouble(Sentence event) {
@@ -121,7 +126,7 @@ final class StartReader {
         .orElse(report);
   }
 
-  /** Doubts a first report that a change, a response or an unexplained row precedes. */
+  /** Doubts a first report that other rows precede, or that nothing follows. */
   private Fact<Long> afterOtherRows(Fact<Long> report, boolean isCalledFirst) {
     long at = report.value();
     if (change(at).isPresent()) {
@@ -137,8 +142,14 @@ final class StartReader {
       return report.doubted(
           "This is the first report; it may have begun at " + evidence.cite(before.get()) + ".");
     }
-    return !isCalledFirst && evidence.clock().hasRow(at - RECENT, at - Evidence.NEAR)
-        ? report.doubted("This is the first report; it may have begun with an earlier row.")
+    if (!isCalledFirst && evidence.clock().hasRow(at - RECENT, at - Evidence.NEAR)) {
+      return report.doubted("This is the first report; it may have begun with an earlier row.");
+    }
+    boolean isAlone =
+        !evidence.clock().hasRow(at + 1, at + RECENT)
+            && evidence.between(at + RECENT, Long.MAX_VALUE).anyMatch(StartReader::isTrouble);
+    return !isCalledFirst && isAlone
+        ? report.doubted("Nothing follows this report for hours; it may be about something else.")
         : report;
   }
 
@@ -147,6 +158,17 @@ final class StartReader {
         .times(Cue.RESPONSE)
         .findFirst()
         .map(start -> start.doubted("This is when the response began; the impact began earlier."));
+  }
+
+  /** A recovery before the start is the end of trouble that was not recognized. */
+  private Fact<Long> afterRecovery(Fact<Long> start) {
+    return evidence
+        .between(start.value() - DAY, start.value() - 1)
+        .filter(event -> event.has(Cue.RECOVERED) || event.has(Cue.ENDS))
+        .findFirst()
+        .map(evidence::time)
+        .map(end -> start.doubted("A recovery comes before it, at " + evidence.cite(end) + "."))
+        .orElse(start);
   }
 
   private Optional<Sentence> change(long start) {
