@@ -48,6 +48,7 @@
     <pekko-http.version>1.3.0</pekko-http.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <commonmark.version>0.33.0</commonmark.version>
+    <jsoup.version>1.24.1</jsoup.version>
     <jmustache.version>1.16</jmustache.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
@@ -200,6 +201,11 @@
         <groupId>org.commonmark</groupId>
         <artifactId>commonmark-ext-gfm-tables</artifactId>
         <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
       </dependency>
       <dependency>
         <groupId>com.samskivert</groupId>

@@ -100,7 +100,8 @@ public record IncidentSource(
     try {
       List<TimelineFile> decoded = new ArrayList<>();
       for (File file : files()) {
-        decoded.add(TimelineFile.decode(file.checkedName(), file.bytes()));
+        decoded.addAll(TimelineFile.decodeAll(file.checkedName(), file.bytes(), select));
+        TimelineReader.checkSize(decoded);
       }
       TimelineReader.Result result =
           TimelineReader.read(

@@ -21,6 +21,7 @@ final class FileRecords {
   private final NavigableMap<Integer, Boolean> lists = new TreeMap<>(Map.of(0, false));
 
   private final String file;
+  private final String channel;
   private final int limit;
   private final Problems problems;
   private final Problems warnings;
@@ -32,11 +33,20 @@ final class FileRecords {
     private static final long serialVersionUID = 1L;
   }
 
-  FileRecords(String file, int limit) {
+  FileRecords(String file, String channel, int limit) {
+    this.channel = channel;
     this.file = file;
     this.limit = limit;
     this.problems = new Problems(file);
     this.warnings = new Problems(file);
+  }
+
+  String file() {
+    return file;
+  }
+
+  String channel() {
+    return channel;
   }
 
   void add(SourceRecord record) {

@@ -31,12 +31,14 @@ final class JsonRecords {
 
   private final FileRecords records;
   private final List<PagerDuty.Page> pages;
+  private final Slack slack;
   private final Map<List<String>, Columns> columnsByKeys = new HashMap<>();
   private int linesBefore;
 
-  private JsonRecords(FileRecords records, List<PagerDuty.Page> pages) {
+  private JsonRecords(FileRecords records, List<PagerDuty.Page> pages, Slack slack) {
     this.records = records;
     this.pages = pages;
+    this.slack = slack;
   }
 
   /** A text that starts with {@code [14:32]} is not JSON. */
@@ -45,8 +47,8 @@ final class JsonRecords {
   }
 
   /** Adds the records of a file, and the PagerDuty pages that it has. */
-  static void read(String text, FileRecords records, List<PagerDuty.Page> pages) {
-    JsonRecords reader = new JsonRecords(records, pages);
+  static void read(String text, FileRecords records, List<PagerDuty.Page> pages, Slack slack) {
+    JsonRecords reader = new JsonRecords(records, pages, slack);
     String first = text.lines().filter(line -> !line.isBlank()).findFirst().orElse("").strip();
     if (!first.startsWith("{") || !first.endsWith("}")) {
       reader.documents(text);
@@ -135,7 +137,9 @@ final class JsonRecords {
     } else if (PagerDuty.isEntry(record)) {
       records.add(PagerDuty.row(record));
     } else if (Slack.isMessage(record)) {
-      Slack.read(record, records);
+      slack.read(record, records);
+    } else if (Slack.isName(record, records)) {
+      slack.readName(record);
     } else if (GrafanaAnnotations.isAnnotation(record)) {
       GrafanaAnnotations.read(record, records);
     } else if (PrometheusResult.isResponse(record)) {

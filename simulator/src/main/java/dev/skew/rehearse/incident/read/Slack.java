@@ -1,87 +1,118 @@
 package dev.skew.rehearse.incident.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Messages of a Slack export, or of a {@code conversations.history} response. */
+/**
+ * Messages of a Slack export, or of a {@code conversations.history} response. Names and edits apply
+ * across files.
+ */
 final class Slack {
-
   private static final Set<String> MEMBERSHIP =
       Set.of("channel_join", "channel_leave", "group_join", "group_leave");
 
-  /** A link, channel or mention, with an optional label. */
-  private static final Pattern REFERENCE = Pattern.compile("<([^<>|]+)(?:\\|([^<>]*))?>");
+  /** The field with the time of the edit that a row shows. */
+  private static final String VERSION = "version";
 
-  private Slack() {}
+  private final Map<String, String> names = new HashMap<>();
+  private final SlackText text = new SlackText(names);
+
+  /** The time of the last edit or deletion of a message, by its channel and time. */
+  private final Map<List<String>, String> versions = new HashMap<>();
+
+  private final Set<FileRecords> sources = new HashSet<>();
+
+  /** Whether a file had messages, even if none of them is a row. */
+  boolean isSource(FileRecords records) {
+    return sources.contains(records);
+  }
 
   static boolean isMessage(SourceRecord record) {
     return record.get("ts") != null
         && (record.text("type").equals("message") || record.get("text") != null);
   }
 
-  static void read(SourceRecord message, FileRecords records) {
-    if (MEMBERSHIP.contains(message.text("subtype"))) {
+  /** Whether the record is an entry of an export's list of users or channels. */
+  static boolean isName(SourceRecord record, FileRecords records) {
+    return record.get("id") != null
+        && record.get("ts") == null
+        && SlackExport.isNameList(records.file());
+  }
+
+  void readName(SourceRecord entry) {
+    JsonNode profile = entry.value("profile");
+    String name =
+        first(
+            profile.path("real_name"),
+            entry.value("real_name"),
+            profile.path("display_name"),
+            entry.value("name"),
+            entry.value("id"));
+    names.put(entry.text("id"), name);
+  }
+
+  void read(SourceRecord record, FileRecords records) {
+    sources.add(records);
+    ObjectNode event = JsonNodeFactory.instance.objectNode();
+    record.byName().forEach((name, field) -> event.set(name, field.value()));
+    String subtype = record.text("subtype");
+    if (MEMBERSHIP.contains(subtype)) {
       records.warnOnce(
-          message.line(), "notices of people joining or leaving the channel are ignored");
+          record.line(), "notices of people joining or leaving the channel are ignored");
       return;
     }
-    JsonNode profile = message.value("user_profile");
+    JsonNode message = event;
+    String time = record.text("ts");
+    SourceRecord row = record.blank().put("incident", records.channel());
+    if (subtype.equals("message_changed") || subtype.equals("message_deleted")) {
+      message = event.has("message") ? event.path("message") : event;
+      row.put(VERSION, time);
+      time =
+          first(
+              event.at("/message/ts"),
+              event.path("deleted_ts"),
+              event.path("original_ts"),
+              event.at("/original/ts"),
+              event.path("ts"));
+      versions.merge(
+          List.of(records.channel(), time),
+          row.text(VERSION),
+          (one, other) -> one.compareTo(other) > 0 ? one : other);
+    }
+    if (subtype.equals("message_deleted") || message.path("subtype").asText().equals("tombstone")) {
+      records.warnOnce(record.line(), "deleted messages are ignored");
+      return;
+    }
+    JsonNode profile = message.path("user_profile");
+    String user = message.path("user").asText("");
     String actor =
         first(
             profile.path("real_name"),
             profile.path("name"),
-            message.value("username"),
-            message.value("bot_profile").path("name"),
-            message.value("user"));
+            message.path("username"),
+            message.at("/bot_profile/name"));
     records.add(
-        message
-            .blank()
-            .put(Columns.DATETIME, message.text("ts"))
-            .put(Columns.MESSAGE, text(message))
-            .put("actor", actor));
+        row.put(Columns.DATETIME, time)
+            .put(Columns.MESSAGE, text.of(message))
+            .put("actor", actor.isEmpty() ? names.getOrDefault(user, user) : actor));
   }
 
-  /** Alerting tools post attachments or blocks, often without any text. */
-  private static String text(SourceRecord message) {
-    List<String> parts = new ArrayList<>(List.of(message.text("text")));
-    if (message.get("text") == null) {
-      message
-          .value("blocks")
-          .forEach(block -> parts.add(block.path("text").path("text").asText("")));
-    }
-    for (JsonNode attachment : message.value("attachments")) {
-      parts.add(first(attachment.path("title"), attachment.path("fallback")));
-      parts.add(attachment.path("text").asText(""));
-    }
-    message.value("files").forEach(file -> parts.add("file " + file.path("name").asText("")));
-    String text =
-        String.join("; ", parts.stream().filter(part -> !part.isBlank()).distinct().toList());
-    return text.isEmpty()
-        ? "(no text)"
-        : REFERENCE
-            .matcher(text)
-            .replaceAll(found -> Matcher.quoteReplacement(plain(found)))
-            .replace("&lt;", "<")
-            .replace("&gt;", ">")
-            .replace("&amp;", "&");
-  }
-
-  private static String plain(MatchResult reference) {
-    String target = reference.group(1).replaceFirst("^!", "@");
-    String label = reference.group(2);
-    if (label == null || label.isEmpty()) {
-      return target;
-    }
-    if (target.startsWith("@") || target.startsWith("#")) {
-      return target.charAt(0) + label.replaceFirst("^@", "");
-    }
-    return target.endsWith(label) ? label : label + " (" + target + ")";
+  /** Removes the rows that were later edited or deleted, once all files are read. */
+  void removeReplaced(FileRecords records) {
+    records
+        .all()
+        .removeIf(
+            row -> {
+              String last = versions.get(List.of(records.channel(), row.text(Columns.DATETIME)));
+              return last != null && !last.equals(row.text(VERSION));
+            });
   }
 
   private static String first(JsonNode... values) {

@@ -8,19 +8,35 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The text of a timeline file.
  *
  * @param name for messages
  * @param isEncodingGuessed whether it was not Unicode, and was read as Windows-1252
+ * @param channel that of a day in a Slack export; otherwise empty
  */
-public record TimelineFile(String name, String text, boolean isEncodingGuessed) {
+public record TimelineFile(String name, String text, boolean isEncodingGuessed, String channel) {
 
   private static final Pattern COLOR = Pattern.compile("\\x1b\\[[0-9;]{0,32}m");
 
   public TimelineFile(String name, String text) {
-    this(name, text, false);
+    this(name, text, false, "");
+  }
+
+  /**
+   * Decodes a text file, or the files in the ZIP archive of a Slack export.
+   *
+   * @param channel the only one to take from an export; null for all
+   */
+  public static List<TimelineFile> decodeAll(String name, byte[] bytes, @Nullable String channel)
+      throws BadFileException {
+    boolean isZip =
+        new String(bytes, 0, Math.min(bytes.length, 4), StandardCharsets.ISO_8859_1)
+            .equals("PK\3\4");
+    List<TimelineFile> files = isZip ? SlackExport.unzip(name, bytes, channel) : List.of();
+    return files.isEmpty() ? List.of(decode(name, bytes)) : files;
   }
 
   /** Decodes UTF-8, UTF-16 or, as spreadsheets on Windows write it, Windows-1252. */
@@ -37,7 +53,7 @@ public record TimelineFile(String name, String text, boolean isEncodingGuessed) 
     }
     if (head.startsWith("PK\3\4") || head.startsWith("%PDF") || file.text().indexOf(0) >= 0) {
       String message =
-          "is not a text file; save a spreadsheet as CSV or a document as text, and unpack an archive";
+          "is neither text nor a Slack export; save a spreadsheet as CSV or a document as HTML or text, and unpack any other archive";
       throw new BadFileException(List.of(new Problem(name, 1, 1, "", message)));
     }
     return file;
@@ -48,7 +64,7 @@ public record TimelineFile(String name, String text, boolean isEncodingGuessed) 
       return new TimelineFile(
           name, StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
     } catch (CharacterCodingException notUtf8) {
-      return new TimelineFile(name, new String(bytes, Charset.forName("windows-1252")), true);
+      return new TimelineFile(name, new String(bytes, Charset.forName("windows-1252")), true, "");
     }
   }
 

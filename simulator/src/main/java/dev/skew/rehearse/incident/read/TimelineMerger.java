@@ -45,8 +45,8 @@ final class TimelineMerger {
   }
 
   /**
-   * Files with one incident each are merged regardless of its name. Otherwise, rows without an
-   * incident belong to each of the named ones.
+   * Files with one incident each are merged regardless of its name, unless they are from several
+   * Slack channels. Otherwise, rows without an incident belong to each of the named ones.
    */
   List<Timeline> merge() {
     if (files == 1) {
@@ -58,7 +58,13 @@ final class TimelineMerger {
             .filter(name -> !name.isEmpty())
             .distinct()
             .toList();
-    if (parts.size() == files) {
+    long channels =
+        parts.stream()
+            .map(part -> part.file().channel())
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .count();
+    if (parts.size() == files && channels < 2) {
       return List.of(merge(names.isEmpty() ? "" : names.get(0), parts));
     }
     return names.stream().map(name -> merge(name, partsOf(name))).toList();

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,18 +62,36 @@ public final class TimelineReader {
             given.zone(), given.date(), given.now(), given.isCombined() || files.size() > 1);
     List<FileRecords> all = new ArrayList<>();
     List<PagerDuty.Page> pages = new ArrayList<>();
-    TimelineMerger merger = new TimelineMerger();
+    Slack slack = new Slack();
     int remaining = MAX_ROWS;
-    for (TimelineFile file : files) {
-      FileRecords records = new FileRecords(file.name(), remaining);
+    // Slack's messages need the names of users and channels.
+    for (TimelineFile file :
+        files.stream()
+            .sorted(Comparator.comparing(file -> !SlackExport.isNameList(file.name())))
+            .toList()) {
+      FileRecords records = new FileRecords(file.name(), file.channel(), remaining);
       all.add(records);
       try {
-        parse(file, records, pages);
+        parse(file, records, pages, slack);
       } catch (FileRecords.LimitExceededException e) {
-        break;
+        throw new BadFileException(records.problems().inOrder());
       }
       remaining -= records.all().size();
-      merger.add(timelines(file.name(), records, options), records);
+    }
+    all.forEach(slack::removeReplaced);
+    boolean hasRows = all.stream().anyMatch(records -> !records.all().isEmpty());
+    TimelineMerger merger = new TimelineMerger();
+    for (FileRecords records : all) {
+      if (!records.all().isEmpty()) {
+        merger.add(timelines(records, options), records);
+      } else if (records.problems().count() == 0
+          && !(hasRows
+              && (slack.isSource(records)
+                  || !records.channel().isEmpty()
+                  || SlackExport.isNameList(records.file())))) {
+        records.error(
+            "has no timeline rows; write lines that start with a time, such as \"2024-03-05 14:32 UTC A switch fails\", or a table with a time column");
+      }
     }
     List<Problem> problems =
         all.stream().flatMap(each -> each.problems().inOrder().stream()).toList();
@@ -85,7 +104,19 @@ public final class TimelineReader {
         incidents, all.stream().flatMap(each -> each.warnings().inOrder().stream()).toList());
   }
 
-  private static void parse(TimelineFile file, FileRecords records, List<PagerDuty.Page> pages) {
+  /** Rejects files whose text exceeds the limit. Archives can expand, so call it after each one. */
+  public static void checkSize(List<TimelineFile> files) throws BadFileException {
+    if (files.stream().mapToLong(file -> file.text().length()).sum() > MAX_BYTES) {
+      String message =
+          "exceeds the size limit for timelines (%d MiB in all); export a shorter time range"
+              .formatted(MAX_BYTES >> 20);
+      throw new BadFileException(
+          List.of(new Problem(files.get(files.size() - 1).name(), 1, 1, "", message)));
+    }
+  }
+
+  private static void parse(
+      TimelineFile file, FileRecords records, List<PagerDuty.Page> pages, Slack slack) {
     String text = file.content();
     if (file.isEncodingGuessed()) {
       records.warn(1, "is not UTF-8, and is read as Windows-1252");
@@ -97,15 +128,17 @@ public final class TimelineReader {
       records.error(
           "exceeds the limit of %d rows; export a shorter time range".formatted(MAX_ROWS));
     } else if (isJson) {
-      JsonRecords.read(text, records, pages);
-    } else {
+      JsonRecords.read(text, records, pages, slack);
+    } else if (text.isEmpty()) {
+      records.error("is empty; a timeline needs rows with a time and a message");
+    } else if (!HtmlPage.isHtml(text)) {
       parseText(file.name(), text, records);
-    }
-    if (records.all().isEmpty() && records.problems().count() == 0) {
+    } else if (text.chars().filter(each -> each == '<').count() > HtmlPage.MAX_TAGS) {
       records.error(
-          text.isEmpty()
-              ? "is empty; a timeline needs rows with a time and a message"
-              : "has no timeline rows; write lines that start with a time, such as \"2024-03-05 14:32 UTC A switch fails\", or a table with a time column");
+          "exceeds the limit of %d tags; save only the page of the incident"
+              .formatted(HtmlPage.MAX_TAGS));
+    } else {
+      Postmortem.read(HtmlPage.split(text), records);
     }
   }
 
@@ -120,9 +153,9 @@ public final class TimelineReader {
         () -> Postmortem.read(PostmortemLine.split(text), records));
   }
 
-  private static List<Timeline> timelines(String file, FileRecords records, Options options) {
+  private static List<Timeline> timelines(FileRecords records, Options options) {
     TimeResolver times = new TimeResolver(records, options);
-    RowReader reader = new RowReader(file, records.problems());
+    RowReader reader = new RowReader(records.file(), records.problems());
     Map<String, List<UnresolvedRow>> byIncident = new LinkedHashMap<>();
     for (TimeResolver.Timed each : times.resolve()) {
       UnresolvedRow row = reader.read(each.fields(), each.instant());

@@ -61,7 +61,7 @@ public final class ImportCommand extends CliCommand {
   @Option(
       names = "--incident",
       paramLabel = "NAME",
-      description = "Incident to select if the file contains several.")
+      description = "Incident or Slack channel to select if the file contains several.")
   private @Nullable String incident;
 
   @Option(
@@ -117,7 +117,7 @@ public final class ImportCommand extends CliCommand {
   }
 
   private List<Timeline> read() throws BadFileException {
-    TimelineReader.Result found = files.read(metrics.isGiven());
+    TimelineReader.Result found = files.read(metrics.isGiven(), incident);
     found.warnings().forEach(console.err()::println);
     return selectIncident(found.incidents());
   }

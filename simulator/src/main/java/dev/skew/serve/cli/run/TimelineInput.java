@@ -6,6 +6,7 @@ import dev.skew.kernel.text.Timestamp;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.MetricsException;
+import dev.skew.rehearse.incident.read.SlackExport;
 import dev.skew.rehearse.incident.read.TimelineFile;
 import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.rehearse.incident.sheet.MetricsSheet;
@@ -14,6 +15,7 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.InputFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,23 +128,37 @@ final class TimelineInput {
     }
   }
 
-  TimelineReader.Result read(boolean hasMetrics) throws BadFileException {
+  TimelineReader.Result read(boolean hasMetrics, @Nullable String channel) throws BadFileException {
     List<TimelineFile> files = new ArrayList<>();
     int remaining = TimelineReader.MAX_BYTES;
     for (Path argument : arguments) {
       Path located = InputFiles.locate(argument, EntryKind.TIMELINE);
       boolean isDirectory = Files.isDirectory(located);
-      for (Path file : isDirectory ? filesIn(located) : List.of(located)) {
+      List<TimelineFile> export = isDirectory ? slackExport(located, channel) : List.of();
+      files.addAll(export);
+      List<Path> plain = isDirectory && export.isEmpty() ? filesIn(located) : List.of();
+      for (Path file : isDirectory ? plain : List.of(located)) {
         byte[] bytes = bytes(file, remaining);
         remaining -= bytes.length;
-        files.add(TimelineFile.decode((isDirectory ? file : argument).toString(), bytes));
+        files.addAll(
+            TimelineFile.decodeAll((isDirectory ? file : argument).toString(), bytes, channel));
+        TimelineReader.checkSize(files);
       }
+      TimelineReader.checkSize(files);
     }
     return TimelineReader.read(
         files, new TimelineReader.Options(zone, date, Instant.now(), hasMetrics));
   }
 
-  /** A Slack export has a directory per channel, with a file per day. */
+  private static List<TimelineFile> slackExport(Path directory, @Nullable String channel)
+      throws BadFileException {
+    try {
+      return SlackExport.read(directory, channel);
+    } catch (IOException | UncheckedIOException e) {
+      throw new BadInputException(directory + ": cannot be read: " + e.getMessage());
+    }
+  }
+
   private static List<Path> filesIn(Path directory) {
     try (Stream<Path> entries = Files.list(directory)) {
       List<Path> all =
@@ -152,8 +168,7 @@ final class TimelineInput {
               .toList();
       if (all.isEmpty() || !all.stream().allMatch(Files::isRegularFile)) {
         throw new BadInputException(
-            directory
-                + ": must contain timeline files and no directories; of a Slack export, name the directory of one channel");
+            directory + ": must contain timeline files and no directories, or be a Slack export");
       }
       return all;
     } catch (IOException e) {

@@ -1,0 +1,161 @@
+package dev.skew.rehearse.incident.read;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.YamlNodes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a Slack export: lists of users and channels, and a directory for each channel with a
+ * file for each day. The names in an archive are never used as paths.
+ */
+public final class SlackExport {
+  private static final int MAX_FILES = 20_000;
+  private static final Pattern DAY =
+      Pattern.compile("(?:^|/)([^/\\p{Cc}]++)/\\d{4}-\\d\\d-\\d\\d\\.json$");
+  private static final Pattern NAME_LIST =
+      Pattern.compile("(?:^|[/\\\\])(users|org_users|channels|groups)\\.json$");
+
+  private final String name;
+
+  /** A file of the export. */
+  private record Member(String path, long size, Source source) {}
+
+  private interface Source {
+    InputStream open() throws IOException;
+  }
+
+  private SlackExport(String name) {
+    this.name = name;
+  }
+
+  static boolean isNameList(String path) {
+    return NAME_LIST.matcher(path).find();
+  }
+
+  /**
+   * Reads an unpacked export.
+   *
+   * @param channel the only one to read; null for all
+   * @return no files if the directory has no channels
+   */
+  public static List<TimelineFile> read(Path directory, @Nullable String channel)
+      throws BadFileException, IOException {
+    List<Member> members = new ArrayList<>();
+    try (Stream<Path> paths = Files.walk(directory, 2)) {
+      for (Path path : paths.filter(Files::isRegularFile).toList()) {
+        members.add(
+            new Member(
+                directory.relativize(path).toString(),
+                Files.size(path),
+                () -> Files.newInputStream(path)));
+      }
+    }
+    return new SlackExport(directory.toString()).read(members, channel);
+  }
+
+  /**
+   * Only {@link ZipFile} gives the sizes of entries without expanding them, and it needs a file.
+   */
+  static List<TimelineFile> unzip(String name, byte[] bytes, @Nullable String channel)
+      throws BadFileException {
+    SlackExport export = new SlackExport(name);
+    try {
+      Path copy = Files.createTempFile("skew-export", ".zip");
+      try (ZipFile zip = new ZipFile(Files.write(copy, bytes).toFile())) {
+        return export.read(zip.stream().map(entry -> member(zip, entry)).toList(), channel);
+      } finally {
+        Files.delete(copy);
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      throw export.error(
+          "cannot be read as a ZIP archive ("
+              + e.getMessage()
+              + "); download it again, or unpack it");
+    }
+  }
+
+  private static Member member(ZipFile zip, ZipEntry entry) {
+    return new Member(entry.getName(), entry.getSize(), () -> zip.getInputStream(entry));
+  }
+
+  private static String channel(Member member) {
+    Matcher day = DAY.matcher(member.path().replace('\\', '/'));
+    return day.find() ? day.group(1) : "";
+  }
+
+  private List<TimelineFile> read(List<Member> all, @Nullable String selected)
+      throws BadFileException, IOException {
+    List<String> channels =
+        all.stream()
+            .map(SlackExport::channel)
+            .filter(each -> !each.isEmpty())
+            .distinct()
+            .sorted()
+            .toList();
+    if (channels.isEmpty()) {
+      return List.of();
+    }
+    String listed =
+        String.join(", ", channels.subList(0, Math.min(channels.size(), 20)))
+            + (channels.size() > 20 ? ", ..." : "");
+    if (selected != null && channels.size() > 1 && !channels.contains(selected)) {
+      throw error(
+          "has no channel %s; select one with --incident: %s"
+              .formatted(YamlNodes.shorten(selected), listed));
+    }
+    Set<String> wanted =
+        new HashSet<>(selected == null || channels.size() == 1 ? channels : List.of(selected));
+    List<Member> members =
+        all.stream()
+            .filter(each -> isNameList(each.path()) || wanted.contains(channel(each)))
+            .sorted(Comparator.comparing(Member::path))
+            .toList();
+    if (members.size() > MAX_FILES
+        || members.stream().mapToDouble(each -> Math.max(0, each.size())).sum()
+            > TimelineReader.MAX_BYTES) {
+      throw error(
+          "expands to more than %d MiB or %d files; %s"
+              .formatted(
+                  TimelineReader.MAX_BYTES >> 20,
+                  MAX_FILES,
+                  wanted.size() > 1
+                      ? "select one channel with --incident: " + listed
+                      : "export a shorter time range"));
+    }
+    List<TimelineFile> files = new ArrayList<>();
+    for (Member member : members) {
+      try (InputStream in = member.source().open()) {
+        byte[] bytes = in.readNBytes((int) Math.max(0, member.size()));
+        if (in.read() >= 0) {
+          throw error(
+              "%s is larger than its stated size; export it again"
+                  .formatted(YamlNodes.shorten(member.path())));
+        }
+        TimelineFile file =
+            TimelineFile.decode(name + "/" + member.path().replaceAll("\\p{Cc}", "?"), bytes);
+        files.add(
+            new TimelineFile(file.name(), file.text(), file.isEncodingGuessed(), channel(member)));
+      }
+    }
+    return files;
+  }
+
+  private BadFileException error(String message) {
+    return new BadFileException(List.of(new Problem(name, 1, 1, "", message)));
+  }
+}
