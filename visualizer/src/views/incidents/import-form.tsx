@@ -29,7 +29,7 @@ const EXAMPLE = `# Checkout errors, 2024-06-04
 const EXTRA_FIELDS = [
   { key: "zone", trigger: /--(zone|date)/, label: "Time zone (--zone)", example: "Europe/Paris" },
   { key: "date", trigger: /--(zone|date)/, label: "Date (--date)", example: "2024-03-05" },
-  { key: "select", trigger: /^select one of/, label: "Incident", example: "" },
+  { key: "select", trigger: /^select one of|--incident/, label: "Incident", example: "" },
 ] as const;
 
 type FieldValues = Partial<Record<"name" | (typeof EXTRA_FIELDS)[number]["key"], string>>;

@@ -89,7 +89,7 @@ public final class TimeZones {
       "(?:(?:UTC|GMT)"
           + OFFSET
           + "|utc|gmt|(?:Africa|America|Asia|Atlantic|Australia|Europe|Indian|Pacific|US|Etc)"
-          + "(?:/[A-Z]\\w*(?:[-+]\\w+)*){1,2}|(?i:Pacific|Mountain|Central|Eastern|UK) (?i:time)|"
+          + "(?:/[A-Z]\\w*(?:[-+]\\w+)*){1,2}|(?<!Australian )(?i:(?:Pacific|Mountain|Central|Eastern|UK)(?: Standard| Daylight)? time)|"
           + String.join("|", abbreviations())
           + ")(?![\\w/])";
 
@@ -108,7 +108,7 @@ public final class TimeZones {
 
   /** The zone of a name; empty if the name is unknown or ambiguous. */
   public static Optional<ZoneId> of(String name) {
-    String upper = name.toUpperCase(Locale.ROOT);
+    String upper = name.toUpperCase(Locale.ROOT).replace(" STANDARD", "").replace(" DAYLIGHT", "");
     Double hours = OFFSETS.get(upper);
     Matcher numeric = NUMERIC.matcher(upper);
     try {

@@ -3,9 +3,15 @@ package dev.skew.serve.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 
 class IncidentUploadsTest {
@@ -26,8 +32,34 @@ class IncidentUploadsTest {
         .hasMessageContaining("two metrics files are called a.csv");
   }
 
+  @Test
+  void aChannelOfASlackExportIsSelected() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+      for (String channel : List.of("ops", "random")) {
+        zip.putNextEntry(new ZipEntry(channel + "/2024-03-05.json"));
+        zip.write(
+            "{\"ts\": \"1709649120.1\", \"text\": \"hello\"}".getBytes(StandardCharsets.UTF_8));
+      }
+    }
+    var files =
+        List.of(
+            Map.of(
+                "name",
+                "a.zip",
+                "base64",
+                Base64.getEncoder().encodeToString(bytes.toByteArray())));
+
+    assertThatThrownBy(() -> read(Map.of("timelines", files)))
+        .hasMessageContaining("select one of these incidents: 'ops', 'random'");
+    assertThat(read(Map.of("timelines", files, "select", "ops")).name()).isEqualTo("ops");
+  }
+
   private static IncidentSource.Content read(Object timeline, Object metrics) {
-    var request = Map.of("timelines", List.of(timeline), "metricsFiles", List.of(metrics));
+    return read(Map.of("timelines", List.of(timeline), "metricsFiles", List.of(metrics)));
+  }
+
+  private static IncidentSource.Content read(Map<String, ?> request) {
     return Documents.read(Documents.write(request), IncidentSource.class).read(null);
   }
 

@@ -78,7 +78,8 @@ record Header(
    * The date and zone that the text before a timeline states for it. Of several dates, only a
    * labeled one is used.
    */
-  static TimeContext context(List<PostmortemLine> lines) {
+  static TimeContext context(List<PostmortemLine> all) {
+    List<PostmortemLine> lines = all.subList(0, Math.min(all.size(), MAX_LINES));
     String zone =
         firstZone(texts(lines, line -> isAboutZones(line.text()) || isDayWithZone(line.text())));
     List<Predicate<PostmortemLine>> sources =

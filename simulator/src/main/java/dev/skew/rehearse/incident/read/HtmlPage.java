@@ -54,6 +54,8 @@ final class HtmlPage implements NodeFilter {
 
   private final List<PostmortemLine> lines = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
+  private final int firstLine;
+  private final int lastLine;
   private Kind kind = Kind.TEXT;
   private int level;
   private int depth;
@@ -62,7 +64,14 @@ final class HtmlPage implements NodeFilter {
   private int boldDepth;
   private Emphasis emphasis = Emphasis.NONE;
 
-  private HtmlPage() {}
+  private HtmlPage(int firstLine, int lastLine) {
+    this.firstLine = firstLine;
+    this.lastLine = lastLine;
+  }
+
+  static boolean isTooLarge(String html) {
+    return html.chars().filter(each -> each == '<').count() > MAX_TAGS;
+  }
 
   static boolean isHtml(String text) {
     String head = text.substring(0, Math.min(text.length(), 4_000));
@@ -72,7 +81,8 @@ final class HtmlPage implements NodeFilter {
             && !MARKDOWN.matcher(text).find());
   }
 
-  static List<PostmortemLine> split(String html) {
+  /** Converts a page or a part of one, and numbers its lines within the given range. */
+  static List<PostmortemLine> split(String html, int firstLine, int lastLine) {
     Document document = Jsoup.parse(html, Parser.htmlParser().setTrackPosition(true));
     String title = document.title();
     document.select(NOT_CONTENT).remove();
@@ -94,7 +104,7 @@ final class HtmlPage implements NodeFilter {
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(document);
-    HtmlPage page = new HtmlPage();
+    HtmlPage page = new HtmlPage(firstLine, lastLine);
     if (!title.isEmpty()) {
       page.add(1, Kind.METADATA, "title: " + title, List.of());
     }
@@ -198,7 +208,7 @@ final class HtmlPage implements NodeFilter {
     String[] above = new String[MAX_COLUMNS];
     int[] rowsLeft = new int[MAX_COLUMNS];
     for (Element row : table.select("tr")) {
-      int line = Math.max(lineOf(row), number + 1);
+      int line = next(lineOf(row));
       List<Cell> cells = new ArrayList<>();
       Iterator<Element> own = row.children().iterator();
       int spanned = 0;
@@ -231,12 +241,16 @@ final class HtmlPage implements NodeFilter {
     return cell.attr(name).matches("[1-9]\\d{0,3}") ? Integer.parseInt(cell.attr(name)) : 1;
   }
 
-  private static int lineOf(Node node) {
-    return node.sourceRange().start().lineNumber();
+  private int lineOf(Node node) {
+    return node.sourceRange().start().lineNumber() + firstLine - 1;
+  }
+
+  private int next(int line) {
+    return Math.min(lastLine, Math.max(line, number + 1));
   }
 
   private void add(int line, Kind lineKind, String content, List<Cell> cells) {
-    number = lineKind == Kind.BLANK ? number : Math.max(line, number + 1);
+    number = lineKind == Kind.BLANK ? number : next(line);
     int indent = 2 * Math.max(0, lineKind == Kind.ITEM ? depth - 1 : depth);
     lines.add(
         new PostmortemLine(

@@ -77,8 +77,10 @@ record PostmortemLine(
     int frontMatter = frontMatterLength(text);
     boolean isInCode = false;
     String commentEnd = "";
-    for (String source : text.lines().toList()) {
-      int number = lines.size() + 1;
+    List<String> sources = text.lines().toList();
+    int number = 0;
+    while (number < sources.size()) {
+      String source = sources.get(number++);
       String content = source.strip();
       int indent = source.length() - source.stripLeading().length();
       if (!isInCode && commentEnd.isEmpty()) {
@@ -97,6 +99,8 @@ record PostmortemLine(
       } else if (isInCode && !content.isEmpty()) {
         isInCode = !content.endsWith("```");
         lines.add(new PostmortemLine(number, Kind.CODE, indent, content));
+      } else if (content.startsWith("<table")) {
+        number = addHtmlTable(sources, number, lines);
       } else if (RULE.matcher(content).matches()) {
         underline(lines, content);
         lines.add(new PostmortemLine(number, Kind.RULE, indent, content));
@@ -106,6 +110,17 @@ record PostmortemLine(
       }
     }
     return lines;
+  }
+
+  /** Returns the number of the table's last line. */
+  private static int addHtmlTable(List<String> sources, int first, List<PostmortemLine> lines) {
+    int last = first;
+    while (last < sources.size() && !sources.get(last - 1).contains("</table>")) {
+      last++;
+    }
+    String html = String.join("\n", sources.subList(first - 1, last));
+    lines.addAll(HtmlPage.split(html, first, last));
+    return last;
   }
 
   /** Backticks at both ends of a line are inline code. */

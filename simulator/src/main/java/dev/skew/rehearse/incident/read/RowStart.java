@@ -44,6 +44,11 @@ record RowStart(Form form, String field, String time, String message) {
       Pattern.compile(
           "^((?:[01]\\d|2[0-3])(?=\\.)|0\\d|1[0-8]|2[1-3])\\.?([0-5]\\d)(?=:? [-\u2013\u2014] |: )");
 
+  /** Where a label could end. */
+  private static final Pattern BEFORE_TIME =
+      Pattern.compile(
+          "(?i) (?=((at|on|about|around) )?(~?\\d+([:./h-]\\d|st|nd|rd|th| ?[ap]\\.?m\\b|\\.? [adfjmnos][a-z]{2})|[a-z]{3,9}\\.?,? ([a-z]{3,9} )?\\d))");
+
   private static final Pattern AFTER_LABELED_TIME =
       Pattern.compile("\\.?| ?\\(.*|( [-\u2013\u2014]|:) .*");
 
@@ -98,30 +103,35 @@ record RowStart(Form form, String field, String time, String message) {
 
   private static Optional<RowStart> labeled(PostmortemLine line, String text) {
     boolean isItem = line.kind() == Kind.ITEM;
-    if ((!isItem && line.kind() != Kind.TEXT) || text.chars().noneMatch(Character::isDigit)) {
+    if (!isItem && line.kind() != Kind.TEXT) {
       return Optional.empty();
     }
-    // Each place where a label could end is tried, until a time follows it.
-    for (int end = 2; end < Math.min(text.length(), isItem ? 100 : 40); end++) {
-      String tail = text.substring(end);
-      Timestamp.Prefix found =
-          text.charAt(end - 1) == ' ' ? Timestamp.prefix(tail).orElse(null) : null;
+    Matcher gap =
+        BEFORE_TIME
+            .matcher(text)
+            .region(0, Math.min(text.length(), isItem ? 100 : 40))
+            .useTransparentBounds(true);
+    while (gap.find()) {
+      String tail = text.substring(gap.end());
+      Timestamp.Prefix found = Timestamp.prefix(tail).orElse(null);
       if (found != null) {
-        String label = text.substring(0, end).replaceFirst("( *:| [-\u2013\u2014])? +$", "");
-        boolean hasSeparator = label.length() + 1 < end;
-        boolean isComplete = found.timestamp().date() != null && found.timestamp().time() != null;
+        String label = text.substring(0, gap.end()).replaceFirst("( *:| [-\u2013\u2014])? +$", "");
+        boolean hasTime = found.timestamp().time() != null;
+        boolean isSetOff =
+            isItem || label.length() < gap.start() || (hasTime && found.timestamp().date() != null);
         boolean isEvent =
             label.matches("\\p{Lu}[^:.,;]+")
                 && !NO_EVENT.matcher(label).find()
-                && (found.timestamp().time() != null
-                    || (label.length() <= 20 && !label.matches("(?i).*\\bdates?\\b.*")))
-                && (isItem || hasSeparator || isComplete)
-                && AFTER_LABELED_TIME.matcher(tail.substring(found.end())).matches();
+                && (hasTime || (label.length() <= 20 && !label.matches("(?i).*\\bdates?\\b.*")));
+        if (!isSetOff
+            || !isEvent
+            || !AFTER_LABELED_TIME.matcher(tail.substring(found.end())).matches()) {
+          return Optional.empty();
+        }
         String rest = rest(tail, found.end());
         String message = label + (rest.isEmpty() ? "" : rest.startsWith("(") ? " " : ": ") + rest;
         return Optional.of(
-                new RowStart(Form.LABEL, Columns.DATETIME, tail.substring(0, found.end()), message))
-            .filter(start -> isEvent);
+            new RowStart(Form.LABEL, Columns.DATETIME, tail.substring(0, found.end()), message));
       }
     }
     return Optional.empty();

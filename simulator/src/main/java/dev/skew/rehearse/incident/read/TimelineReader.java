@@ -122,6 +122,7 @@ public final class TimelineReader {
       records.warn(1, "is not UTF-8, and is read as Windows-1252");
     }
     boolean isJson = JsonRecords.isJson(text);
+    boolean isHtml = HtmlPage.isHtml(text);
     // Lines are counted before anything is parsed.
     long lines = Pattern.compile(isJson ? "\n\\{" : "\n").matcher(text).results().count();
     if (lines > (isJson ? MAX_ROWS - 1 : MAX_ROWS)) {
@@ -131,14 +132,14 @@ public final class TimelineReader {
       JsonRecords.read(text, records, pages, slack);
     } else if (text.isEmpty()) {
       records.error("is empty; a timeline needs rows with a time and a message");
-    } else if (!HtmlPage.isHtml(text)) {
-      parseText(file.name(), text, records);
-    } else if (text.chars().filter(each -> each == '<').count() > HtmlPage.MAX_TAGS) {
+    } else if ((isHtml || text.contains("<table")) && HtmlPage.isTooLarge(text)) {
       records.error(
           "exceeds the limit of %d tags; save only the page of the incident"
               .formatted(HtmlPage.MAX_TAGS));
+    } else if (isHtml) {
+      Postmortem.read(HtmlPage.split(text, 1, Integer.MAX_VALUE), records);
     } else {
-      Postmortem.read(HtmlPage.split(text), records);
+      parseText(file.name(), text, records);
     }
   }
 

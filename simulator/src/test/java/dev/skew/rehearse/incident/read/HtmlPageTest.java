@@ -16,7 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HtmlPageTest {
 
-  /** In the styles of Confluence, Notion, MediaWiki and Google Docs, and a fragment. */
+  /**
+   * In the styles of Confluence, Notion, MediaWiki and Google Docs; in Markdown; and a fragment.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -39,6 +41,7 @@ class HtmlPageTest {
         <html><head><style>.c1{font-weight:700}</style></head><body><p class="title"><span>Outage of 5 March 2024</span></p>\
         <h1><span>Impact</span></h1><p><span>Orders </span><span>failed.</span></p><h1>Timeline</h1>\
         <ul class="lst-kix_a-0"><li><span class="c1">14:</span><span>32 UTC A switch fails</span></li></ul><p>14:35 UTC a &lt; b</p></body></html>""",
+        "## Timeline 2024-03-05 UTC\n<table>\n<tr><td>14:32</td><td>A switch fails</td></tr><tr><td>14:35</td><td>a &lt; b</td></tr></table>\n## Impact\nOrders failed.",
         "<h2>Impact</h2><p>Orders failed.</p><h2>Timeline 2024-03-05 UTC</h2><p>14:32 A switch fails<br>14:35 a &lt; b</p>"
       })
   void aSavedPageGivesRowsAndProse(String html) throws BadFileException {
