@@ -43,7 +43,7 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
     List<SheetTable> tables = new ArrayList<>();
     for (int end = start + 1; end <= rows.size() && start + 1 < rows.size(); end++) {
       if (end == rows.size() || repeatsTime(rows.get(start), rows.get(end))) {
-        tables.add(of(rows.get(start), rows.subList(start + 1, end)));
+        tables.add(of(headers(rows, start), rows.subList(start + 1, end)));
         start = end;
       }
     }
@@ -78,9 +78,26 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
     return isTime(cell) && (column == 0 || namesTime(header) || cell.contains(":"));
   }
 
-  private static SheetTable of(List<Cell> header, List<List<Cell>> rows) {
-    List<String> headers =
-        IntStream.range(0, header.size()).mapToObj(i -> text(header, i)).toList();
+  /** A row of only units belongs to the names above it. */
+  private static List<String> headers(List<List<Cell>> rows, int index) {
+    List<Cell> row = rows.get(index);
+    boolean hasUnits =
+        index > 0
+            && row.stream()
+                .skip(1)
+                .map(cell -> cell.text().replaceAll("[()\\[\\]]", "").strip())
+                .allMatch(
+                    cell -> SheetNumbers.isMissing(cell) || SheetWords.unit(cell).isPresent());
+    return IntStream.range(0, row.size())
+        .mapToObj(
+            i ->
+                hasUnits
+                    ? (text(rows.get(index - 1), i) + " " + text(row, i)).strip()
+                    : text(row, i))
+        .toList();
+  }
+
+  private static SheetTable of(List<String> headers, List<List<Cell>> rows) {
     List<Role> roles = new ArrayList<>();
     for (int i = 0; i < headers.size(); i++) {
       int column = i;

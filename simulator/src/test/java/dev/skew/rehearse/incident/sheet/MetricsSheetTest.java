@@ -54,6 +54,7 @@ class MetricsSheetTest {
           p99 latency.csv | Time,web~2026-03-05 15:00:00,340 ms~~Time,api~2026-03-05 15:00:00,1.2 s | api P99 1.2s, web P99 0.34s
           Memory.csv | Time,"{pod=""cart-7d9f8b6c5-x2x4z""}"~1772719200000,1.5 KiB | cart MEMORY 1540B
           a.csv | Time,web,web 5xx~1772719200,1.2K req/s,45 req/s | web FAILURES 45/s, web TRAFFIC 1200/s
+          a.csv | Time,web latency,web errors~,ms,%~1772719200,20,5 | web ERRORS 0.05%, web LATENCY 0.02s
           cpu.csv | Series;Time;Value~web;2026-03-05T14:00:00Z;0.5 | web CPU 0.5
           a.csv | time,service,metric,value,unit~1772719200,web,latency_p95,20,ms | web P95 0.02s
           a.csv | Time (UTC),Service,Requests/min,Availability %~2026-03-05 14:00,Web Shop,120,99 | web-shop ERRORS 0.01%, web-shop TRAFFIC 2/s
