@@ -75,10 +75,16 @@ final class EndReader {
                       .map(end -> end.doubted("The recovery may not have been complete.")));
     }
     Fact<Long> first = evidence.time(full.get(0));
+    Set<Integer> reviews =
+        evidence.sentences().stream()
+            .filter(each -> each.has(Cue.PAST))
+            .map(Sentence::row)
+            .collect(Collectors.toSet());
     Optional<Fact<Long>> relapse =
         last(
             evidence
                 .between(first.value() + Evidence.NEAR + 1, to)
+                .filter(event -> !reviews.contains(event.row()))
                 .filter(event -> event.isSymptom() || event.has(Cue.PERSISTS)));
     if (relapse.isPresent()) {
       return Optional.of(
