@@ -36,6 +36,7 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
   /** From this expected number on, chance leaves every request unaffected in under 1 % of runs. */
   private static final int MIN_EXPECTED = 5;
 
+  private static final List<String> COMPARED = List.of("severity", "start", "end");
   private static final String NOT_STATED = "not stated";
 
   /** The overall result. */
@@ -115,6 +116,21 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
       return new ReplayCheck(Result.NOT_REPRODUCED, summary, skipped);
     }
     return compare(impact, period.get(), recorder.endNanos(), skipped, subject);
+  }
+
+  /**
+   * Agreement with a guess is no agreement with the record.
+   *
+   * @param openTopics the labels of the facts that are missing or doubtful
+   */
+  public ReplayCheck given(List<String> openTopics) {
+    List<String> guessed = openTopics.stream().filter(COMPARED::contains).toList();
+    String text =
+        "The replay follows the facts, but these are missing or doubtful: %s."
+            .formatted(String.join(", ", guessed));
+    return result == Result.MATCHES && !guessed.isEmpty()
+        ? new ReplayCheck(Result.UNCHECKED, text, rows)
+        : this;
   }
 
   /** Writes the fields of one object. */

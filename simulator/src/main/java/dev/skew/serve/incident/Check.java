@@ -2,7 +2,6 @@ package dev.skew.serve.incident;
 
 import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.draft.ReplayKind;
-import dev.skew.rehearse.incident.impact.Topic;
 import java.util.List;
 import java.util.Locale;
 
@@ -15,29 +14,17 @@ import java.util.Locale;
 record Check(
     String result, String summary, List<ReplayCheck.Comparison> rows, List<String> assumptions) {
 
-  private static final List<String> COMPARED =
-      List.of(Topic.SEVERITY.label(), Topic.START.label(), Topic.END.label());
-
-  /** Agreement with a guess is no agreement with the record. */
   static Check of(IncidentDocument incident, MonitoredRun run) {
     ReplayCheck check =
         ReplayCheck.of(
-            run.impact(),
-            !incident.replays(ReplayKind.NONE),
-            nanos -> incident.time(Documents.seconds(nanos)));
-    List<String> guessed =
-        incident.facts().stream()
-            .filter(IncidentDocument.Fact::open)
-            .map(IncidentDocument.Fact::topic)
-            .filter(COMPARED::contains)
-            .toList();
-    if (check.result() == ReplayCheck.Result.MATCHES && !guessed.isEmpty()) {
-      String summary =
-          "The replay follows the facts, but these are missing or doubtful: %s."
-              .formatted(String.join(", ", guessed));
-      return new Check(
-          ReplayCheck.Result.UNCHECKED.label(), summary, check.rows(), incident.assumptions());
-    }
+                run.impact(),
+                !incident.replays(ReplayKind.NONE),
+                nanos -> incident.time(Documents.seconds(nanos)))
+            .given(
+                incident.facts().stream()
+                    .filter(IncidentDocument.Fact::open)
+                    .map(IncidentDocument.Fact::topic)
+                    .toList());
     return new Check(check.result().label(), check.summary(), check.rows(), incident.assumptions());
   }
 

@@ -286,7 +286,7 @@ class CourseRunbooksTest {
           new Walkthrough(
               "pages-unavailable",
               "stock-variable",
-              "SERVICE=stock; runbook() { kubectl rollout undo deploy/stock; }",
+              "SERVICE=stock WORKLOAD=deploy/stock",
               "pods fail"),
           new Walkthrough(
                   "deploy-outage",

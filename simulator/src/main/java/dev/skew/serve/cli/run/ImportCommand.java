@@ -13,6 +13,7 @@ import dev.skew.rehearse.incident.draft.BuiltInIncidents;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.incident.fit.Fit;
+import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -226,7 +227,12 @@ public final class ImportCommand extends CliCommand {
             .filter(any -> !files.isBuiltIn(report.scenario()))
             .map(
                 draft ->
-                    ReplayCheck.of(recorder, hasFault(request, draft), ImportText::shortClock));
+                    ReplayCheck.of(recorder, hasFault(request, draft), ImportText::shortClock)
+                        .given(
+                            draft.facts().stream()
+                                .filter(FactSummary::isOpen)
+                                .map(fact -> fact.topic().label())
+                                .toList()));
     IncidentComparison compared = IncidentComparison.of(timeline, report, monitoring, clock);
     IncidentComparison comparison =
         options.customizesAlerting(input)

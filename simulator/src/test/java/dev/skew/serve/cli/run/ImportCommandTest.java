@@ -170,6 +170,26 @@ class ImportCommandTest {
   }
 
   @Test
+  void agreementWithAnAssumedSeverityIsNoMatch() throws IOException {
+    String timeline = file("notes.md", "- 2024-03-05 14:32 UTC A meeting starts\n");
+    String draft = directory.resolve("incident.yaml").toString();
+    skew("import", timeline, "--write", draft, "--impact-start", "row-1", "--impact-end", "1m");
+
+    assertThat(
+            skew(
+                    "import",
+                    timeline,
+                    "--scenario",
+                    draft,
+                    "--impact-start",
+                    "row-1",
+                    "--impact-end",
+                    "1m")
+                .out())
+        .contains("Replay check: unchecked", "doubtful: severity");
+  }
+
+  @Test
   void aTerminalAsksUntilAnAnswerIsValidOrSkipped() throws IOException {
     String timeline = file("notes.md", "- 2024-03-05 14:32 UTC A meeting starts\n");
     Path draft = directory.resolve("incident.yaml");
