@@ -187,7 +187,9 @@ record DraftInventory(
         grow(grown, used, 0);
         all.add("The %s nodes are assumed to use %s.".formatted(system.role(), used));
       }
-      if (system.hasAny(Setting.SECTION_IF, words)) {
+      if (system.has(Setting.SECTION_IF)
+          ? system.hasAny(Setting.SECTION_IF, words)
+          : system.has(Setting.SECTION)) {
         settings.add(system.text(Setting.SECTION));
       }
     }

@@ -273,7 +273,7 @@ final class Origins {
     }
     summary.add(
         calls.isEmpty()
-            ? "The ranking used no call graph, so it cannot tell inherited errors and latency from their origin. Give a scenario with --on, or metrics with caller labels."
+            ? "The ranking used no call graph, so it cannot tell inherited errors and latency from their origin. Replay on your own scenario (--on), or give metrics with caller labels."
             : "The ranking used the call graph of " + graph + ".");
     return new Ranking(summary, candidates);
   }

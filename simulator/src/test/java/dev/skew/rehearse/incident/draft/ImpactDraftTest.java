@@ -91,6 +91,18 @@ class ImpactDraftTest {
   }
 
   @Test
+  void theClientsOfTheQuorumStoreLeaveADeadNode() {
+    Draft draft =
+        Draft.of(
+            Timelines.every(
+                Duration.ofMinutes(1),
+                List.of("cassandra-2 loses power", "cassandra-2 is back up")));
+
+    assertThat(TestScenarios.measured(TestScenarios.simulate(draft.yaml()), "degraded-time"))
+        .isLessThan(20);
+  }
+
+  @Test
   void anUnrelatedRowChangesNothing() throws Exception {
     Scenario with = read("thin-load.md").scenario();
     Scenario without = of(text("thin-load.md").replaceAll("- 03:00.*\n", "")).scenario();
