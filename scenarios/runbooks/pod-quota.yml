@@ -10,7 +10,9 @@ steps:
   run: kubectl get resourcequota; kubectl get events --field-selector reason=FailedCreate
   done: { typed: quota }
 - do: Raise the quota
-  why: Leave room for the extra pods of rollouts and jobs. Scaling down a forgotten workload also makes room.
+  why: >-
+    Repeat this for each resource that is nearly used up, and leave room for the extra pods of rollouts
+    and jobs. Scaling down a forgotten workload also makes room.
   run: kubectl patch resourcequota $QUOTA -p "{\"spec\":{\"hard\":{\"$RESOURCE\":\"$AMOUNT\"}}}"
   done: { did: chaos kube patch }
 - do: Restart the workload that lacks pods

@@ -296,7 +296,7 @@ class CourseRunbooksTest {
           new Walkthrough(
                   "deploy-outage",
                   "forgotten-preview",
-                  "QUOTA=compute RESOURCE=requests.cpu AMOUNT=10 WORKLOAD=deploy/cart")
+                  "QUOTA=compute RESOURCE=requests.cpu AMOUNT=10 WORKLOAD=deploy/cart; kubectl patch resourcequota compute -p '{\"spec\":{\"hard\":{\"requests.memory\":\"10Gi\"}}}'")
               .in("pod-quota"),
           new Walkthrough("shop-unreachable", "expired-certificate", "", "expired or expiring")
               .in("ingress-certificate"),
