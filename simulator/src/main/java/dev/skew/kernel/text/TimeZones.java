@@ -75,9 +75,9 @@ public final class TimeZones {
           "UK TIME",
           "Europe/London");
 
-  /** Standard times that people also write in summer, and the regions that they then mean. */
+  /** Standard times that people also write in summer, and the names that they then mean. */
   private static final Map<String, String> STANDARD_TIMES =
-      Map.of("PST", "America/Los_Angeles", "EST", "America/New_York", "CET", "Europe/Paris");
+      Map.of("PST", "PT", "EST", "ET", "CET", "Europe/Paris");
 
   /** Abbreviations that several zones use. */
   private static final Set<String> AMBIGUOUS = Set.of("CST", "IST", "AST", "GST");
@@ -127,13 +127,27 @@ public final class TimeZones {
     }
   }
 
+  /**
+   * As {@link #of(String)}, but a name such as PST means {@code local} if that has it in winter.
+   */
+  public static Optional<ZoneId> of(String name, ZoneId local) {
+    return of(name)
+        .map(
+            zone ->
+                STANDARD_TIMES.containsKey(name)
+                        && local.getRules().getTransitionRules().stream()
+                            .anyMatch(rule -> rule.getStandardOffset().equals(zone))
+                    ? local
+                    : zone);
+  }
+
   public static boolean isAmbiguous(String name) {
     return AMBIGUOUS.contains(name.toUpperCase(Locale.ROOT));
   }
 
-  /** The region that has this standard time in winter, for names such as PST. */
-  public static Optional<ZoneId> regionOfStandardTime(String name) {
-    return Optional.ofNullable(STANDARD_TIMES.get(name)).map(ZoneId::of);
+  /** The name of the region that has this standard time in winter, such as PT for PST. */
+  public static Optional<String> regionOfStandardTime(String name) {
+    return Optional.ofNullable(STANDARD_TIMES.get(name));
   }
 
   /** The first zone that a text names, or the empty string. */

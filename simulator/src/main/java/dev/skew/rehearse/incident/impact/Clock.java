@@ -30,7 +30,10 @@ record Clock(Timeline timeline) {
   Optional<Long> offset(Timestamp written, ZoneId zone) {
     Instant origin = timeline.start().orElse(null);
     LocalTime time = written.time();
-    ZoneId in = written.zone().isEmpty() ? zone : TimeZones.of(written.zone()).orElse(null);
+    ZoneId in =
+        written.zone().isEmpty()
+            ? zone
+            : TimeZones.of(written.zone(), timeline.zone()).orElse(null);
     if (origin == null || time == null || in == null) {
       return Optional.empty();
     }

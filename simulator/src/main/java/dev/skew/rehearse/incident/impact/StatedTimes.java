@@ -65,7 +65,7 @@ final class StatedTimes {
   private void read(Sentence sentence) {
     String text = sentence.text();
     List<Written> times = written(text);
-    ZoneId in = TimeZones.of(TimeZones.find(text)).orElse(zone);
+    ZoneId in = TimeZones.of(TimeZones.find(text), zone).orElse(zone);
     for (int i = 0; i < times.size(); i++) {
       Written time = times.get(i);
       Long at = clock.offset(time.stamp(), in).orElse(null);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The records, errors and warnings read from one file. */
 final class FileRecords {
@@ -26,6 +27,7 @@ final class FileRecords {
   private final Problems problems;
   private final Problems warnings;
   private Header header = new Header(null, false, 0, "", "");
+  private List<PostmortemLine> lines = List.of();
   private boolean isHandwritten;
 
   /** Aborts reading a file that has too many rows. */
@@ -76,6 +78,7 @@ final class FileRecords {
   /** Notes that people wrote the file, so that it can omit things and have slips. */
   void markHandwritten(List<PostmortemLine> lines) {
     isHandwritten = true;
+    this.lines = lines;
     header = Header.of(file, lines);
   }
 
@@ -124,6 +127,20 @@ final class FileRecords {
 
   void warn(int line, String message) {
     warnings.add(line, 1, "", message);
+  }
+
+  /** Warns once, at the last line up to a row that has a word, or else at the row. */
+  void warnOnceAt(String word, int row, String message) {
+    if (warned.add(message)) {
+      Pattern whole = Pattern.compile("(?<![A-Z])" + Pattern.quote(word) + "(?![A-Z])");
+      warn(
+          lines.stream()
+              .filter(line -> line.number() <= row && whole.matcher(line.text()).find())
+              .mapToInt(PostmortemLine::number)
+              .max()
+              .orElse(row),
+          message);
+    }
   }
 
   /** Warns only at the first occurrence. */

@@ -6,6 +6,7 @@ import dev.skew.rehearse.incident.read.TimeResolver.Entry;
 import dev.skew.rehearse.incident.read.TimeResolver.MissingContextException;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -50,7 +51,7 @@ final class ZoneResolver {
               .formatted(name));
     }
     ZoneId zone =
-        TimeZones.of(name)
+        TimeZones.of(name, given == null ? ZoneOffset.UTC : given)
             .orElseThrow(
                 () ->
                     new DateTimeException(
@@ -58,15 +59,29 @@ final class ZoneResolver {
                             + YamlNodes.shorten(name)
                             + "; use a name such as UTC or Europe/Paris"));
     likelyZone = name;
-    TimeZones.regionOfStandardTime(name)
-        .filter(region -> region.getRules().isDaylightSavings(local.atZone(zone).toInstant()))
-        .ifPresent(
-            region ->
-                records.warnOnce(
-                    entry.fields().line(),
-                    "%s is read as standard time, although %s had summer time on that date; check the zone"
-                        .formatted(name, region)));
+    if (zone instanceof ZoneOffset offset) {
+      TimeZones.regionOfStandardTime(name)
+          .ifPresent(region -> warnInSummer(entry, name, local.atOffset(offset), region));
+    }
     return zone;
+  }
+
+  /** People write PST all year, but it is read as it is written. */
+  private void warnInSummer(Entry entry, String name, OffsetDateTime time, String regionName) {
+    ZoneId region = TimeZones.of(regionName).orElseThrow();
+    if (region.getRules().isDaylightSavings(time.toInstant())) {
+      records.warnOnceAt(
+          name,
+          entry.fields().line(),
+          "%s is read as UTC%s, but %s had daylight saving time (UTC%s) on that date; if the times are local, write %s or pass --zone %s"
+              .formatted(
+                  name,
+                  time.getOffset(),
+                  region,
+                  region.getRules().getOffset(time.toInstant()),
+                  regionName,
+                  region));
+    }
   }
 
   /** A guess is safe only if no other source has times to compare with. */

@@ -11,6 +11,7 @@ import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
 import dev.skew.rehearse.incident.read.TimelineReader.Options;
 import dev.skew.rehearse.incident.read.TimelineReader.Result;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -160,6 +161,39 @@ class PostmortemTest {
     assertThat(read("b", TimelineJson.of(timeline.rows())).incidents().get(0).rows())
         .extracting(Row::isDateOnly)
         .containsExactly(true, false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PST, 06, , 06-04T17:00, 1",
+    "PST, 01, , 01-04T17:00, 0",
+    "PT, 06, , 06-04T16:00, 0",
+    "PST, 06, America/Los_Angeles, 06-04T16:00, 0",
+    "PST, 06, America/New_York, 06-04T17:00, 1",
+    "CET, 06, Europe/Berlin, 06-04T07:00, 0"
+  })
+  void standardTimeInSummerIsLiteralUnlessItsRegionIsGiven(
+      String name, String month, String zone, String first, int warnings) throws Exception {
+    String text =
+        "# Outage\n## Timeline\nAll times in %s\n\n- 2024-%s-04 09:00 a\n- 09:30 b\n"
+            .formatted(name, month);
+    Options options = new Options(zone == null ? null : ZoneId.of(zone), null, NOW);
+
+    Result result =
+        TimelineReader.read(
+            List.of(TimelineFile.decode("a.md", text.getBytes(StandardCharsets.UTF_8))), options);
+
+    assertThat(rows(result)).startsWith(first);
+    assertThat(result.warnings())
+        .hasSize(warnings)
+        .allSatisfy(
+            warning ->
+                assertThat(warning.toString())
+                    .contains(
+                        "a.md:3:",
+                        "UTC-08:00",
+                        "UTC-07:00",
+                        "write PT or pass --zone America/Los_Angeles"));
   }
 
   @ParameterizedTest
