@@ -42,7 +42,13 @@ final class AffectedReader {
     return votes.entrySet().stream()
         .filter(each -> each.getValue().isUsual() || each.getValue().weight() > 2)
         .max(Comparator.comparingInt(each -> each.getValue().weight()))
-        .map(each -> each.getValue().sentence().fact(each.getKey(), ""));
+        .map(each -> fact(each.getKey(), each.getValue().sentence()));
+  }
+
+  private static Fact<String> fact(String name, Sentence first) {
+    boolean isAside = first.part().compareTo(Sentence.Part.TIMELINE) > 0;
+    return first.fact(
+        name, isAside ? "No symptom in the title, summary, impact or rows names it." : "");
   }
 
   private static void count(Sentence sentence, Set<String> people, Map<String, Votes> votes) {

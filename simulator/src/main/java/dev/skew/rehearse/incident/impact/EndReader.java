@@ -45,10 +45,16 @@ final class EndReader {
             .map(Fact::sentence)
             .collect(Collectors.toSet());
     return times(Cue.ENDS)
-        .filter(end -> !parts.contains(end.sentence()))
+        .filter(end -> !parts.contains(end.sentence()) && !isOfEpisode(end))
         .findFirst()
         .map(end -> evidence.compared(end, times(Cue.ENDS)))
         .map(end -> evidence.compared(end, times(Cue.MITIGATED).limit(1)));
+  }
+
+  /** Whether the document counts several episodes, and symptoms follow this end. */
+  private boolean isOfEpisode(Fact<Long> end) {
+    return evidence.any(Cue.EPISODES).isPresent()
+        && evidence.between(end.value() + Evidence.NEAR + 1, to).anyMatch(Sentence::isSymptom);
   }
 
   /** The first full recovery that lasts. */
@@ -75,30 +81,9 @@ final class EndReader {
                       .map(end -> end.doubted("The recovery may not have been complete.")));
     }
     Fact<Long> first = evidence.time(full.get(0));
-    Set<Integer> reviews =
-        evidence.sentences().stream()
-            .filter(each -> each.has(Cue.PAST))
-            .map(Sentence::row)
-            .collect(Collectors.toSet());
-    Optional<Fact<Long>> relapse =
-        last(
-            evidence
-                .between(first.value() + Evidence.NEAR + 1, to)
-                .filter(event -> !reviews.contains(event.row()))
-                .filter(event -> event.isSymptom() || event.has(Cue.PERSISTS)));
+    Optional<Fact<Long>> relapse = lastTrouble(first.value() + Evidence.NEAR + 1, to);
     if (relapse.isPresent()) {
-      return Optional.of(
-          full.stream()
-              .map(evidence::time)
-              .filter(end -> end.value() >= relapse.get().value())
-              .findFirst()
-              .map(
-                  end ->
-                      end.doubted(
-                          "There was an earlier recovery, at " + evidence.cite(first) + "."))
-              .orElse(
-                  first.doubted(
-                      "Trouble is reported again at " + evidence.cite(relapse.get()) + ".")));
+      return Optional.of(afterRelapse(full.stream().map(evidence::time).toList(), relapse.get()));
     }
     Stream<Fact<Long>> others =
         full.stream()
@@ -106,6 +91,36 @@ final class EndReader {
             .map(evidence::time);
     return Optional.of(
         evidence.compared(checked(full.get(0)), Stream.concat(others, inText.stream())));
+  }
+
+  /** The recovery or closing after the last relapse, or else the last recovery from one. */
+  private Fact<Long> afterRelapse(List<Fact<Long>> recoveries, Fact<Long> relapse) {
+    Fact<Long> first = recoveries.get(0);
+    long before =
+        lastTrouble(
+                first.value() + Evidence.NEAR + 1, recoveries.get(recoveries.size() - 1).value())
+            .orElse(first)
+            .value();
+    Fact<Long> last =
+        recoveries.stream().filter(end -> end.value() >= before).findFirst().orElseThrow();
+    return Optional.of(last)
+        .filter(end -> end.value() >= relapse.value())
+        .or(() -> new EndReader(evidence, relapse.value() + 1, to).closed())
+        .map(end -> end.doubted("There was an earlier recovery, at " + evidence.cite(first) + "."))
+        .orElse(last.doubted("Trouble is reported again at " + evidence.cite(relapse) + "."));
+  }
+
+  private Optional<Fact<Long>> lastTrouble(long since, long until) {
+    Set<Integer> reviews =
+        evidence.sentences().stream()
+            .filter(each -> each.has(Cue.PAST))
+            .map(Sentence::row)
+            .collect(Collectors.toSet());
+    return last(
+        evidence
+            .between(since, until)
+            .filter(event -> !reviews.contains(event.row()))
+            .filter(event -> event.isSymptom() || event.has(Cue.PERSISTS)));
   }
 
   /** Doubts a recovery that is a late confirmation, or only that of a server. */

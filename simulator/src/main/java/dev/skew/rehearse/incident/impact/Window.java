@@ -82,6 +82,7 @@ record Window(Optional<Fact<Long>> start, Optional<Fact<Long>> end) {
             each -> each.hasAny(Cue.RELIEF) || EndReader.isAction(each));
     if (length.isExact()
         && length.nanos() > Evidence.NEAR
+        && evidence.any(Cue.EPISODES).isEmpty()
         && otherStart.isPresent() != otherEnd.isPresent()) {
       String doubt = "This row fits the stated duration, but the timeline suggests ";
       return new Window(
