@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,7 +71,7 @@ class SimulatedApplicationTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "skew.soak", matches = "true")
+  @Tag("soak")
   void aSlowDependencyAndASurgeAreFitted() {
     Finding slow = fitted(incident("service slow --service stock --factor 30"), 6);
     assertThat(slow.command()).startsWith("chaos service slow --service stock");

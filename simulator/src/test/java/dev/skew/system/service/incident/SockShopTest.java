@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Ranks the real runs of azamikram/rcd in {@code SERVICE-FAULT/N} below {@code SKEW_SOCK_SHOP}. */
-@EnabledIfSystemProperty(named = "skew.soak", matches = "true")
+@Tag("soak")
 class SockShopTest {
   @Test
   void ranksTheFaultyServiceFirst() throws IOException {
