@@ -187,6 +187,7 @@ public final class Run implements AutoCloseable {
       }
     }
     observers.onSpanBoundary(0);
+    stops.notifyObservers(0);
     performDue(0);
   }
 
