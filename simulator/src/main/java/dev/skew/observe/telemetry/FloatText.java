@@ -1,8 +1,7 @@
 package dev.skew.observe.telemetry;
 
+import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 
 /** Formats numbers as Go's {@code strconv} does for Prometheus and its exporters. */
 public final class FloatText {
@@ -67,16 +66,9 @@ public final class FloatText {
 
   /** Returns the shortest decimal that round-trips a finite number. */
   public static BigDecimal digits(double value) {
-    // Before JDK 19, Double.toString sometimes has an extra digit. Fifteen digits always survive
-    // conversion to a double, and seventeen identify any double.
-    BigDecimal exact = new BigDecimal(value);
-    for (int digits = 15; digits < 17; digits++) {
-      BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
-      if (rounded.doubleValue() == value) {
-        return rounded.stripTrailingZeros();
-      }
-    }
-    return exact.round(new MathContext(17, RoundingMode.HALF_EVEN)).stripTrailingZeros();
+    // Before JDK 19, Double.toString sometimes has an extra digit. Jackson has the later algorithm.
+    return new BigDecimal(NumberOutput.toString(value, /* useFastWriter= */ true))
+        .stripTrailingZeros();
   }
 
   /** The power of ten of the first digit. */

@@ -29,6 +29,8 @@ class FloatTextTest {
     assertThat(FloatText.plain(0.1 + 0.2)).isEqualTo("0.30000000000000004");
     assertThat(FloatText.plain(2.0e-3)).isEqualTo("0.002");
     assertThat(FloatText.plain(2.2250738585072014e-308)).isEqualTo("2.2250738585072014e-308");
+    assertThat(FloatText.plain(Double.parseDouble("2e23"))).isEqualTo("2e+23");
+    assertThat(FloatText.plain(0x1p-44)).isEqualTo("5.684341886080802e-14");
   }
 
   @Test
