@@ -83,6 +83,7 @@ final class TimeResolver {
     }
     Boolean isDayFirst = findOrder();
     lists.values().forEach(list -> resolve(list, defaults(list, isDayFirst)));
+    compareYears();
     Set<Integer> omitted = report();
     return IntStream.range(0, instants.size())
         .filter(i -> !omitted.contains(i))
@@ -152,6 +153,33 @@ final class TimeResolver {
             entry.index(),
             new DateTimeException(entry.fields().text(DATETIME) + " " + e.getMessage()));
       }
+    }
+  }
+
+  /** Warns if the rows are on the day of the title, but all in another year. */
+  private void compareYears() {
+    WrittenDate title = records.header().date();
+    if (title == null || title.year() == 0) {
+      return;
+    }
+    Entry onTitleDay = null;
+    for (Entry entry : entries) {
+      WrittenDate date = entry.date();
+      if (date != null && (date.year() == 0 || date.year() == title.year())) {
+        return;
+      }
+      if (onTitleDay == null
+          && date != null
+          && date.month() == title.month()
+          && date.day() == title.day()) {
+        onTitleDay = entry;
+      }
+    }
+    if (onTitleDay != null) {
+      records.warn(
+          onTitleDay.fields().line(),
+          "%s is not in %d, the year of the title or file name; check the dates"
+              .formatted(onTitleDay.fields().text(DATETIME), title.year()));
     }
   }
 
