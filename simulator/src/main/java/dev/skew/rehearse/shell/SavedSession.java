@@ -15,6 +15,9 @@ import java.util.TreeMap;
  */
 public final class SavedSession {
 
+  /** Keys are stored as CBOR field names, and Jackson does not read one of over 50,000 bytes. */
+  public static final int MAX_KEY_SIZE = 10_000;
+
   /** What the key and each field count toward the size, besides their characters. */
   private static final int OVERHEAD = 8;
 
@@ -50,17 +53,24 @@ public final class SavedSession {
     return named;
   }
 
-  /** Removes the largest entries until the rest fits, and returns their keys. */
+  /**
+   * Removes the entries with too long a key, and then the largest ones until the rest fits.
+   *
+   * @return the removed keys
+   */
   public List<String> shrinkTo(long maxSize) {
+    List<String> removed =
+        new ArrayList<>(
+            entries.keySet().stream().filter(key -> sizeOf(key) > MAX_KEY_SIZE).toList());
+    removed.forEach(entries::remove);
     List<Map.Entry<String, Long>> largestFirst =
         entries.entrySet().stream()
             .map(each -> Map.entry(each.getKey(), sizeOf(each)))
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
             .toList();
-    List<String> removed = new ArrayList<>();
-    long size = sizeOf(entries);
-    while (size > maxSize) {
-      Map.Entry<String, Long> largest = largestFirst.get(removed.size());
+    long size = largestFirst.stream().mapToLong(Map.Entry::getValue).sum();
+    for (int i = 0; size > maxSize; i++) {
+      Map.Entry<String, Long> largest = largestFirst.get(i);
       entries.remove(largest.getKey());
       removed.add(largest.getKey());
       size -= largest.getValue();
@@ -68,15 +78,28 @@ public final class SavedSession {
     return removed;
   }
 
-  /** The size in characters. */
+  /** An upper bound of the size in bytes, both in the journal and as JSON in an export. */
   public static long sizeOf(Map<String, List<String>> entries) {
     return entries.entrySet().stream().mapToLong(SavedSession::sizeOf).sum();
   }
 
   private static long sizeOf(Map.Entry<String, List<String>> entry) {
-    return entry.getValue().stream().mapToLong(field -> field.length() + (long) OVERHEAD).sum()
-        + entry.getKey().length()
-        + OVERHEAD;
+    return sizeOf(entry.getKey()) + entry.getValue().stream().mapToLong(SavedSession::sizeOf).sum();
+  }
+
+  private static long sizeOf(String text) {
+    long size = OVERHEAD;
+    for (int i = 0; i < text.length(); i++) {
+      size += jsonBytes(text.charAt(i));
+    }
+    return size;
+  }
+
+  private static int jsonBytes(char character) {
+    return switch (character) {
+      case '"', '\\', '\n', '\r', '\t' -> 2;
+      default -> character < ' ' ? 6 : character < 0x80 ? 1 : 3;
+    };
   }
 
   /** The entries by key. Half of a surrogate pair, which UTF-8 cannot encode, becomes {@code ?}. */

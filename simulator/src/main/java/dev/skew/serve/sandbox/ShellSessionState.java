@@ -21,7 +21,8 @@ public final class ShellSessionState {
 
   private static final int MAX_LISTED = 5;
   private static final String LIMIT =
-      "the server stores " + StoredShells.MAX_SESSION_SIZE / 1_000_000 + " MB of a session";
+      "the server stores %d MB of a session and %d kB of a name"
+          .formatted(StoredShells.MAX_SESSION_SIZE / 1_000_000, SavedSession.MAX_KEY_SIZE / 1_000);
 
   final ShellSessions owner;
   final @Nullable ShellSessionId id;

@@ -23,7 +23,10 @@ public record StoredShells(
 
   static final int MAX_SESSIONS = 100;
   static final int MAX_SESSION_SIZE = 1_000_000;
-  static final int MAX_TOTAL_SIZE = 4_000_000;
+
+  /** Half of a cluster frame, which must hold the export of a person's sessions and actions. */
+  static final int MAX_TOTAL_SIZE = 2_000_000;
+
   private static final int MAX_EXPIRED = 1_000;
 
   static final StoredShells NONE = new StoredShells(List.of(), List.of(), List.of());

@@ -79,6 +79,16 @@ class SavedSessionTest {
   }
 
   @Test
+  void countsSecondsFromTheOriginalStart() {
+    try (Bastion bastion = open()) {
+      type(bastion, "original", "true THEN true");
+      restore(bastion);
+
+      assertThat(type(bastion, "restored", "echo $SECONDS")).isEqualTo("4\n");
+    }
+  }
+
+  @Test
   void omitsTheLocalsOfARunningFunction() {
     try (Bastion bastion = open()) {
       type(bastion, "original", "x=global; f() { local x=local; sleep 60; }; f argument");

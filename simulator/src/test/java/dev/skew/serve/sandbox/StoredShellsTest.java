@@ -2,8 +2,10 @@ package dev.skew.serve.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.shell.Shells;
 import dev.skew.rehearse.shell.session.SingleUserShell;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +14,7 @@ import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoredShellsTest {
 
@@ -45,7 +48,20 @@ class StoredShellsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, 1", "4, 900000"})
+  @ValueSource(strings = {"x", "\"", "\n", "\u0001", "€", "😀"})
+  void sessionsFitTheLimitAsJson(String character) {
+    for (int session = 0; session < 15; session++) {
+      save(session, Map.of("file f", List.of(character.repeat(150_000))));
+    }
+
+    String json =
+        JsonText.of(shells.sessions().stream().map(StoredShells.Session::entries).toList());
+    assertThat(json.getBytes(StandardCharsets.UTF_8).length)
+        .isBetween(StoredShells.MAX_TOTAL_SIZE / 2, StoredShells.MAX_TOTAL_SIZE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 1", "2, 900000"})
   void evictsTheOldestSessionAndSaysSo(int fitting, int size) {
     for (int session = 0; session <= fitting; session++) {
       save(session, Map.of("history 1", List.of("x".repeat(size))));

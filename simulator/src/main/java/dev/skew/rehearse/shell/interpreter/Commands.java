@@ -67,7 +67,7 @@ final class Commands {
   Function<Call, Duration> beforeTool = call -> Duration.ZERO;
 
   private final Hosts hosts;
-  private final long startNanos;
+  long startNanos;
   int randomState = 1;
 
   Commands(Hosts hosts) {

@@ -128,7 +128,7 @@ public final class Shell {
     }
     saved.put("shell", "random", String.valueOf(commands.randomState));
     saved.put("shell", "expression", expression);
-    saved.put("shell", "exited", String.valueOf(hasExited));
+    saved.put("shell", "started", String.valueOf(commands.startNanos));
     return saved;
   }
 
@@ -144,7 +144,8 @@ public final class Shell {
     }
     commands.randomState = Integer.parseInt(saved.value("shell", "random", "1"));
     expression = saved.value("shell", "expression", "");
-    hasExited = Boolean.parseBoolean(saved.value("shell", "exited", "false"));
+    commands.startNanos =
+        Long.parseLong(saved.value("shell", "started", String.valueOf(commands.startNanos)));
     return lost;
   }
 
@@ -157,7 +158,7 @@ public final class Shell {
     return state.user + "@" + state.hostName() + ":" + directory + (state.uid() == 0 ? "# " : "$ ");
   }
 
-  /** Whether {@code exit} has ended the session. */
+  /** Whether the last line ended the session with {@code exit}. Another line continues it. */
   public boolean hasExited() {
     return hasExited;
   }
@@ -250,6 +251,7 @@ public final class Shell {
   public Turn type(String line) {
     cancel();
     isBusy = true;
+    hasExited = false;
     job = new Job(session, commands, null);
     fiber = new Fiber();
     Context context =

@@ -25,6 +25,7 @@ class ShellRestartTest {
   private String paused;
   private JsonNode runbook;
   private JsonNode overLimit;
+  private JsonNode longNames;
 
   @BeforeAll
   void workAndRestart(@TempDir Path directory) {
@@ -44,6 +45,9 @@ class ShellRestartTest {
       paused = "/api/sandboxes/" + server.sandboxAt("plain-cluster", 5, "").get("id").asText();
       overLimit =
           type("large", "for i in 1 2; do seq 100000 >> /tmp/large; done; echo kept > small");
+      type("names", "x".repeat(50_001) + "=1");
+      longNames = type("names", "short=kept; alias %s=true".formatted("a".repeat(50_001)));
+      type("left", "x=1; exit");
       type("text", "x=😀; y=${x:0:1}");
       server.post(
           paused + "/shell",
@@ -104,6 +108,25 @@ class ShellRestartTest {
     assertThat(reply.get("out").asText()).isEqualTo("kept\n");
     assertThat(reply.get("err").asText()).contains("restored without file /tmp/large");
     assertThat(type("large", "true").get("err").asText()).isEmpty();
+  }
+
+  @Test
+  void omitsNamesThatTheJournalCouldNotRead() {
+    assertThat(longNames.get("err").asText())
+        .contains("10 kB of a name", "would lose alias aaa", "variable xxx")
+        .hasSizeLessThan(1_000);
+    JsonNode reply = type("names", "echo $short");
+    assertThat(reply.get("out").asText()).isEqualTo("kept\n");
+    assertThat(reply.get("err").asText()).contains("restored without alias aaa");
+  }
+
+  @Test
+  void continuesAfterExit() {
+    assertThat(type("left", "echo $x").get("left").asBoolean()).isFalse();
+    assertThat(type("left", "exit").get("left").asBoolean()).isTrue();
+    JsonNode reply = type("left", "echo $x");
+    assertThat(reply.get("out").asText()).isEqualTo("1\n");
+    assertThat(reply.get("left").asBoolean()).isFalse();
   }
 
   @Test
