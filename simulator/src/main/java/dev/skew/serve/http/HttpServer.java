@@ -79,6 +79,7 @@ public final class HttpServer {
 
   private final ActorSystem<?> system;
   private final HttpSettings settings;
+  private final JournalProbe probe;
   private final List<Endpoint> endpoints;
   private final RequestRouter router;
   private final Attempts attempts;
@@ -96,6 +97,7 @@ public final class HttpServer {
       String version) {
     this.system = system;
     this.settings = settings;
+    this.probe = probe(system);
     HttpSettings.Limits limits = settings.limits();
     Sandboxes sandboxes = archiver.sandboxes();
     var events = new EventEndpoints(sandboxes, system.executionContext(), limits.streams());
@@ -136,7 +138,7 @@ public final class HttpServer {
                 new PrometheusEndpoints(sandboxes, limits.queryTime()).all(),
                 new GrafanaDashboardEndpoints(Catalog.bundled()).all(),
                 new RunbookEndpoints(sandboxes).all(),
-                new ShellEndpoints(pacer, drill, sql, probe(system)).all(),
+                new ShellEndpoints(pacer, drill, sql, probe).all(),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
                 new IncidentEndpoints(system, jobs, database, factory, blocking).all(),
                 new TeamEndpoints(archiver.team(), scenarios).all(),
@@ -160,7 +162,7 @@ public final class HttpServer {
         sandboxes,
         settings.limits().sandboxes(),
         peers,
-        probe(system),
+        probe,
         List.of(http, budget, Pacer::collectLag, jobs.metrics(), new ClusterMetrics(system)));
   }
 

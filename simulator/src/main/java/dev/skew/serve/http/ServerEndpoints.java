@@ -72,7 +72,7 @@ record ServerEndpoints(
   private CompletionStage<HttpResponse> metrics(Call call) {
     TextFormat format = call.expositionFormat();
     return journal
-        .check()
+        .metrics()
         .<Exporter, Exporter>thenCombine(
             storedSandboxes(),
             (probe, stored) ->

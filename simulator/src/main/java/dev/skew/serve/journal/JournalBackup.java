@@ -52,7 +52,7 @@ public final class JournalBackup {
    * @return the directory with the previous journal, if there was one
    */
   public Optional<Path> restoreFrom(Path backup) throws JournalException {
-    requireReadable(backup, "give a file that skew backup wrote");
+    requireReadable(backup, "check the path and the owner of the file that skew backup wrote");
     try {
       Files.createDirectories(journal.directory);
       Closeable lock = journal.lockDirectory();
@@ -86,7 +86,7 @@ public final class JournalBackup {
 
   private static void requireReadable(Path file, String remedy) throws JournalException {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-      throw new JournalException(file + ": not a readable file; " + remedy);
+      throw new JournalException(file + ": not a file that is readable by this user; " + remedy);
     }
   }
 

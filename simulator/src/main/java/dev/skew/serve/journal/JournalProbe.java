@@ -26,16 +26,17 @@ public final class JournalProbe {
   private static final Metric SIZE =
       Metric.gauge("skew_journal_size_bytes", "Size of the journal's database in bytes.");
 
-  /** The outcome of a check. Only a successful one has a duration and a size. */
-  public record Result(boolean isWritable, long nanos, long bytes) implements Exporter {
-    private static final Result FAILED = new Result(false, 0, 0);
+  private static final Exporter UNKNOWN_SIZE = sink -> {};
+
+  /** The outcome of a check. Only a successful one has a duration. */
+  public record Result(boolean isWritable, long nanos) implements Exporter {
+    private static final Result FAILED = new Result(false, 0);
 
     @Override
     public void collect(MetricSink sink) {
       sink.sample(WRITABLE, Labels.EMPTY, isWritable ? 1 : 0);
       if (isWritable) {
         sink.sample(DURATION, Labels.EMPTY, nanos / 1e9);
-        sink.sample(SIZE, Labels.EMPTY, (double) bytes);
       }
     }
   }
@@ -43,6 +44,7 @@ public final class JournalProbe {
   private final JournalSettings journal;
   private final Executor blocking;
   private CompletableFuture<Result> latest = CompletableFuture.completedFuture(Result.FAILED);
+  private CompletableFuture<Exporter> latestSize = CompletableFuture.completedFuture(UNKNOWN_SIZE);
 
   public JournalProbe(JournalSettings journal, Executor blocking) {
     this.journal = journal;
@@ -57,14 +59,43 @@ public final class JournalProbe {
     return latest.copy().completeOnTimeout(Result.FAILED, TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
+  /** The result of a check and, if it succeeds, the size of the database. */
+  public CompletionStage<Exporter> metrics() {
+    return check()
+        .thenCompose(
+            result ->
+                (result.isWritable() ? size() : CompletableFuture.completedFuture(UNKNOWN_SIZE))
+                    .thenApply(
+                        size ->
+                            sink -> {
+                              result.collect(sink);
+                              size.collect(sink);
+                            }));
+  }
+
+  /** Separate from the check, because PostgreSQL examines every file of the database for it. */
+  private synchronized CompletableFuture<Exporter> size() {
+    if (latestSize.isDone()) {
+      latestSize = CompletableFuture.supplyAsync(this::readSize, blocking);
+    }
+    return latestSize.copy().completeOnTimeout(UNKNOWN_SIZE, TIMEOUT_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private Exporter readSize() {
+    try (Connection connection = journal.connect()) {
+      long bytes = Database.query(connection, journal.sizeQuery(), row -> row.getLong(1)).get(0);
+      return sink -> sink.sample(SIZE, Labels.EMPTY, (double) bytes);
+    } catch (SQLException e) {
+      return UNKNOWN_SIZE;
+    }
+  }
+
   private Result write() {
     long startNanos = System.nanoTime();
     try (Connection connection = journal.connect();
         Statement sql = connection.createStatement()) {
       boolean isWritten = sql.executeUpdate("UPDATE journal_probe SET writes = writes + 1") > 0;
-      long nanos = System.nanoTime() - startNanos;
-      long bytes = Database.query(connection, journal.sizeQuery(), row -> row.getLong(1)).get(0);
-      return new Result(isWritten, nanos, bytes);
+      return new Result(isWritten, System.nanoTime() - startNanos);
     } catch (SQLException e) {
       return Result.FAILED;
     }

@@ -88,7 +88,7 @@ class JournalBackupTest {
     assertThatThrownBy(() -> backup.writeTo(missing.resolve("file")))
         .hasMessageContaining("directory exists");
     assertThatThrownBy(() -> backup.restoreFrom(missing))
-        .hasMessageContaining("not a readable file");
+        .hasMessageContaining("readable by this user");
     assertThatThrownBy(() -> new JournalBackup(JournalSettings.file(missing)).writeTo(file))
         .hasMessageContaining("--data");
     assertThatThrownBy(
