@@ -42,13 +42,29 @@ it.each([
 });
 
 it("keeps a personal token beyond the tab, but not the server token", () => {
-  visit(`/sandboxes/k3/drill#token=${PERSONAL}`);
+  visit(`/#token=${PERSONAL}`);
   visit("/#token=all");
   expect(credentials(undefined)).toEqual({ Authorization: "Bearer all" });
 
   sessionStorage.clear();
 
   expect(signInToken()).toBe(PERSONAL);
+});
+
+it("ignores a personal token in a sandbox link", () => {
+  visit(`/sandboxes/k3/drill#token=${PERSONAL}`);
+
+  expect(credentials(tokenFor("sandbox k3"))).toEqual({});
+  expect(location.hash).toBe("");
+});
+
+it.each([`skew_${"b".repeat(43)}`, "all"])("does not let a link replace the sign-in %s", (own) => {
+  saveToken("server", own);
+
+  visit(`/#token=${PERSONAL}`);
+
+  expect(signInToken()).toBe(own);
+  expect(location.hash).toBe("");
 });
 
 it("does not send a token to another server on the same host", () => {

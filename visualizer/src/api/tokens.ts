@@ -84,7 +84,9 @@ export function followSignIns(): void {
 }
 
 /**
- * Stores `#token=...` and removes it from the URL, so that it is not copied with the link.
+ * Stores `#token=...` and removes it from the URL, so that it is not copied with the link. A
+ * personal token is ignored in a sandbox link and if someone is signed in, or a link could make its
+ * reader act as another person.
  *
  * @returns whether there was a token
  */
@@ -94,7 +96,8 @@ export function takeTokenFromUrl(): boolean {
     return false;
   }
   const id = /^\/sandboxes\/([^/]+)/.exec(location.pathname.slice(basePath().length))?.[1];
-  if (isSendable(token)) {
+  const maySignIn = id === undefined && signInToken() === undefined;
+  if (isSendable(token) && (maySignIn || !PERSONAL_TOKEN.test(token))) {
     saveToken(id === undefined ? "server" : `sandbox ${id}`, token);
   }
   history.replaceState(history.state, "", location.pathname + location.search);
