@@ -968,6 +968,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
 
   /api/sandboxes/{id}/silences:
     parameters: [{ $ref: "#/components/parameters/id" }]
@@ -1008,6 +1009,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
 
   /api/sandboxes/{id}/silences/{silence}:
     parameters:
@@ -1161,6 +1163,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
 
   /api/me:
     get:
@@ -4416,7 +4419,7 @@ components:
         err: { type: string }
         exitCode: { type: integer }
         prompt: { type: string, examples: ["oncall@skew:~$ "] }
-        left: { type: boolean, description: "Whether `exit` has ended the session." }
+        left: { type: boolean, description: "Whether the line ended the session with `exit`. Another line continues a named session." }
         virtualSeconds: { $ref: "#/components/schemas/Seconds" }
         over: { type: boolean, description: Whether the run has ended. }
         notices:
@@ -4619,7 +4622,7 @@ components:
       required: [command]
       properties:
         command: { type: string, description: A command in timeline syntax. }
-        id: { type: string, description: Idempotency key. A command repeated with the same ID is applied once. }
+        id: { type: string, description: Idempotency key of up to 1000 characters. A command repeated with the same ID is applied once. }
     Done:
       type: object
       required: [id, command, at, refused, outcome]

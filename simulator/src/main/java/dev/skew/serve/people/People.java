@@ -26,8 +26,7 @@ public final class People {
   /** Makes a leaked token recognizable to secret scanners. */
   private static final String TOKEN_PREFIX = "skew_";
 
-  private static final Predicate<String> IS_TOKEN =
-      Pattern.compile(TOKEN_PREFIX + "[\\w-]{43}").asMatchPredicate();
+  private static final Pattern TOKEN = Pattern.compile(TOKEN_PREFIX + "[\\w-]{43}");
   private static final long MAX_AGE_NANOS = 1_000_000_000;
 
   /** A new token. Its secret is not stored. */
@@ -63,7 +62,12 @@ public final class People {
 
   /** Whether a bearer token has the form of a personal one. */
   public static boolean isToken(String token) {
-    return IS_TOKEN.test(token);
+    return TOKEN.matcher(token).matches();
+  }
+
+  /** Hides the personal tokens in a text, for a log. */
+  public static String maskTokens(String text) {
+    return TOKEN.matcher(text).replaceAll(TOKEN_PREFIX + "***");
   }
 
   /** Everyone, as stored now. */

@@ -95,13 +95,23 @@ public record PersonalData(
             summary -> {
               SelfPacedSettings training = summary.training();
               if (entry.isOwnedBy(name) || (training != null && training.trainee().equals(name))) {
-                return sandboxes.delete(entry.id()).thenApply(id -> Change.DELETED);
+                return delete(entry.id(), summary, name).thenApply(id -> Change.DELETED);
               }
               return sandboxes
                   .<Boolean>ask(
                       entry.id(), replyTo -> new SandboxProtocol.ForgetPerson(name, replyTo))
                   .thenApply(isChanged -> isChanged ? Change.ANONYMIZED : Change.NONE);
             });
+  }
+
+  /** An unfinished attempt that the person started for someone else stays in that progress. */
+  private CompletionStage<String> delete(String id, SandboxProtocol.Summary summary, String name) {
+    return summary
+        .abandonment(id)
+        .filter(attempt -> !attempt.trainee().equals(name))
+        .map(team::add)
+        .orElse(CompletableFuture.completedStage(id))
+        .thenCompose(recorded -> sandboxes.delete(id));
   }
 
   private <T> CompletionStage<List<T>> inEachSandbox(

@@ -284,6 +284,11 @@ public final class SandboxEntity
       running.tell(SandboxRunActor.Release.RELEASE);
       return replyToDuplicate(state, existing, command, running);
     }
+    SandboxException refusal = StorageLimits.refusal(state, command);
+    if (refusal != null) {
+      running.tell(SandboxRunActor.Release.RELEASE);
+      return reject(command.replyTo(), refusal);
+    }
     return store(
             new SandboxEvent.CommandGiven(
                 command.id(), held.atNanos(), command.line(), command.byTrainer(), command.by()),
@@ -338,8 +343,10 @@ public final class SandboxEntity
     if (state.plan() == null || failure != null) {
       return reject(replyTo);
     }
-    return store(event, replyTo)
-        .thenRun((SandboxState updated) -> replyTo.tell(StatusReply.success(updated.handling())));
+    SandboxException refusal = StorageLimits.refusal(state.handling(), event);
+    return refusal != null
+        ? reject(replyTo, refusal)
+        : store(event, replyTo).thenReply(replyTo, it -> StatusReply.success(it.handling()));
   }
 
   private Effect<SandboxEvent, SandboxState> onAddClaimOrHint(
@@ -380,7 +387,12 @@ public final class SandboxEntity
     if (running == null) {
       return reject(command.replyTo());
     }
-    return store(new SandboxEvent.Ticked(command.tick()), command.replyTo())
+    SandboxEvent ticked = new SandboxEvent.Ticked(command.tick());
+    SandboxException refusal = StorageLimits.refusal(state.handling(), ticked);
+    if (refusal != null) {
+      return reject(command.replyTo(), refusal);
+    }
+    return store(ticked, command.replyTo())
         .thenRun(
             (SandboxState updated) ->
                 running.tell(

@@ -4,7 +4,9 @@ import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.runbook.TypedText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.serve.training.Attempt;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.NotInfluenceReceiveTimeout;
@@ -58,12 +60,14 @@ public final class SandboxProtocol {
    *
    * @param id the idempotency key, unique in the sandbox
    * @param byTrainer whether its faults count as hidden faults of the drill
+   * @param isOnCall whether the caller has the on-call role, whose commands are limited
    * @param by the person who issues it; empty if unknown
    */
   public record Execute(
       String id,
       String line,
       boolean byTrainer,
+      boolean isOnCall,
       String by,
       ActorRef<StatusReply<CommandResult>> replyTo)
       implements Command {}
@@ -148,7 +152,15 @@ public final class SandboxProtocol {
    */
   public record Summary(
       String problem, boolean isScored, long seed, @Nullable SelfPacedSettings training)
-      implements PeerMessage {}
+      implements PeerMessage {
+
+    /** The result of giving up. Empty if it has a score, or counts toward nobody's progress. */
+    public Optional<Attempt> abandonment(String id) {
+      return Optional.ofNullable(training)
+          .filter(it -> !isScored && !it.trainee().isEmpty())
+          .map(it -> Attempt.abandoned(id, it.trainee(), it.course(), it.drill(), seed));
+    }
+  }
 
   /** Asks whether the run has ended, which loads it. */
   public record IsOver(ActorRef<StatusReply<Boolean>> replyTo) implements RemoteCommand {}

@@ -34,7 +34,7 @@ record SandboxState(
       new SandboxState(
           null, Pace.running(1), List.of(), 0, ResponderActivity.NONE, List.of(), null, null);
 
-  private static final String INHERITED_ID_PREFIX = "past-";
+  static final String INHERITED_ID_PREFIX = "past-";
 
   /** Snapshots of the first release have no checkpoints. */
   SandboxState {
@@ -154,9 +154,13 @@ record SandboxState(
    */
   List<TimedCommand> responderCommands() {
     return commands.stream()
-        .filter(given -> !given.byTrainer() && !given.id().startsWith(INHERITED_ID_PREFIX))
+        .filter(SandboxState::isByResponder)
         .map(StoredCommand::command)
         .toList();
+  }
+
+  static boolean isByResponder(StoredCommand given) {
+    return !given.byTrainer() && !given.id().startsWith(INHERITED_ID_PREFIX);
   }
 
   private SandboxState with(ResponderActivity activity) {

@@ -121,16 +121,87 @@ class PeopleTest {
   }
 
   @Test
-  void forksCountTowardTheSandboxesOfTheirOwner() {
-    String token = server.person("collector", "trainer");
-    JsonNode created = server.call(token, "POST /api/sandboxes", TeamServer.sandboxRequest());
-    server.call(
-        created.at("/tokens/trainer").asText(), "POST " + TeamServer.path(created) + "/forks", "");
+  void anAttemptUnderAnotherNameExpiresIfItHasAnOwner(@TempDir Path directory) throws Exception {
+    try (TeamServer strict = TeamServer.start(directory, "limits.attempt-time = 1s")) {
+      String token = strict.person("coach", "trainer");
+      String start = "POST /api/course/attempts";
+      List<JsonNode> kept =
+          List.of(
+              strict.call(TOKEN, start, "{'trainee': 'guest', 'step': '1s'}"),
+              strict.call(token, "POST /api/sandboxes", TeamServer.sandboxRequest()));
+      String expiring =
+          TeamServer.path(strict.call(token, start, "{'trainee': 'pupil', 'step': '1s'}"));
 
-    assertThat(server.send(token, "POST /api/sandboxes", TeamServer.sandboxRequest()).body())
-        .contains("sandboxes-per-person");
-    assertThat(server.send(token, "GET " + TeamServer.path(created) + "/report", "").body())
-        .contains("replays-per-person");
+      Poll.until(() -> strict.status(TOKEN, "GET " + expiring, "") == 404);
+
+      assertThat(strict.get(TOKEN, "/api/course/trainees/pupil").at("/results/0/last/abandoned"))
+          .hasToString("true");
+      kept.forEach(each -> strict.get(TOKEN, TeamServer.path(each)));
+    }
+  }
+
+  @Test
+  void deletingATrainerRecordsTheAttemptThatTheyStartedForAnother() {
+    String token = server.person("mentor", "trainer");
+    server.call(token, "POST /api/course/attempts", "{'trainee': 'mentee', 'step': '1s'}");
+
+    server.call(TOKEN, "DELETE /api/people/mentor", "");
+
+    assertThat(result("mentee").at("/last/abandoned").asBoolean()).isTrue();
+  }
+
+  @Test
+  void forksCountTowardTheSandboxesOfTheirOwner(@TempDir Path directory) throws Exception {
+    try (TeamServer small = TeamServer.start(directory, "limits.sandboxes-per-person = 2")) {
+      String token = small.person("collector", "trainer");
+      JsonNode created = small.call(token, "POST /api/sandboxes", TeamServer.sandboxRequest());
+      small.call(
+          created.at("/tokens/trainer").asText(),
+          "POST " + TeamServer.path(created) + "/forks",
+          "");
+
+      assertThat(small.send(token, "POST /api/sandboxes", TeamServer.sandboxRequest()).body())
+          .contains("sandboxes-per-person");
+    }
+  }
+
+  @Test
+  void replaysWithASandboxTokenCountIfTheSandboxHasAnOwner() {
+    String token = server.person("replayer", "trainer");
+    JsonNode owned = server.call(token, "POST /api/sandboxes", TeamServer.sandboxRequest());
+    JsonNode ownerless = server.call(TOKEN, "POST /api/sandboxes", TeamServer.sandboxRequest());
+    String report = "GET " + TeamServer.path(owned) + "/report";
+
+    assertThat(server.send(token, report, "").body()).contains("replayer", "replays-per-person");
+    assertThat(server.send(owned.at("/tokens/trainer").asText(), report, "").body())
+        .contains("this sandbox", "replays-per-person");
+    server.call(TOKEN, "POST " + TeamServer.path(owned) + "/forks", "");
+    server.call(
+        ownerless.at("/tokens/trainer").asText(),
+        "POST " + TeamServer.path(ownerless) + "/forks",
+        "");
+  }
+
+  @Test
+  void aTraineeCannotStoreUnlimitedText() {
+    String token = server.person("wordy", "trainee");
+    String post = "POST " + server.attempt(token);
+    String silence = "{'matchers': [{'name': 'job', 'value': 'x'}], 'comment': '%s'}";
+    String command = "{'command': 'chaos writes resume', 'id': '%s'}";
+    String amtool = "{'line': 'amtool silence add job=x --comment " + "x".repeat(200) + "'}";
+    server.call(token, post + "/silences", silence.replace("%s", "x".repeat(999_900)));
+
+    assertThat(server.status(token, post + "/silences", silence.replace("%s", "x".repeat(200))))
+        .isEqualTo(409);
+    assertThat(server.send(token, post + "/shell", amtool).body())
+        .contains("limit of 1000000 characters");
+    for (String id : List.of("x".repeat(1_001), "past-0")) {
+      assertThat(server.status(token, post + "/commands", command.replace("%s", id)))
+          .isEqualTo(400);
+    }
+    assertThat(server.call(token, post + "/shell", "{'line': 'finish'}").toString())
+        .as("a refused command does not hold the clock")
+        .contains("\"over\":true");
   }
 
   @Test

@@ -106,7 +106,7 @@ class SandboxEntityTest {
   }
 
   private CommandResult execute(ActorRef<Command> sandbox, String id, String line) {
-    return ask(sandbox, replyTo -> new SandboxProtocol.Execute(id, line, true, "", replyTo));
+    return ask(sandbox, replyTo -> new SandboxProtocol.Execute(id, line, true, false, "", replyTo));
   }
 
   private void runTo(ActorRef<Command> sandbox, int second) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreReader;
+import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.people.People;
 import dev.skew.serve.training.Briefing;
@@ -14,8 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs drills and keeps progress on a server. */
-record RemoteTraining(RemoteSandbox server) implements Training {
+/**
+ * Runs drills and keeps progress on a server.
+ *
+ * @param mayAbandon whether a new drill may replace the person's unfinished one
+ */
+record RemoteTraining(RemoteSandbox server, boolean mayAbandon) implements Training {
 
   @Override
   public Optional<String> person() {
@@ -43,6 +48,10 @@ record RemoteTraining(RemoteSandbox server) implements Training {
 
   @Override
   public Drill start(DrillRequest request) {
+    boolean isOwn = person().filter(request.trainee()::equals).isPresent();
+    if (isOwn && !mayAbandon) {
+      requireNoUnfinishedAttempt(request.trainee());
+    }
     Map<String, Object> body = new HashMap<>();
     body.put("trainee", request.trainee());
     body.put("surprise", request.isSurprise());
@@ -56,15 +65,32 @@ record RemoteTraining(RemoteSandbox server) implements Training {
     RemoteSandbox sandbox =
         server.withToken(started.path("token").asText()).forSandbox(started.path("id").asText());
     RemoteShell shell = new RemoteShell(sandbox);
-    return new RemoteDrill(sandbox, shell, Briefing.read(started.path("drill")).plainText());
+    String briefing = Briefing.read(started.path("drill")).plainText();
+    return new RemoteDrill(sandbox, shell, briefing, isOwn ? remedy(started) : "");
   }
 
-  private record RemoteDrill(RemoteSandbox sandbox, RemoteShell session, String briefing)
-      implements Drill {
+  private void requireNoUnfinishedAttempt(String person) {
+    for (JsonNode each : server.get("/api/sandboxes").path("sandboxes")) {
+      if (each.path("attempt").asBoolean()
+          && each.path("owner").asText().equals(person)
+          && !each.path("scored").asBoolean()) {
+        throw new BadInputException(
+            "your attempt %s has not ended%s".formatted(each.path("id").asText(), remedy(each)));
+      }
+    }
+  }
+
+  private String remedy(JsonNode attempt) {
+    return "\nContinue it at %s/sandboxes/%s/drill\nTo start another before it ends, add --abandon, which counts it as failed."
+        .formatted(server.server().toString().replaceFirst("/+$", ""), attempt.path("id").asText());
+  }
+
+  private record RemoteDrill(
+      RemoteSandbox sandbox, RemoteShell session, String briefing, String remedy) implements Drill {
 
     @Override
     public String earlyExitMessage() {
-      return "The drill continues on the server, which scores it when it ends.";
+      return "The drill continues on the server, which scores it when it ends." + remedy;
     }
 
     @Override

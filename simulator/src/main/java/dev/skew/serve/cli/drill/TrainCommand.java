@@ -92,6 +92,11 @@ public final class TrainCommand extends CliCommand {
   private @Nullable String token;
 
   @Option(
+      names = "--abandon",
+      description = "Give up your unfinished attempt on the server, which counts it as failed.")
+  private boolean abandons;
+
+  @Option(
       names = "--save",
       description =
           "Write the incident of a scenario to the directory drills beside it, instead of playing it.")
@@ -101,6 +106,9 @@ public final class TrainCommand extends CliCommand {
 
   @Override
   public Integer call() throws IOException {
+    if (abandons && server == null) {
+      throw new BadInputException("--abandon requires --server");
+    }
     Path source = source();
     if (source != null && server == null && IncidentSource.isScenario(source)) {
       return generate(source);
@@ -279,7 +287,7 @@ public final class TrainCommand extends CliCommand {
     if (file != null) {
       throw new BadInputException("--progress cannot be used with --server");
     }
-    return new RemoteTraining(RemoteOptions.of(server, token).openServer(console));
+    return new RemoteTraining(RemoteOptions.of(server, token).openServer(console), abandons);
   }
 
   private LocalTraining local(Course course) {

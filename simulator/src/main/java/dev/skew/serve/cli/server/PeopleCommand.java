@@ -5,6 +5,7 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.people.People;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,10 @@ public final class PeopleCommand extends CliCommand {
         .map(form -> form.split(" ", -1))
         .noneMatch(form -> form[0].equals(action) && form.length == words.size())) {
       throw new BadInputException("expected one of: " + String.join("; ", FORMS));
+    }
+    if (words.stream().map(String::strip).anyMatch(People::isToken)) {
+      throw new BadInputException(
+          "an argument is a secret token, so nothing was sent; to revoke a token, give its ID, which 'skew people' lists");
     }
     RemoteSandbox server = RemoteOptions.of(url, token).openServer(console);
     if (server.get("/api/me").path("via").asText().equals("none")) {

@@ -79,9 +79,20 @@ public record Call(
         && problem.status().equals(StatusCodes.UNAUTHORIZED);
   }
 
-  /** Takes one unit of the caller's quota, and returns the action that gives it back. */
+  /**
+   * Takes one unit of the caller's quota, and returns the action that gives it back. Nameless
+   * callers share one replay quota in a person's sandbox. Their streams are exempt, because a whole
+   * class may watch through one link.
+   */
   public Runnable acquire(Quotas.Kind kind) {
-    return context.quotas().acquire(kind, name());
+    boolean isShared =
+        kind == Quotas.Kind.REPLAYS
+            && name().isEmpty()
+            && identity.via() == Identity.Via.NONE
+            && description != null
+            && !description.plan().owner().isEmpty();
+    // No person's name has parentheses.
+    return context.quotas().acquire(kind, isShared ? "this sandbox (" + id() + ")" : name());
   }
 
   /** The prefix of all links, such as {@code /skew}; empty if there is none. */

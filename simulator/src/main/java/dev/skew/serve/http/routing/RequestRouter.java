@@ -2,6 +2,7 @@ package dev.skew.serve.http.routing;
 
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.journal.JournalUnavailableException;
+import dev.skew.serve.people.People;
 import dev.skew.serve.people.PersonRole;
 import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
@@ -91,7 +92,10 @@ public final class RequestRouter {
                   .addKeyValue("request", id)
                   .addKeyValue("status", response.status().intValue())
                   .addKeyValue("millis", (System.nanoTime() - startNanos) / 1_000_000)
-                  .log("{} {}", request.method().value(), request.getUri().path());
+                  .log(
+                      "{} {}",
+                      request.method().value(),
+                      People.maskTokens(request.getUri().path()));
               return response.removeHeader(REQUEST_ID).addHeader(RawHeader.create(REQUEST_ID, id));
             });
   }

@@ -7,7 +7,6 @@ import dev.skew.serve.sandbox.SandboxException.Kind;
 import dev.skew.serve.sandbox.SandboxProtocol.Summary;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
-import dev.skew.serve.training.Attempt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +37,7 @@ public final class Attempts {
         .summary(id)
         .thenCompose(
             summary -> {
-              if (abandonment(id, summary).isEmpty()) {
+              if (summary.abandonment(id).isEmpty()) {
                 return sandboxes.delete(id);
               }
               // The first result of an attempt counts, so a score takes precedence.
@@ -54,10 +53,15 @@ public final class Attempts {
         .thenCompose(earlier -> Sandboxes.inTurn(earlier, this::abandonIfUnfinished));
   }
 
-  /** Abandons attempts that would otherwise never end, such as stepped ones. */
+  /**
+   * Abandons attempts that would otherwise never end, such as stepped ones. Those without an owner
+   * are kept, as in the releases that had no people.
+   */
   public void abandonExpired() {
     Instant cutoff = Instant.now().minus(limits.attemptTime());
-    entries(entry -> entry.isAttempt() && entry.created().isBefore(cutoff))
+    entries(
+            entry ->
+                entry.isDrill() && !entry.owner().isEmpty() && entry.created().isBefore(cutoff))
         .thenCompose(old -> Sandboxes.inTurn(old, this::abandonIfUnfinished))
         .exceptionally(
             failure -> {
@@ -66,7 +70,7 @@ public final class Attempts {
             });
   }
 
-  /** A run that has ended is left alone, because it is being scored. */
+  /** A run that has ended is left alone, because it is being scored. So is any other drill. */
   private CompletionStage<String> abandonIfUnfinished(Entry entry) {
     String id = entry.id();
     CompletionStage<String> kept = CompletableFuture.completedStage(id);
@@ -74,7 +78,7 @@ public final class Attempts {
         .summary(id)
         .thenCompose(
             summary ->
-                summary.isScored()
+                summary.isScored() || (!entry.isAttempt() && summary.abandonment(id).isEmpty())
                     ? kept
                     : unlessBroken(sandboxes.isOver(id))
                         .thenCompose(isOver -> isOver ? kept : abandon(id, summary)));
@@ -91,17 +95,11 @@ public final class Attempts {
   }
 
   private CompletionStage<String> abandon(String id, Summary summary) {
-    return abandonment(id, summary)
+    return summary
+        .abandonment(id)
         .map(archiver.team()::add)
         .orElse(CompletableFuture.completedStage(id))
         .thenCompose(sandboxes::delete);
-  }
-
-  /** Empty if the sandbox has a score, or counts toward nobody's progress. */
-  private static Optional<Attempt> abandonment(String id, Summary summary) {
-    return Optional.ofNullable(summary.training())
-        .filter(training -> !summary.isScored() && !training.trainee().isEmpty())
-        .map(it -> Attempt.abandoned(id, it.trainee(), it.course(), it.drill(), summary.seed()));
   }
 
   /** At the limit of the person or the server, deletes the oldest finished course drill. */

@@ -427,7 +427,7 @@ public record SandboxEndpoints(
             call.id(),
             replyTo ->
                 new SandboxProtocol.Execute(
-                    id, line.strip(), call.isTrainer(), call.name(), replyTo))
+                    id, line.strip(), call.isTrainer(), !call.isTrainer(), call.name(), replyTo))
         .thenApply(result -> commandResponse(id, result));
   }
 

@@ -337,7 +337,12 @@ final class ShellSession {
         call.id(),
         replyTo ->
             new SandboxProtocol.Execute(
-                UUID.randomUUID().toString(), act.line(), isInjection, call.name(), replyTo));
+                UUID.randomUUID().toString(),
+                act.line(),
+                isInjection,
+                !call.isTrainer(),
+                call.name(),
+                replyTo));
   }
 
   /** Each skip is journaled, so they double in length, from 10 ms up to a second. */
