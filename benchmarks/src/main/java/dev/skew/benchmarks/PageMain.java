@@ -23,7 +23,7 @@ public final class PageMain {
     ProcessBuilder browser =
         new ProcessBuilder("node", "visualizer/test/speed.mjs", minutes)
             .redirectError(ProcessBuilder.Redirect.INHERIT);
-    try (BenchmarkServer server = BenchmarkServer.start("-Xmx512m")) {
+    try (BenchmarkServer server = BenchmarkServer.start("-Xmx2g")) {
       browser.environment().put("SKEW_SERVER", server.api().base());
       Process process = browser.start();
       Table table = read(process);

@@ -1,5 +1,6 @@
 package dev.skew.benchmarks;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ public final class ServerMain {
     try (BenchmarkServer server = BenchmarkServer.start("-Xmx2g")) {
       main.measureCreation(server);
     }
-    try (BenchmarkServer server = BenchmarkServer.start("-Xmx2g")) {
+    try (BenchmarkServer server = BenchmarkServer.start("-Xmx4g")) {
       main.measureCapacity(server);
     }
     try (BenchmarkServer server = BenchmarkServer.start("-Xmx512m")) {
@@ -90,7 +91,7 @@ public final class ServerMain {
       slowest = Math.min(slowest, (after.get(i) - before.get(i)) / seconds);
     }
     report(
-        SANDBOXES + " sandboxes of 5 nodes at 1x",
+        SANDBOXES + " sandboxes of 5 nodes at 1x, 4 GB heap",
         "slowest at %.2fx, %.2f cores, %,d MB",
         slowest,
         cores,
@@ -101,7 +102,11 @@ public final class ServerMain {
       throws IOException, InterruptedException {
     List<Double> seconds = new ArrayList<>();
     for (String id : ids) {
-      seconds.add(server.api().get("/api/sandboxes/" + id).path("virtualSeconds").asDouble());
+      JsonNode sandbox = server.api().get("/api/sandboxes/" + id);
+      if (sandbox.has("limit")) {
+        throw new IOException("a memory budget paused a sandbox: " + sandbox);
+      }
+      seconds.add(sandbox.path("virtualSeconds").asDouble());
     }
     return seconds;
   }
