@@ -8,6 +8,7 @@ import dev.skew.rehearse.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,6 +58,19 @@ class ArchiveIT {
     assertThat(directory.resolve("report.html"))
         .content()
         .contains("<code>skew run plain-cluster --seed 1</code>");
+  }
+
+  @Test
+  @Tag("soak")
+  void theFirstCommandOfTheReadmePrintsWhatItShows() throws Exception {
+    String readme = Files.readString(installation.home().resolve("README.md"));
+    Matcher example =
+        Pattern.compile("(?s)```sh\n\\./(.*?)```\\s*```text\n(.*?)```").matcher(readme);
+
+    assertThat(example.find()).isTrue();
+    assertThat(
+            installation.bash(directory, "cd '" + installation.home() + "'\n" + example.group(1)))
+        .contains(example.group(2));
   }
 
   @Test
@@ -154,6 +168,8 @@ class ArchiveIT {
         .contains("skew_journal_writable 1")
         .containsPattern("(?s)Restored .*trainee@example.org +trainee +\\w{8}");
     assertThat(directory.resolve("skew.conf")).content().contains("server_name skew.example.org;");
+    assertThat(installation.bash(directory, "stat -c %a skew.env skew.token skew-data"))
+        .isEqualTo("600\n600\n700\n");
     RealTools.require("promtool");
     RealTools.promtool("check", "config", directory.resolve("prometheus.yml"));
   }
@@ -168,9 +184,9 @@ class ArchiveIT {
             .collect(Collectors.joining())
             .replaceAll("(?m)# exits (\\d)$", "&& exit 99 || test \\$? = $1");
 
-    assertThat(script).contains("skew ");
+    assertThat(script).contains("skew ").doesNotContainPattern("(?m)^umask");
     String output = installation.bash(directory, script);
-    assertThat(output).isNotBlank().doesNotContain("internal error");
+    assertThat(output).isNotBlank().doesNotContain("internal error", "skew: the clock is paused");
     return output;
   }
 }

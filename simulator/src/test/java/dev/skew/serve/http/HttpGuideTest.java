@@ -77,6 +77,7 @@ class HttpGuideTest {
     assertThat(exitCode).as(output).isZero();
     // A pipeline hides the exit code of curl. Error 22 is an HTTP status of 400 or above.
     assertThat(output).doesNotContain("curl: (22)");
+    assertThat(output).doesNotContain("skew: the clock is paused");
     return output;
   }
 
