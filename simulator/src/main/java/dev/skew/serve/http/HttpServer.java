@@ -114,7 +114,6 @@ public final class HttpServer {
     var drill = new DrillEndpoints(sandboxes, new FinalScores(archiver), runner, blocking);
     SqlQueue sql = new SqlQueue(blocking);
     DrillPacer pacer = new DrillPacer(sandboxes, system);
-    CommandRateLimiter rate = new CommandRateLimiter(limits.commandRate(), System::nanoTime);
     PersonalData personal = personalData(archiver, database);
     this.attempts = new Attempts(archiver, limits);
     this.endpoints =
@@ -124,7 +123,7 @@ public final class HttpServer {
                 new PeopleEndpoints(personal.people(), personal).all(),
                 new OperationsEndpoints(Handbook.read()).all(),
                 new ScenarioEndpoints(scenarios).all(),
-                new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate).all(pacer),
+                new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate()).all(pacer),
                 new CourseEndpoints(archiver, factory, course).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new SearchEndpoints(jobs, scenarios, factory).all(),
@@ -147,6 +146,10 @@ public final class HttpServer {
             .flatMap(List::stream)
             .toList();
     this.router = router(sandboxes, peers, metrics, personal.people());
+  }
+
+  private CommandRateLimiter rate() {
+    return new CommandRateLimiter(settings.limits().commandRate(), System::nanoTime);
   }
 
   /** Uses a separate dispatcher, so that long reports do not delay authentication. */
