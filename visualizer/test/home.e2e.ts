@@ -81,7 +81,7 @@ soakTest("the example request and every link work", async ({ open }) => {
   expect((await fetch(`${SERVER}/api/sandboxes/${id}`, { method: "DELETE" })).ok).toBe(true);
   for (const link of await page.getByRole("region").getByRole("link").all()) {
     const href = (await link.getAttribute("href")) ?? "";
-    expect((await fetch(SERVER + href)).status, href).toBe(200);
+    expect((await fetch(new URL(href, SERVER))).status, href).toBe(200);
   }
   await page.getByRole("link", { name: "Evaluate alert rules" }).click();
   await page.getByRole("button", { name: "Evaluate", exact: true }).waitFor();

@@ -138,7 +138,7 @@ soakTest(
 
 soakTest("answers to open questions give a symptom replay", async ({ open }) => {
   const page = await open("/incidents");
-  const notes = "- 2024-03-05 14:32 UTC Something odd\n- 2024-03-05 14:40 UTC Lunch";
+  const notes = "- 2024-03-05 14:32 UTC Team meeting\n- 2024-03-05 14:40 UTC Lunch";
   await page.getByLabel("Timeline", { exact: true }).fill(notes);
   await page.getByRole("button", { name: "Import" }).click();
   await page.getByRole("status").getByText("does not reproduce the incident").waitFor();
