@@ -2,16 +2,19 @@ package dev.skew.system.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.system.postgres.patroni.ClusterState;
 import dev.skew.testkit.Soak;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The cluster recovers by itself from any sequence of faults, and strict mode loses no commit. */
+/** The cluster recovers from any sequence of faults, and strict mode loses no commit. */
 class RandomFailuresTest {
 
   private static final List<String> FAULTS =
@@ -71,6 +74,8 @@ class RandomFailuresTest {
         run.chaos(played.get(i)).advance(random.nextInt(14));
       }
       run.advance(200);
+      aheadButNotFailsafe(run.keys())
+          .ifPresent(name -> run.chaos("patroni failover --candidate " + name).advance(200));
 
       String story =
           section + "\n" + String.join("\n", played) + "\n" + String.join("\n", run.events());
@@ -79,5 +84,14 @@ class RandomFailuresTest {
       assertThat(run.server(run.primaries().get(0)).locks().waiting()).as(story).isZero();
       assertThat(isStrict ? run.lostCommits() : 0).as(story).isZero();
     }
+  }
+
+  /** Patroni needs an operator if the member with the most WAL may not take part in the race. */
+  private static Optional<String> aheadButNotFailsafe(ClusterState keys) {
+    return keys.members().stream()
+        .max(Comparator.comparingLong(ClusterState.Member::lsn))
+        .map(ClusterState.Member::name)
+        .filter(any -> keys.leader().isEmpty() && !keys.failsafeMembers().isEmpty())
+        .filter(name -> !keys.failsafeMembers().contains(name));
   }
 }

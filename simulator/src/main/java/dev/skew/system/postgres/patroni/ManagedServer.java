@@ -46,7 +46,11 @@ final class ManagedServer {
             .map(each -> each.configuration().get(Parameter.SYNCHRONOUS_STANDBY_NAMES))
             .filter(any -> host.config().isSynchronous())
             .orElse("");
-    this.role = data().map(each -> each.isStandby() ? "replica" : "master").orElse("uninitialized");
+    this.role = roleOfData();
+  }
+
+  private String roleOfData() {
+    return data().map(each -> each.isStandby() ? "replica" : "master").orElse("uninitialized");
   }
 
   /** The same server for the code that runs after SIGTERM. */
@@ -163,13 +167,13 @@ final class ManagedServer {
   /** Patroni always starts a standby, and promotes it afterwards if it has the lock. */
   void startAsStandby(Optional<NodeId> upstream, Runnable next) {
     standbyNames = "";
-    role = "replica";
     follow(upstream);
     start(next);
   }
 
   void start(Runnable next) {
     state = "starting";
+    role = roleOfData();
     hasTriedRecovery = false;
     isRecovering = true;
     configure();

@@ -157,6 +157,37 @@ class PatroniTest {
   }
 
   @Test
+  void aMemberThatIsAheadButMissingFromTheFailsafeKeyBlocksTheRace() {
+    try (PostgresRun run = PostgresRun.withPatroni("patroni: { failsafeMode: true }")) {
+      run.chaos("network partition --nodes postgres-0 --duration 80s");
+      run.chaos("postgres bulk-load --wal 64MiB --duration 2s").advance(60);
+      run.chaos("node crash --duration 45s --nodes postgres-" + run.primaries().get(0));
+
+      assertThat(run.advance(120).keys().leader()).isEmpty();
+      assertThat(run.keys().failsafeMembers()).containsExactly("postgres-1", "postgres-2");
+
+      run.chaos("patroni failover --candidate postgres-1").advance(60);
+      assertThat(run.primaries()).containsExactly(1);
+      assertThat(run.problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void aLeaderThatIsRestartedAfterItsPromotionCrashedIsPromotedAgain() {
+    try (PostgresRun run = PostgresRun.withPatroni("")) {
+      run.chaos("node crash --nodes postgres-2").chaos("node crash --nodes postgres-0");
+      run.chaos("node disk --fault full --nodes postgres-1");
+      for (int second = 0; second < 50 && run.host(1).postgres().isPresent(); second++) {
+        run.advance(1);
+      }
+      assertThat(run.events()).anyMatch(event -> event.endsWith("for a new timeline"));
+
+      run.chaos("clear").chaos("patroni restart --nodes postgres-1").advance(90);
+      assertThat(run.primaries()).containsExactly(1);
+    }
+  }
+
+  @Test
   void aPausedClusterDoesNotFailOver() {
     try (PostgresRun run = PostgresRun.withPatroni("")) {
       run.chaos("patroni edit-config --set pause=true").advance(2);
