@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Computes the state of a runbook's steps in order. Each step counts only from the start of the
@@ -25,6 +27,14 @@ final class RunbookProgress {
   private final List<Tick> ticks;
   private final Set<String> visitedChoices = new HashSet<>(); // never iterated
   private final Set<String> rejectedChoices = new HashSet<>(); // never iterated
+
+  /** Choices between which no action has decided. */
+  private final Set<String> undecidedChoices = new HashSet<>(); // never iterated
+
+  /** Undecided choices that do not block, because a branch without an action was completed. */
+  private final Set<String> bypassedChoices = new HashSet<>(); // never iterated
+
+  private long bypassedNanos;
   private long sinceNanos;
   private boolean isBlocked;
 
@@ -47,6 +57,7 @@ final class RunbookProgress {
       items.add(item(i));
     }
     completeInspections(items);
+    closeUndecidedBranches(items);
     markNext(items);
     return items;
   }
@@ -54,10 +65,18 @@ final class RunbookProgress {
   private Item item(int index) {
     Step step = runbook.steps().get(index);
     if (!isBlocked && !step.answer().isEmpty() && visitedChoices.add(step.answer())) {
-      choose(runbook.choicesWith(step.answer()));
+      choose(runbook.choicesWith(step.answer()), index);
     }
     if (rejectedChoices.contains(step.answer())) {
+      visitedChoices.addAll(step.choices());
+      rejectedChoices.addAll(step.choices());
       return new Item(step, State.NOT_NEEDED, OptionalLong.empty(), "");
+    }
+    boolean isBypassed = bypassedChoices.contains(step.answer());
+    if (isBypassed) {
+      bypassedChoices.addAll(step.choices());
+    } else {
+      sinceNanos = Math.max(sinceNanos, bypassedNanos);
     }
     OptionalLong done = manualTime(index);
     OptionalLong started = OptionalLong.empty();
@@ -68,7 +87,7 @@ final class RunbookProgress {
     } catch (ConditionException e) {
       problem = String.valueOf(e.getMessage());
     }
-    if (step.isBlocking() && !isBlocked) {
+    if (step.isBlocking() && !isBlocked && !isBypassed) {
       isBlocked = done.isEmpty();
       sinceNanos = started.orElse(done.orElse(sinceNanos));
     }
@@ -104,21 +123,57 @@ final class RunbookProgress {
         .findFirst();
   }
 
-  /**
-   * Infers the chosen branch from the actions taken: the first one completed, or else the last one
-   * started.
-   */
-  private void choose(List<String> answers) {
+  /** A typed command is weak evidence, so only an action rules out the other branches. */
+  private void choose(List<String> answers, int from) {
     visitedChoices.addAll(answers);
-    answers.stream()
-        .map(this::attempt)
-        .filter(each -> each.startedNanos() >= 0)
-        .min(FIRST_DONE_OR_LAST_STARTED)
+    Optional<Attempt> chosen = bestAttempt(answers, from);
+    if (chosen.isPresent()) {
+      rejectedChoices.addAll(answers);
+      rejectedChoices.remove(chosen.get().answer());
+      return;
+    }
+    undecidedChoices.addAll(answers);
+    firstCompletion(answers, from)
         .ifPresent(
-            chosen -> {
-              rejectedChoices.addAll(answers);
-              rejectedChoices.remove(chosen.answer());
+            atNanos -> {
+              bypassedChoices.addAll(answers);
+              bypassedNanos = Math.max(bypassedNanos, atNanos);
             });
+  }
+
+  /** The branch whose action was completed first, or else was started last. */
+  private Optional<Attempt> bestAttempt(List<String> answers, int from) {
+    return answers.stream()
+        .map(answer -> attempt(answer, from))
+        .filter(each -> each.startedNanos() >= 0)
+        .min(FIRST_DONE_OR_LAST_STARTED);
+  }
+
+  /** When the last step of a branch without a blocking step was first done. */
+  private OptionalLong firstCompletion(List<String> answers, int from) {
+    return answers.stream().flatMapToLong(answer -> completion(answer, from).stream()).min();
+  }
+
+  private OptionalLong completion(String answer, int from) {
+    List<Integer> branch = branch(answer, from);
+    if (branch.isEmpty() || branch.stream().map(runbook.steps()::get).anyMatch(Step::isBlocking)) {
+      return OptionalLong.empty();
+    }
+    int last = branch.get(branch.size() - 1);
+    List<String> nested = runbook.steps().get(last).choices();
+    try {
+      return nested.isEmpty() ? done(last) : firstCompletion(nested, last + 1);
+    } catch (ConditionException e) {
+      return OptionalLong.empty(); // the step's own item reports the reason
+    }
+  }
+
+  /** The indexes of the steps for an answer. */
+  private List<Integer> branch(String answer, int from) {
+    return IntStream.range(from, runbook.steps().size())
+        .filter(i -> runbook.steps().get(i).answer().equals(answer))
+        .boxed()
+        .toList();
   }
 
   /**
@@ -129,10 +184,10 @@ final class RunbookProgress {
    */
   private record Attempt(String answer, long doneNanos, long startedNanos) {}
 
-  private Attempt attempt(String answer) {
-    for (int i = 0; i < runbook.steps().size(); i++) {
+  private Attempt attempt(String answer, int from) {
+    for (int i : branch(answer, from)) {
       Step step = runbook.steps().get(i);
-      if (step.answer().equals(answer) && step.isBlocking()) {
+      if (step.isBlocking()) {
         try {
           OptionalLong done = done(i);
           long startedNanos = started(step).orElse(done.orElse(-1));
@@ -141,19 +196,43 @@ final class RunbookProgress {
           break; // the step's own item reports the reason
         }
       }
+      Optional<Attempt> nested = bestAttempt(step.choices(), i + 1);
+      if (nested.isPresent()) {
+        return new Attempt(answer, nested.get().doneNanos(), nested.get().startedNanos());
+      }
     }
     return new Attempt(answer, Long.MAX_VALUE, -1);
   }
 
   /** Marks open inspection steps as done if a later blocking step has started. */
-  private static void completeInspections(List<Item> items) {
+  private void completeInspections(List<Item> items) {
     OptionalLong passed = OptionalLong.empty();
     for (int i = items.size() - 1; i >= 0; i--) {
       Item item = items.get(i);
-      if (item.state() == State.OPEN && item.step().isInspection() && passed.isPresent()) {
+      if (item.state() == State.OPEN
+          && item.step().isInspection()
+          && passed.isPresent()
+          && !undecidedChoices.contains(item.step().answer())) {
         items.set(i, new Item(item.step(), State.DONE, passed, ""));
       } else if (item.sinceNanos().isPresent() && item.step().isBlocking()) {
         passed = item.sinceNanos();
+      }
+    }
+  }
+
+  /** Skipped steps of undecided branches are not needed once a later common step is done. */
+  private void closeUndecidedBranches(List<Item> items) {
+    boolean isPassed = false;
+    for (int i = items.size() - 1; i >= 0; i--) {
+      Item item = items.get(i);
+      Step step = item.step();
+      if (step.answer().isEmpty()) {
+        isPassed |= item.state() == State.DONE && step.isBlocking();
+      } else if (isPassed
+          && item.state() == State.OPEN
+          && undecidedChoices.contains(step.answer())
+          && (!step.isBlocking() || bypassedChoices.contains(step.answer()))) {
+        items.set(i, item.withState(State.NOT_NEEDED));
       }
     }
   }

@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks step completion as the {@code runbook} command shows it, on a healthy cluster. */
 class ChecklistsTest {
@@ -44,6 +46,20 @@ class ChecklistsTest {
       - do: See that it is on record
         done: { sql: "SELECT max(time) FROM events WHERE kind = 'operator-act' AND time > ?" }
       - do: Tell somebody
+      """;
+
+  private static final String BRANCHES =
+      """
+      runbook: own
+      symptom: something is wrong
+      steps:
+      - { do: Look, done: { typed: status }, choose: [action, command, unclear] }
+      - { do: Freeze, if: action, done: { did: chaos writes freeze } }
+      - { do: Roll back, if: command, done: { typed: undo } }
+      - { do: Look closer, if: unclear, done: { typed: journal }, choose: [frozen, elsewhere] }
+      - { do: Restart, if: frozen, done: { did: chaos raft step-down } }
+      - { do: Use another runbook, if: elsewhere, done: { typed: other } }
+      - { do: Verify, done: { promql: sum(up) > 0 } }
       """;
 
   private SingleUserShell shell;
@@ -104,6 +120,24 @@ class ChecklistsTest {
 
     shell.type("sleep 5; chaos writes freeze");
     assertThat(marks()).isEqualTo("xxx-x>");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "echo journal; sleep 30, '>      '",
+    "echo undo, '  x>   '",
+    "echo undo; sleep 30, x-x---x",
+    "echo other; sleep 30, x----xx",
+    "chaos writes freeze; sleep 30, xx----x",
+    "chaos raft step-down; sleep 30, x--xx-x",
+    "echo undo; sleep 5; chaos writes freeze; sleep 30, xx----x"
+  })
+  void everyBranchLeadsToTheVerification(String line, String expected) throws Exception {
+    try (SingleUserShell branching = shell(BRANCHES)) {
+      branching.type(line);
+
+      assertThat(marks(branching)).isEqualTo(expected);
+    }
   }
 
   /** A leader that steps down exits, and electing a new one takes time. */
