@@ -46,6 +46,7 @@ export ETCDCTL_ENDPOINTS=http://etcd-0:2379
 members=$(etcdctl member list)
 for node in $minority; do
   etcdctl member remove $(echo "$members" | grep $node | cut -d, -f1)
+  sleep 2 # the leader drops a change until it has applied the previous one
 done
 for node in $minority; do
   until added=$(etcdctl member add $node --peer-urls=http://$node:2380); do sleep 5; done

@@ -31,7 +31,8 @@ steps:
   run: runbook network-path
   done: { typed: runbook network-path }
 - do: Remove the minority's members
-  run: for n in $MINORITY; do etcdctl --endpoints=$KEEP:2379 member remove $(etcdctl --endpoints=$KEEP:2379 member list | grep $n | cut -d, -f1); done
+  why: The leader drops a membership change that arrives before it has applied the previous one.
+  run: for n in $MINORITY; do etcdctl --endpoints=$KEEP:2379 member remove $(etcdctl --endpoints=$KEEP:2379 member list | grep $n | cut -d, -f1); sleep 2; done
   done: { did: chaos etcd member-remove }
 - do: Add and start them again, one at a time
   why: Each joins only with the settings that member add prints.
