@@ -165,7 +165,7 @@ final class Trainee {
       JsonNode figures = panel.path("rows").path(0).path("figures");
       for (int i = 0; i < figures.size(); i++) {
         if (charted.contains(panel.path("columns").path(i).asText())
-            && figures.get(i).hasNonNull("query")) {
+            && !figures.get(i).path("query").asText().isEmpty()) {
           queries.add(figures.get(i).get("query").asText());
         }
       }
