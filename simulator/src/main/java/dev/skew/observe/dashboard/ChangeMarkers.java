@@ -75,7 +75,7 @@ final class ChangeMarkers {
         querier,
         REVISION,
         (before, now) -> {
-          if (now.value() > before.value() || (isOfPod(now) && now.value() < before.value())) {
+          if (now.value() > before.value() || (now.value() < before.value() && isOfPod(now))) {
             add(rollouts, "configuration", RECONFIGURATIONS, now);
           }
         });

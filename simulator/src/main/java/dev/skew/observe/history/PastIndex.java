@@ -4,7 +4,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
-import java.util.Collection;
+import dev.skew.observe.telemetry.SeriesSelection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,32 +35,17 @@ final class PastIndex {
 
   /** Joins the series that a source has selected with the matching ones of this index. */
   List<Series> prependTo(List<Series> selected, List<LabelMatcher> matchers) {
-    Map<Labels, Past> matching = new TreeMap<>();
-    for (Map<Labels, Past> family : families(matchers)) {
-      family.forEach(
-          (labels, past) -> {
-            if (matchers.stream().allMatch(each -> each.matches(labels))) {
-              matching.put(labels, past);
-            }
-          });
-    }
+    List<Past> matching = SeriesSelection.of(byName, matchers);
     if (matching.isEmpty()) {
       return selected;
     }
 
     Map<Labels, Series> all = new TreeMap<>();
     selected.forEach(each -> all.put(each.labels(), each));
-    matching.forEach((labels, past) -> all.put(labels, new Joined(past, all.get(labels))));
-    return List.copyOf(all.values());
-  }
-
-  private Collection<Map<Labels, Past>> families(List<LabelMatcher> matchers) {
-    for (LabelMatcher each : matchers) {
-      if (each.name().equals(Labels.NAME) && each.kind() == LabelMatcher.Kind.EQUAL) {
-        return List.of(byName.getOrDefault(each.value(), Map.of()));
-      }
+    for (Past past : matching) {
+      all.compute(past.series.labels(), (labels, present) -> new Joined(past, present));
     }
-    return byName.values();
+    return List.copyOf(all.values());
   }
 
   private record Joined(Past past, @Nullable Series present) implements Series {

@@ -9,8 +9,10 @@ import dev.skew.observe.promql.Value.Vector;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Functions that change labels, or sort by them or by values. */
 final class LabelFunctions {
@@ -37,15 +39,22 @@ final class LabelFunctions {
     Pattern pattern = pattern(evaluator.text(arguments.get(4)), evaluator.mode());
     requireName(target, "destination", "label_replace", evaluator.mode());
     ColumnBuilder columns = evaluator.newColumns();
+    Map<String, Optional<String>> bySource = new HashMap<>(); // never iterated
     for (Column each : evaluator.vector(arguments.get(0), steps).columns()) {
-      Matcher matcher = pattern.matcher(each.labels().get(source));
-      if (matcher.matches()) {
-        addRelabeled(columns, each, target, GoTemplate.expand(replacement, matcher));
+      Optional<String> value =
+          bySource.computeIfAbsent(
+              each.labels().get(source), text -> expand(replacement, pattern.matcher(text)));
+      if (value.isPresent()) {
+        addRelabeled(columns, each, target, value.get());
       } else {
         columns.add(each.labels(), each.values(), each.dropsName());
       }
     }
     return columns.build();
+  }
+
+  private static Optional<String> expand(String template, Matcher matcher) {
+    return matcher.matches() ? Optional.of(GoTemplate.expand(template, matcher)) : Optional.empty();
   }
 
   private static Pattern pattern(String expression, Mode mode) {

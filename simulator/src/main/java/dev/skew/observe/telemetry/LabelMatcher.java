@@ -1,6 +1,8 @@
 package dev.skew.observe.telemetry;
 
 import com.google.re2j.Pattern;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +33,24 @@ public final class LabelMatcher {
   private final Kind kind;
   private final String name;
   private final String value;
+  private final List<String> literals;
   private final @Nullable Pattern pattern;
 
-  private LabelMatcher(Kind kind, String name, String value, @Nullable Pattern pattern) {
+  private LabelMatcher(Kind kind, String name, String value, boolean dotAll) {
     this.kind = kind;
     this.name = name;
     this.value = value;
-    this.pattern = pattern;
+    this.literals = kind == Kind.EQUAL || kind == Kind.NOT_EQUAL ? List.of(value) : words(value);
+    this.pattern = literals.isEmpty() ? AnchoredRegex.compile(value, dotAll) : null;
+  }
+
+  /** The alternatives of an expression such as {@code etcd|store}; none for any other. */
+  private static List<String> words(String expression) {
+    boolean isPlain =
+        expression.chars().allMatch(c -> Character.isLetterOrDigit(c) || "|_-:".indexOf(c) >= 0);
+    return isPlain
+        ? Arrays.stream(expression.split("\\|", -1)).distinct().sorted().toList()
+        : List.of();
   }
 
   /**
@@ -55,9 +68,7 @@ public final class LabelMatcher {
    * @param dotAll whether {@code .} matches a newline, as it does since Prometheus 3.0
    */
   public static LabelMatcher of(Kind kind, String name, String value, boolean dotAll) {
-    boolean literal = kind == Kind.EQUAL || kind == Kind.NOT_EQUAL;
-    return new LabelMatcher(
-        kind, name, value, literal ? null : AnchoredRegex.compile(value, dotAll));
+    return new LabelMatcher(kind, name, value, dotAll);
   }
 
   public static LabelMatcher equal(String name, String value) {
@@ -76,21 +87,22 @@ public final class LabelMatcher {
     return value;
   }
 
+  boolean isNegated() {
+    return kind == Kind.NOT_EQUAL || kind == Kind.NO_MATCH;
+  }
+
+  /** The values that it compares with, sorted; empty if it needs a regular expression. */
+  List<String> literals() {
+    return literals;
+  }
+
   public boolean matches(String actual) {
-    return switch (kind) {
-      case EQUAL -> value.equals(actual);
-      case NOT_EQUAL -> !value.equals(actual);
-      case MATCH -> regexMatches(actual);
-      case NO_MATCH -> !regexMatches(actual);
-    };
+    boolean isFound = pattern == null ? literals.contains(actual) : pattern.matcher(actual).find();
+    return isFound != isNegated();
   }
 
   public boolean matches(Labels labels) {
     return matches(labels.get(name));
-  }
-
-  private boolean regexMatches(String actual) {
-    return pattern != null && pattern.matcher(actual).find();
   }
 
   @Override

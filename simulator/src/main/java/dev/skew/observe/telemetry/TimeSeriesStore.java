@@ -135,36 +135,14 @@ public final class TimeSeriesStore implements SeriesSource {
 
   private List<Series> selectStored(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
     List<Series> selected = new ArrayList<>();
-    for (Map<Labels, StoredSeries> family : families(matchers)) {
-      for (StoredSeries each : family.values()) {
-        if (each.overlaps(fromMillis, toMillis) && matches(each.labels(), matchers)) {
-          selected.add(each);
-        }
+    for (StoredSeries each : SeriesSelection.of(byName, matchers)) {
+      if (each.overlaps(fromMillis, toMillis)) {
+        selected.add(each);
       }
     }
     // Family order is not label order, because uppercase label names sort before __name__.
     selected.sort(Comparator.comparing(Series::labels));
     return selected;
-  }
-
-  /** Returns the family that an equality matcher names, or all families. */
-  private Collection<Map<Labels, StoredSeries>> families(List<LabelMatcher> matchers) {
-    for (LabelMatcher each : matchers) {
-      if (each.name().equals(Labels.NAME) && each.kind() == LabelMatcher.Kind.EQUAL) {
-        Map<Labels, StoredSeries> family = byName.get(each.value());
-        return family == null ? List.of() : List.of(family);
-      }
-    }
-    return byName.values();
-  }
-
-  private static boolean matches(Labels labels, List<LabelMatcher> matchers) {
-    for (LabelMatcher each : matchers) {
-      if (!each.matches(labels)) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Returns the timestamp of the newest sample, or empty if there is none. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.skew.observe.telemetry.LabelMatcher.Kind;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LabelMatcherTest {
@@ -16,6 +17,21 @@ class LabelMatcherTest {
     assertThat(matcher.matches("etcd2")).isFalse();
     assertThat(matcher.matches("a store")).isFalse();
     assertThat(matcher).hasToString("job=~\"etcd|store\"");
+  }
+
+  @Test
+  void plainAlternativesMatchAsTheirRegularExpressionDoes() {
+    List<String> values = List.of("", "a", "A", "b", "ab", "a|b", "a-b", "a:b", "a\n", "é");
+    for (String expression : List.of("", "|", "a", "a|", "|a|a", "b|a", "a-b|a:b", "é", "a.|b")) {
+      LabelMatcher match = LabelMatcher.of(Kind.MATCH, "job", expression);
+      LabelMatcher noMatch = LabelMatcher.of(Kind.NO_MATCH, "job", expression);
+      for (String value : values) {
+        boolean expected = AnchoredRegex.compile(expression, true).matcher(value).find();
+
+        assertThat(match.matches(value)).as("%s on %s", match, value).isEqualTo(expected);
+        assertThat(noMatch.matches(value)).as("%s on %s", noMatch, value).isEqualTo(!expected);
+      }
+    }
   }
 
   @Test

@@ -30,6 +30,24 @@ class TimeSeriesStoreTest {
   }
 
   @Test
+  void everyMatcherOfTheNameApplies() {
+    Labels nameless = Labels.of("job", "etcd");
+    for (Labels each : List.of(UP, SENT, LAG, nameless)) {
+      store.add(each, 1000, 1);
+    }
+    LabelMatcher either = LabelMatcher.of(Kind.MATCH, "__name__", "up|lag|up|down");
+
+    assertThat(selected(either)).containsExactly(LAG, UP);
+    assertThat(selected(either, LabelMatcher.of(Kind.NO_MATCH, "__name__", "l.*")))
+        .containsExactly(UP);
+    assertThat(selected(either, LabelMatcher.of(Kind.MATCH, "job", "my.*"))).containsExactly(LAG);
+    assertThat(selected(LabelMatcher.of(Kind.NO_MATCH, "__name__", "up|lag")))
+        .containsExactly(SENT, nameless);
+    assertThat(selected(LabelMatcher.of(Kind.MATCH, "__name__", "up|")))
+        .containsExactly(UP, nameless);
+  }
+
+  @Test
   void aSeriesIsSelectedOnlyForTheTimeInWhichItHasSamples() {
     store.add(UP, 1000, 1);
     store.add(UP, 2000, 1);
