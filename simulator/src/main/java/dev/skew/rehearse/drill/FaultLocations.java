@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A scenario's possible fault locations (nodes grouped by kind, such as {@code etcd}) and its
@@ -29,8 +30,8 @@ final class FaultLocations {
 
   private final List<Clue> hints;
 
-  /** The services and data stores that each program calls, or whose load it takes. */
-  private final Map<String, List<String>> dependencies = new TreeMap<>();
+  private final Names names;
+  private @Nullable Map<String, List<String>> dependencies;
 
   FaultLocations(Scenario scenario) {
     this.hints = scenario.drill().map(DrillPart::hints).orElse(List.of());
@@ -38,16 +39,28 @@ final class FaultLocations {
       String name = node.id().name();
       nodesByKind.computeIfAbsent(kindOf(name), kind -> new ArrayList<>()).add(name);
     }
-    Names names = Names.of(scenario);
+    this.names = Names.of(scenario);
     Placed.in(names).forEach(each -> workloads.put(each.program(), each.workload()));
     Placed.workloads(names).forEach(each -> workloads.put(each, each));
-    for (Placed.Guest guest : Plugins.of(Placed.Guest.class)) {
-      for (String program : guest.programs(names)) {
-        List<String> called = new ArrayList<>(guest.dependencies(program, names));
-        called.addAll(guest.origins(program, names));
-        dependencies.put(program, called);
+  }
+
+  /**
+   * The services and data stores that each program calls, or whose load it takes. They are costly
+   * to find, and reading a claim does not need them.
+   */
+  private Map<String, List<String>> dependencies() {
+    if (dependencies == null) {
+      Map<String, List<String>> found = new TreeMap<>();
+      for (Placed.Guest guest : Plugins.of(Placed.Guest.class)) {
+        for (String program : guest.programs(names)) {
+          List<String> called = new ArrayList<>(guest.dependencies(program, names));
+          called.addAll(guest.origins(program, names));
+          found.put(program, called);
+        }
       }
+      dependencies = found;
     }
+    return dependencies;
   }
 
   /** The node name without its index: {@code etcd} for {@code etcd-3}. */
@@ -75,12 +88,12 @@ final class FaultLocations {
   }
 
   boolean isService(String name) {
-    return dependencies.containsKey(name) || workloads.containsKey(name);
+    return dependencies().containsKey(name) || workloads.containsKey(name);
   }
 
   /** The programs that call a component directly. */
   List<String> callersOf(String component) {
-    return dependencies.keySet().stream()
+    return dependencies().keySet().stream()
         .filter(caller -> calledBy(caller).stream().anyMatch(each -> isSame(each, component)))
         .toList();
   }
@@ -97,7 +110,7 @@ final class FaultLocations {
   }
 
   private List<String> calledBy(String component) {
-    return dependencies.entrySet().stream()
+    return dependencies().entrySet().stream()
         .filter(each -> isSame(each.getKey(), component))
         .flatMap(each -> each.getValue().stream())
         .toList();
