@@ -57,6 +57,8 @@ choose_jvm_options() {
   # Most objects die young, and the survivors are history that lasts for the run, so they are
   # promoted at once. More than 192 MB of young generation per parallel run gains nothing.
   collector="-XX:+UseParallelGC -XX:MaxTenuringThreshold=0 -Xmn$((192 * runs))m"
+  # A full collection of a busy server would stop the clocks of its sandboxes for over a second.
+  [ "${1:-}" != serve ] || collector=-XX:+UseG1GC
   case "${SKEW_JAVA_OPTS:-} " in
     *-XX:+Use*'GC '*) collector= ;;
   esac

@@ -77,6 +77,14 @@ class LauncherTest {
   }
 
   @Test
+  void onlyTheServerUsesACollectorWithShortPauses() throws Exception {
+    program("java", "echo \"$@\"");
+
+    assertThat(start("", "serve")).contains("-XX:+UseG1GC").doesNotContain("ParallelGC", "-Xmn");
+    assertThat(start("", "run")).contains("-XX:+UseParallelGC").doesNotContain("G1GC");
+  }
+
+  @Test
   void aMissingExtensionIsNamed() throws Exception {
     assertThat(start("jdk:nope.jar")).endsWith("no such file or directory: nope.jar\n");
   }
@@ -91,8 +99,12 @@ class LauncherTest {
   }
 
   private String start(String classPath) throws IOException, InterruptedException {
+    return start(classPath, "--version");
+  }
+
+  private String start(String classPath, String command) throws IOException, InterruptedException {
     ProcessBuilder builder =
-        new ProcessBuilder(List.of("sh", checkout.resolve("skew").toString(), "--version"))
+        new ProcessBuilder(List.of("sh", checkout.resolve("skew").toString(), command))
             .directory(checkout.toFile())
             .redirectErrorStream(true);
     builder.environment().put("SKEW_CLASSPATH", classPath);
