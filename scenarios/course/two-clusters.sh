@@ -43,10 +43,11 @@ else
 fi
 
 export ETCDCTL_ENDPOINTS=http://etcd-0:2379
-members=$(etcdctl member list)
+# After a partition, a removal can cause an election, and the next removal then times out.
 for node in $minority; do
-  etcdctl member remove $(echo "$members" | grep $node | cut -d, -f1)
-  sleep 2 # the leader drops a change until it has applied the previous one
+  while member=$(etcdctl member list | grep $node); do
+    etcdctl member remove $(echo "$member" | cut -d, -f1) || sleep 5
+  done
 done
 for node in $minority; do
   until added=$(etcdctl member add $node --peer-urls=http://$node:2380); do sleep 5; done

@@ -31,12 +31,12 @@ steps:
   run: runbook network-path
   done: { typed: runbook network-path }
 - do: Remove the minority's members
-  why: The leader drops a membership change that arrives before it has applied the previous one.
-  run: for n in $MINORITY; do etcdctl --endpoints=$KEEP:2379 member remove $(etcdctl --endpoints=$KEEP:2379 member list | grep $n | cut -d, -f1); sleep 2; done
+  why: After a partition, a removal can stall the leader and cause an election, and the next removal then times out. The loop repeats it while the member is listed.
+  run: for n in $MINORITY; do while member=$(etcdctl --endpoints=$KEEP:2379 member list | grep $n); do etcdctl --endpoints=$KEEP:2379 member remove $(echo "$member" | cut -d, -f1) || sleep 5; done; done
   done: { did: chaos etcd member-remove }
 - do: Add and start them again, one at a time
-  why: Each joins only with the settings that member add prints.
-  run: for n in $MINORITY; do added=$(etcdctl --endpoints=$KEEP:2379 member add $n --peer-urls=http://$n:2380) && echo "$added" | grep ^ETCD_ | ssh $n sudo tee -a /etc/default/etcd && ssh $n sudo systemctl start etcd; sleep 10; done
+  why: Each joins only with the settings that member add prints. etcd answers "unhealthy cluster" until all members have been connected for 5 seconds.
+  run: for n in $MINORITY; do until added=$(etcdctl --endpoints=$KEEP:2379 member add $n --peer-urls=http://$n:2380); do sleep 5; done; echo "$added" | grep ^ETCD_ | ssh $n sudo tee -a /etc/default/etcd && ssh $n sudo systemctl start etcd; sleep 10; done
   done:
     did: chaos etcd member-add
     promql: min(up{job="etcd"}) == 1 and min(etcd_server_has_leader) == 1
