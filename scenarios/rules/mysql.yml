@@ -1,5 +1,6 @@
 # Alerts for the connections, locks and commits of MySQL servers.
 # The exporter cannot connect to a server that is out of connections, so gauges use last_over_time.
+# The last scrape of a killed server can catch a brief wait, so idelta checks the scrape before it.
 groups:
 - name: mysql
   interval: 15s
@@ -21,7 +22,10 @@ groups:
       summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its connections"
       remedy: find the user in SHOW PROCESSLIST, lock the account and kill its connections
   - alert: MysqlRowLockWaits
-    expr: last_over_time(mysql_global_status_innodb_row_lock_current_waits[5m]) > 0
+    expr: |
+      mysql_global_status_innodb_row_lock_current_waits > 0
+      or last_over_time(mysql_global_status_innodb_row_lock_current_waits[5m])
+      > clamp_min(idelta(mysql_global_status_innodb_row_lock_current_waits[5m]), 0)
     for: 30s
     labels: {severity: page, team: data-platform}
     annotations:
@@ -44,8 +48,11 @@ groups:
   - alert: MysqlCommitsStalled
     expr: |
       last_over_time(mysql_global_status_innodb_os_log_pending_fsyncs[5m]) > 0
+      and idelta(mysql_global_status_innodb_os_log_fsyncs[5m]) == 0
       unless increase(mysql_global_status_innodb_os_log_fsyncs[1m]) > 0
+      or instance:mysql_binlog_blocked:bool == 1
       or last_over_time(instance:mysql_binlog_blocked:bool[5m]) == 1
+      and idelta(instance:mysql_binlog_blocked:bool[5m]) == 0
     for: 30s
     labels: {severity: page, team: data-platform}
     annotations:
