@@ -23,7 +23,7 @@ class CommandLiteralsTest {
           "world/fault/grammar",
           "world/fault/spi/Verb.java",
           "rehearse/drill/DrillScript.java",
-          "rehearse/incident/draft/DraftInventory.java",
+          "rehearse/incident/replay/DraftInventory.java",
           "rehearse/shell/Acts.java",
           "serve/cli/run/RunSummary.java",
           "serve/cli/server/ChaosCommand.java");

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.compose.ScenarioTemplate;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;

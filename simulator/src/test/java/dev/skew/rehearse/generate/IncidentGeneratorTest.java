@@ -3,11 +3,11 @@ package dev.skew.rehearse.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.skew.rehearse.compose.ScenarioTemplate;
 import dev.skew.rehearse.generate.Trial.Verdict;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.search.ScenarioTemplate;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.world.fault.TimelineEntry;

@@ -3,6 +3,7 @@ package dev.skew.rehearse.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.compose.ScenarioTemplate;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;

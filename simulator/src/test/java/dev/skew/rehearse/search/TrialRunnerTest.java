@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.compose.ScenarioTemplate;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.AlertingConfig;

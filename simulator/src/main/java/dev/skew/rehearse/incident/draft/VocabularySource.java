@@ -7,7 +7,7 @@ public interface VocabularySource extends Plugin {
 
   /**
    * The system's names, read operation, node selectors and phrases, in the syntax that the {@code
-   * vocabulary.txt} of this package describes.
+   * vocabulary.txt} of {@code incident.replay} describes.
    */
   default String vocabulary() {
     return "";

@@ -1,10 +1,7 @@
 package dev.skew.rehearse.incident.read;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problem;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
+import dev.skew.rehearse.incident.sheet.DecodedText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -39,33 +36,10 @@ public record TimelineFile(String name, String text, boolean isEncodingGuessed, 
     return files.isEmpty() ? List.of(decode(name, bytes)) : files;
   }
 
-  /** Decodes UTF-8, UTF-16 or, as spreadsheets on Windows write it, Windows-1252. */
+  /** Decodes one text file. */
   public static TimelineFile decode(String name, byte[] bytes) throws BadFileException {
-    String head = new String(bytes, 0, Math.min(bytes.length, 8), StandardCharsets.ISO_8859_1);
-    TimelineFile file;
-    if (head.startsWith("\u00ff\u00fe") || head.startsWith("\u00fe\u00ff")) {
-      file = new TimelineFile(name, new String(bytes, StandardCharsets.UTF_16));
-    } else if (head.matches("(?s)([^\0]\0){4}|(\0[^\0]){4}")) {
-      Charset order = bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-      file = new TimelineFile(name, new String(bytes, order));
-    } else {
-      file = decodeBytes(name, bytes);
-    }
-    if (head.startsWith("PK\3\4") || head.startsWith("%PDF") || file.text().indexOf(0) >= 0) {
-      String message =
-          "is neither text nor a Slack export; save a spreadsheet as CSV or a document as HTML or text, and unpack any other archive";
-      throw new BadFileException(List.of(new Problem(name, 1, 1, "", message)));
-    }
-    return file;
-  }
-
-  private static TimelineFile decodeBytes(String name, byte[] bytes) {
-    try {
-      return new TimelineFile(
-          name, StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-    } catch (CharacterCodingException notUtf8) {
-      return new TimelineFile(name, new String(bytes, Charset.forName("windows-1252")), true, "");
-    }
+    DecodedText decoded = DecodedText.of(name, bytes);
+    return new TimelineFile(name, decoded.text(), decoded.isEncodingGuessed(), "");
   }
 
   /**

@@ -7,7 +7,6 @@ import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.TimeSeriesStore;
-import dev.skew.rehearse.incident.read.TimelineFile;
 import dev.skew.rehearse.incident.sheet.SheetSeries.Sample;
 import dev.skew.rehearse.incident.sheet.SheetTable.Role;
 import java.time.DateTimeException;
@@ -96,7 +95,7 @@ public final class MetricsSheet {
   }
 
   private static String decode(String file, byte[] content) throws BadFileException {
-    String text = TimelineFile.decode(file, content).text();
+    String text = DecodedText.of(file, content).text();
     return text.replace("\ufeff", "")
         .replace('\u00a0', ' ')
         .replace('\u202f', ' ')

@@ -4,6 +4,7 @@ import dev.skew.observe.binding.Binding;
 import dev.skew.observe.promql.BucketQuantile;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.adopt.CheckRequests;
 import dev.skew.rehearse.adopt.MetricGuess;
 import dev.skew.world.meter.Signal;
 import java.util.Comparator;
@@ -32,10 +33,6 @@ public record Traffic(
 
   private static final int MAX_ENDPOINTS = 5;
   private static final double MIN_ENDPOINT_SHARE = 0.01;
-  private static final Pattern CHECK =
-      Pattern.compile(
-          "(?i)(.*/)?_?(health(z|check|y)?|metrics|ready[z]?|readiness|livez?|liveness|ping)"
-              + "|/actuator.*|grpc\\.health\\..*");
   private static final Pattern FAILURE =
       Pattern.compile("(?i)5(\\d\\d|xx)|(server_)?error|fail(ed|ure)|Internal|Unavailable");
 
@@ -102,18 +99,9 @@ public record Traffic(
 
   private static double sum(Map<Labels, Double> series, Predicate<Labels> filter) {
     return series.entrySet().stream()
-        .filter(each -> !isCheck(each.getKey()) && filter.test(each.getKey()))
+        .filter(each -> !CheckRequests.areCountedBy(each.getKey()) && filter.test(each.getKey()))
         .mapToDouble(Map.Entry::getValue)
         .sum();
-  }
-
-  /** Whether a series counts health checks or scrapes. */
-  public static boolean isCheck(Labels series) {
-    return series.toMap().values().stream()
-        .anyMatch(
-            value ->
-                (value.startsWith("/") || value.startsWith("grpc"))
-                    && CHECK.matcher(value).matches());
   }
 
   /** A summary has only a mean. */
@@ -140,7 +128,9 @@ public record Traffic(
         .forEach(
             (series, value) ->
                 counts.merge(
-                    Family.bound(series.get("le")), isCheck(series) ? 0 : value, Double::sum));
+                    Family.bound(series.get("le")),
+                    CheckRequests.areCountedBy(series) ? 0 : value,
+                    Double::sum));
     List<Double> bounds = family.bounds();
     BucketQuantile buckets = new BucketQuantile(bounds.size() + 1, Mode.V3);
     bounds.forEach(bound -> buckets.add(bound, counts.getOrDefault(bound, 0.0)));
@@ -160,7 +150,7 @@ public record Traffic(
               String path = route.isEmpty() && !method.isEmpty() ? "/" : series.get(route);
               if (verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE")
                   && ROUTE.matcher(path).matches()
-                  && !isCheck(series)) {
+                  && !CheckRequests.areCountedBy(series)) {
                 shares.merge(verb + " " + path, value / total, Double::sum);
               }
             });

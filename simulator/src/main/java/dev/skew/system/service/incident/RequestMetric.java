@@ -3,9 +3,9 @@ package dev.skew.system.service.incident;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.adopt.CheckRequests;
 import dev.skew.rehearse.adopt.MetricGuess;
 import dev.skew.rehearse.incident.sheet.ServiceNames;
-import dev.skew.rehearse.init.metrics.Traffic;
 import dev.skew.world.meter.Signal;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +90,7 @@ record RequestMetric(
     // The clients of a simulation label their requests with the name of their workload.
     boolean isWorkload =
         series.get("instance").startsWith("client-") && series.get("job").equals("client");
-    return filter.test(series) && !isWorkload && !Traffic.isCheck(series)
+    return filter.test(series) && !isWorkload && !CheckRequests.areCountedBy(series)
         ? name(service, series)
         : "";
   }

@@ -3,9 +3,9 @@ package dev.skew.serve.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.compose.ScenarioTemplate;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.search.ScenarioTemplate;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;

@@ -1,0 +1,24 @@
+package dev.skew.rehearse.adopt;
+
+import dev.skew.observe.telemetry.Labels;
+import java.util.regex.Pattern;
+
+/** Recognizes the requests that come from probes and scrapers instead of users. */
+public final class CheckRequests {
+
+  private static final Pattern CHECK =
+      Pattern.compile(
+          "(?i)(.*/)?_?(health(z|check|y)?|metrics|ready[z]?|readiness|livez?|liveness|ping)"
+              + "|/actuator.*|grpc\\.health\\..*");
+
+  private CheckRequests() {}
+
+  /** Whether a series counts health checks or scrapes. */
+  public static boolean areCountedBy(Labels series) {
+    return series.toMap().values().stream()
+        .anyMatch(
+            value ->
+                (value.startsWith("/") || value.startsWith("grpc"))
+                    && CHECK.matcher(value).matches());
+  }
+}

@@ -1,0 +1,132 @@
+package dev.skew.rehearse.incident.replay;
+
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.world.application.Application;
+import dev.skew.world.application.Endpoint;
+import dev.skew.world.application.Kind;
+import dev.skew.world.network.Latency;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.common.FlowStyle;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+
+/** The user's scenario, whose system and workloads replace those of a draft. */
+final class TeamScenario {
+
+  private static final YamlTree.Kind KIND =
+      new YamlTree.Kind("a scenario", "name, duration and topology");
+
+  /** The keys that a draft writes itself. */
+  private static final Set<String> REPLACED =
+      Words.of("name description teaches assumptions start duration timeline expect drill");
+
+  private final Scenario scenario;
+  private final List<String> sections;
+
+  private TeamScenario(Scenario scenario, List<String> sections) {
+    this.scenario = scenario;
+    this.sections = sections;
+  }
+
+  static TeamScenario read(String file, String text) {
+    Scenario scenario;
+    try {
+      scenario = ScenarioReader.read(file, text);
+    } catch (ScenarioException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    if (!(YamlTree.read(text, KIND, new Problems(file)) instanceof MappingNode root)
+        || root.getFlowStyle() != FlowStyle.BLOCK) {
+      throw new IllegalArgumentException(file + ": put each top-level key on its own line");
+    }
+    if (scenario.workloads().isEmpty()) {
+      throw new IllegalArgumentException(file + ": add a workload, so that there are users");
+    }
+    Map<String, String> sections = YamlTree.sections(text, root);
+    sections.keySet().removeAll(REPLACED);
+    return new TeamScenario(scenario, List.copyOf(sections.values()));
+  }
+
+  Scenario scenario() {
+    return scenario;
+  }
+
+  void write(YamlWriter yaml) {
+    sections.forEach(each -> yaml.blankLine().source(each));
+  }
+
+  List<String> services() {
+    return scenario.machinery().services().serviceNames();
+  }
+
+  /** The service of this name, or the only one whose name has more or fewer whole words. */
+  Optional<String> serviceCalled(String name) {
+    List<String> similar =
+        services().stream().filter(each -> hasWords(each, name) || hasWords(name, each)).toList();
+    return services().contains(name)
+        ? Optional.of(name)
+        : similar.stream().findFirst().filter(only -> similar.size() == 1);
+  }
+
+  /** A plural or a suffix without a hyphen, as in {@code cartservice}, is the same word. */
+  private static boolean hasWords(String name, String words) {
+    return name.matches("(.*-)?" + Pattern.quote(words) + "s?(service|server|svc|api)?(-.*)?");
+  }
+
+  /** The first application server, which users reach directly or through an ingress. */
+  Optional<String> front() {
+    Application application = scenario.machinery().services().application();
+    return services().stream()
+        .filter(each -> application.kindOf(each) instanceof Kind.Plain)
+        .findFirst();
+  }
+
+  /** The median processing time of a service, for its most frequent endpoint. */
+  Duration work(String service) {
+    CallGraph graph = scenario.machinery().services();
+    Latency work =
+        graph.application().endpointsOf(service).stream()
+            .max(Comparator.comparingDouble(Endpoint::share))
+            .flatMap(Endpoint::work)
+            .orElse(LinkProfiles.latency(graph.services().get(services().indexOf(service)).work()));
+    return Duration.ofNanos(work.sampleNanos(0.5));
+  }
+
+  /** Its nodes. A host of the timeline keeps the node that it would have in a drafted cluster. */
+  DraftInventory inventory(DraftInventory mentioned) {
+    List<String> nodes =
+        scenario.topology().nodes().stream().map(each -> each.id().name()).toList();
+    Map<String, Integer> sizes = new LinkedHashMap<>();
+    nodes.forEach(node -> sizes.merge(DraftInventory.groupOf(node), 1, Integer::sum));
+    Map<String, String> hosts = new LinkedHashMap<>(mentioned.hosts());
+    hosts.values().retainAll(nodes);
+    String leader = nodes.contains(mentioned.leader()) ? mentioned.leader() : "";
+    return sizes.containsKey(mentioned.subject())
+        ? new DraftInventory(sizes, hosts, leader, List.of(), List.of(), mentioned.subject())
+        : new DraftInventory(sizes, hosts, leader, List.of(), List.of());
+  }
+
+  List<String> assumptions(Duration run) {
+    return scenario.workloads().stream()
+        .filter(each -> each.stop() != null && each.stop().compareTo(run) < 0)
+        .limit(3)
+        .map(
+            each ->
+                "The workload %s stops before the end of the run; remove its stop time."
+                    .formatted(each.name()))
+        .toList();
+  }
+}
