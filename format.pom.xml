@@ -42,6 +42,7 @@
               <java>
                 <includes>
                   <include>*/src/*/java/**/*.java</include>
+                  <include>simulator/**/src/*/java/**/*.java</include>
                   <include>docs/extending/src/*/java/**/*.java</include>
                   <include>.ci/*.java</include>
                 </includes>

@@ -18,6 +18,23 @@
 
   <modules>
     <module>visualizer</module>
+    <module>simulator/parent</module>
+    <module>simulator/kernel</module>
+    <module>simulator/world</module>
+    <module>simulator/observe</module>
+    <module>simulator/engine</module>
+    <module>simulator/jobs/training</module>
+    <module>simulator/jobs/alerts</module>
+    <module>simulator/jobs/setup</module>
+    <module>simulator/jobs/incidents</module>
+    <module>simulator/systems/host</module>
+    <module>simulator/systems/etcd</module>
+    <module>simulator/systems/store</module>
+    <module>simulator/systems/mysql</module>
+    <module>simulator/systems/postgres</module>
+    <module>simulator/systems/service</module>
+    <module>simulator/systems/kubernetes</module>
+    <module>simulator/server</module>
     <module>simulator</module>
     <module>format.pom.xml</module>
     <module>simulator/testkit</module>
@@ -38,7 +55,7 @@
     <picocli.version>4.7.7</picocli.version>
     <re2j.version>1.8</re2j.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
-    <jackson.version>2.21.6</jackson.version>
+    <jackson.version>2.21.9</jackson.version>
     <jackson-jq.version>1.6.2</jackson-jq.version>
     <jline.version>4.6.0</jline.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
@@ -57,10 +74,10 @@
     <sqlite.version>3.54.1.0</sqlite.version>
     <postgresql.version>42.7.14</postgresql.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.18</logback.version>
+    <logback.version>1.5.38</logback.version>
 
     <junit.version>5.13.4</junit.version>
-    <assertj.version>3.27.6</assertj.version>
+    <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.2</archunit.version>
     <scalatest.version>3.2.20</scalatest.version>
     <scalatestplus.version>3.2.19.0</scalatestplus.version>
@@ -118,6 +135,7 @@
     <jit.argLine>-XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</jit.argLine>
     <!-- Most garbage dies young. The option for huge pages exists only on Linux. -->
     <heap.argLine>-Xms2g -Xmx3g -Xmn1g -XX:MetaspaceSize=256m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</heap.argLine>
+    <skew.target>target</skew.target>
     <skew.soak>false</skew.soak>
     <excludedGroups>soak</excludedGroups>
     <jdk25.argLine>${jit.argLine} ${heap.argLine} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jdk25.argLine>
@@ -420,6 +438,7 @@
               <include>**/*Spec.class</include>
             </includes>
             <argLine>@{argLine} ${jit.argLine} ${heap.argLine}</argLine>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <runOrder>alphabetical</runOrder>
             <systemPropertyVariables>
               <skew.soak>${skew.soak}</skew.soak>
@@ -508,6 +527,12 @@
           <value>none</value>
         </property>
       </activation>
+      <properties>
+        <!-- A build with lint must not take these classes as checked. -->
+        <skew.target>target/unchecked</skew.target>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>

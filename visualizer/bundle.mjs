@@ -16,7 +16,7 @@ import { join } from "node:path";
 import { withLock } from "./lock.mjs";
 
 const OUTPUT = join(process.argv[2] ?? "target/classes", "web");
-const CONTRACT = "../simulator/src/main/resources/openapi.yaml";
+const CONTRACT = "../simulator/server/src/main/resources/openapi.yaml";
 const SOURCES = ["src", "index.html", "package.json", "vite.config.ts", "bundle.mjs", CONTRACT];
 
 function files(path) {

@@ -41,11 +41,11 @@
   </dependencies>
 
   <build>
-    <sourceDirectory>../src/main/java</sourceDirectory>
+    <sourceDirectory>../kernel/src/main/java</sourceDirectory>
     <testSourceDirectory>../src/test/java</testSourceDirectory>
     <resources>
       <resource>
-        <directory>../src/main/resources</directory>
+        <directory>../kernel/src/main/resources</directory>
         <includes>
           <include>models/*/reasons.properties</include>
         </includes>

@@ -3,8 +3,10 @@ package dev.skew.house;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.Checkout;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,18 +17,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Main sources write commands with {@code ChaosLine}. Help and messages may quote them. */
 class CommandLiteralsTest {
-  private static final String SOURCES = "simulator/src/main/java/dev/skew";
 
   /** The grammar itself, and the code that reads, shows or passes on a line. */
   private static final List<String> EDGES =
       List.of(
-          "world/fault/grammar",
-          "world/fault/spi/Verb.java",
-          "rehearse/drill/DrillScript.java",
-          "rehearse/incident/replay/DraftInventory.java",
-          "rehearse/shell/Acts.java",
-          "serve/cli/run/RunSummary.java",
-          "serve/cli/server/ChaosCommand.java");
+          "world.fault.grammar",
+          "world.fault.spi.Verb",
+          "rehearse.drill.DrillScript",
+          "rehearse.incident.replay.DraftInventory",
+          "rehearse.shell.Acts",
+          "serve.cli.run.RunSummary",
+          "serve.cli.server.ChaosCommand");
 
   private static final Pattern COMMAND =
       Pattern.compile(
@@ -40,10 +41,11 @@ class CommandLiteralsTest {
   @Test
   void noCommandIsALiteral() throws IOException {
     List<String> found = new ArrayList<>();
-    for (SourceTree.File file : SourceTree.read(SourceTree.findRoot().resolve(SOURCES)).files()) {
-      Path path = file.path();
-      if (EDGES.stream().noneMatch(path::startsWith)) {
-        file.lines().stream()
+    for (var source : Checkout.mainSources().entrySet()) {
+      Path path = source.getValue();
+      String name = source.getKey() + ".";
+      if (EDGES.stream().noneMatch(edge -> name.startsWith("dev.skew." + edge + "."))) {
+        Files.readAllLines(path).stream()
             .filter(COMMAND.asPredicate())
             .forEach(line -> found.add(path + ": " + line.strip()));
       }

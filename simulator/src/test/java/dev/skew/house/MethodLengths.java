@@ -6,6 +6,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class MethodLengths {
   static List<String> longerThan(int max, List<SourceTree.File> files) throws IOException {
     List<Path> paths =
         files.stream()
-            .map(file -> SourceTree.findRoot().resolve(file.path()))
+            .map(file -> Checkout.ROOT.resolve(file.path()))
             .filter(path -> path.toString().endsWith(".java"))
             .toList();
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();

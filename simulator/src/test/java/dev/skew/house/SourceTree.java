@@ -39,20 +39,6 @@ record SourceTree(Path root, List<File> files) {
    */
   record File(Path path, List<String> lines) {}
 
-  /** Returns the nearest ancestor of the working directory that contains the launcher. */
-  static Path findRoot() {
-    Path directory = Path.of("").toAbsolutePath();
-    while (!Files.exists(directory.resolve("skew"))
-        || !Files.exists(directory.resolve("pom.xml"))) {
-      Path parent = directory.getParent();
-      if (parent == null) {
-        throw new IllegalStateException("no parent directory contains skew and pom.xml");
-      }
-      directory = parent;
-    }
-    return directory;
-  }
-
   static SourceTree read(Path root) throws IOException {
     List<File> files = new ArrayList<>();
     Files.walkFileTree(

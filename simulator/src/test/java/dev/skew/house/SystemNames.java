@@ -4,6 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaEnumConstant;
 import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.testkit.Checkout;
 import dev.skew.world.plugin.Plugins;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,15 +53,15 @@ final class SystemNames {
 
   /** Each use as a class and a system, such as {@code world.network.Channel store}. */
   static Set<String> uses(JavaClasses classes, Map<String, String> protocols) throws IOException {
-    Path sources = SourceTree.findRoot().resolve("simulator/src/main/java");
+    Map<String, Path> sources = Checkout.mainSources();
     Set<String> uses = new TreeSet<>();
     for (JavaClass type : classes) {
       List<String> named = new ArrayList<>();
       if (type.isEnum()) {
         named.addAll(inConstants(type.getEnumConstants().stream().map(JavaEnumConstant::name)));
       }
-      Path source = sources.resolve(type.getName().replace('.', '/') + ".java");
-      if (Files.exists(source)) {
+      Path source = sources.get(type.getName());
+      if (source != null) {
         named.addAll(inStrings(Files.readString(source)));
       }
       String name = type.getName().substring(ArchitectureTest.ROOT.length() + 1).split("\\$", 2)[0];
@@ -98,7 +99,7 @@ final class SystemNames {
 
   /** The permitted uses, in the format of {@link #uses}. */
   static Set<String> exceptions() throws IOException {
-    Path file = SourceTree.findRoot().resolve("simulator/src/test/resources/system-names.txt");
+    Path file = Checkout.path("simulator/src/test/resources/system-names.txt");
     Set<String> exceptions = new TreeSet<>();
     for (String group : Files.readString(file).split("\n\n", -1)) {
       if (!group.startsWith("# ")) {

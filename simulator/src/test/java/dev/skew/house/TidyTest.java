@@ -2,6 +2,7 @@ package dev.skew.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class TidyTest {
 
   @BeforeAll
   static void readTheTree() throws IOException {
-    tree = SourceTree.read(SourceTree.findRoot());
+    tree = SourceTree.read(Checkout.ROOT);
   }
 
   @Test

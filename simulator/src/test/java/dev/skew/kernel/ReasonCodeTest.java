@@ -3,7 +3,7 @@ package dev.skew.kernel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.scenario.Model;
-import java.io.File;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReasonCodeTest {
@@ -64,16 +63,9 @@ class ReasonCodeTest {
   /** The names of all enums of reason codes, most of which are package-private. */
   private static List<String> enums() throws IOException {
     List<String> names = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(SOURCES)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (ENUM.matcher(Files.readString(file)).find()) {
-          names.add(
-              SOURCES
-                  .relativize(file)
-                  .toString()
-                  .replace(".java", "")
-                  .replace(File.separator, "."));
-        }
+    for (var source : Checkout.mainSources().entrySet()) {
+      if (ENUM.matcher(Files.readString(source.getValue())).find()) {
+        names.add(source.getKey());
       }
     }
     return names;

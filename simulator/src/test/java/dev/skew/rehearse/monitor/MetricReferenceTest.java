@@ -37,7 +37,7 @@ class MetricReferenceTest {
   private static final Path DOCUMENT = Path.of("../docs/metrics.md");
 
   private static final Path CLUSTER =
-      Path.of("src/main/resources/dev/skew/rehearse/monitor/reference-cluster.yaml");
+      Path.of("engine/src/main/resources/dev/skew/rehearse/monitor/reference-cluster.yaml");
 
   /** A metric belongs to the first section whose pattern matches its name. */
   private record Section(String title, String names) {}

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ReferenceSeriesTest {
 
   private static final Path RESOURCE =
-      Path.of("src/main/resources/dev/skew/rehearse/monitor/reference-series.txt");
+      Path.of("engine/src/main/resources/dev/skew/rehearse/monitor/reference-series.txt");
 
   @Test
   void resourceListsWhatTheReferenceClusterExports() throws IOException {

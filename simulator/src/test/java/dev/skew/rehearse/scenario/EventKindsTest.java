@@ -2,14 +2,13 @@ package dev.skew.rehearse.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class EventKindsTest {
 
   private static final Path LIST =
-      Path.of("src/main/resources/dev/skew/rehearse/scenario", EventKinds.FILE);
+      Path.of("engine/src/main/resources/dev/skew/rehearse/scenario", EventKinds.FILE);
 
   /** An event that only backs a log line and is never traced. */
   private static final String LOG_ONLY = "ProcessStarting.java";
@@ -49,15 +48,10 @@ class EventKindsTest {
 
   /** The sources whose events reach the trace of a run. */
   private static List<Path> sources() throws IOException {
-    List<Path> sources = new ArrayList<>();
-    for (String part : List.of("kernel", "world", "system")) {
-      try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/skew", part))) {
-        files
-            .filter(file -> file.toString().endsWith(".java"))
-            .filter(file -> !file.endsWith(LOG_ONLY))
-            .forEach(sources::add);
-      }
-    }
-    return sources;
+    return Checkout.mainSources().entrySet().stream()
+        .filter(source -> source.getKey().matches("dev\\.skew\\.(kernel|world|system)\\..*"))
+        .map(Map.Entry::getValue)
+        .filter(file -> !file.endsWith(LOG_ONLY))
+        .toList();
   }
 }

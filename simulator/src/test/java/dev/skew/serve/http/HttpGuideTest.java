@@ -23,7 +23,7 @@ class HttpGuideTest {
 
   private static final Path REFERENCE = Path.of("../docs/http.md");
   private static final Path GUIDE = Path.of("../docs/guides/http-control.md");
-  private static final Path SETTINGS = Path.of("src/main/resources/reference.conf");
+  private static final Path SETTINGS = Path.of("server/src/main/resources/reference.conf");
   private static final String TABLE =
       "| Setting | Default | Environment variable | Description |\n| --- | --- | --- | --- |\n";
   private static final Pattern SHELL = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ExampleSeriesTest {
   private static final Path RESOURCE =
-      Path.of("src/main/resources/dev/skew/system/kubernetes/metrics/reference-series.txt");
+      Path.of(
+          "systems/kubernetes/src/main/resources/dev/skew/system/kubernetes/metrics/reference-series.txt");
 
   @Test
   void resourceListsWhatAClusterExports() throws IOException {
