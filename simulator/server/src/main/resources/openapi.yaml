@@ -4128,7 +4128,7 @@ components:
         model:
           type: integer
           minimum: 1
-          description: "Version of the simulation model (default: the scenario's `model`, or 3)."
+          description: "Version of the simulation model (default: the scenario's `model`, or 4)."
         speed:
           type: number
           default: 1

@@ -1,10 +1,11 @@
 package dev.skew.scenarios;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
+import dev.skew.rehearse.catalog.Catalog.Entry;
+import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.course.Responder;
 import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.Harm;
@@ -141,9 +142,13 @@ final class FrozenRuns {
     return ScenarioReader.read(file, text(file), model);
   }
 
-  /** Reads a test resource of the model, or one that the program includes, such as a drill. */
+  /**
+   * Reads a test resource of the model, or one that the program includes, such as a drill with its
+   * base.
+   */
   private String text(String file) {
-    return BundledText.read(FrozenRuns.class, "/models/" + model.number() + "/" + file);
+    return new Entry(EntryKind.SCENARIO, file, "/models/" + model.number() + "/" + file, true)
+        .text();
   }
 
   /** Reads {@code NAME.commands} beside {@code NAME.yaml}: a second and a command on each line. */

@@ -6,16 +6,26 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The files that indexes name below a class path directory, which cannot be listed itself. */
-record ClassPathCatalog(String root, List<String> paths) implements Catalog {
+record ClassPathCatalog(List<Resource> files) implements Catalog {
+
+  record Resource(String root, String path) {
+    Optional<Entry> as(EntryKind kind) {
+      return kind.nameOf(path).map(name -> new Entry(kind, name, root + path, true));
+    }
+  }
 
   static final String CURRENT = "/";
   static final String INDEX = "catalog.txt";
 
   /** Its order interleaves the systems, and is visible in lists and in rule evaluation. */
   private static final String RELEASED_INDEX = "/models/2/" + INDEX;
+
+  /** A system outside this package is an extension. */
+  private static final String BUILT_IN_SYSTEMS = "dev.skew.system.";
 
   private static final Map<String, Catalog> BY_ROOT = new ConcurrentHashMap<>();
 
@@ -25,31 +35,42 @@ record ClassPathCatalog(String root, List<String> paths) implements Catalog {
 
   @Override
   public List<Entry> list(EntryKind kind) {
-    return paths.stream()
-        .flatMap(
-            path ->
-                kind.nameOf(path).map(name -> new Entry(kind, name, root + path, true)).stream())
-        .toList();
+    return files.stream().flatMap(file -> file.as(kind).stream()).toList();
   }
 
+  /** Models 1 and 2 have one complete index, and therefore no files of extensions. */
   private static Catalog read(String root) {
-    List<String> paths =
-        new ArrayList<>(root.equals(CURRENT) ? currentPaths() : index(Catalog.class, root + INDEX));
+    List<Resource> complete = root.equals(CURRENT) ? List.of() : listed(root, root + INDEX);
+    List<Resource> files = new ArrayList<>(complete.isEmpty() ? combined(root) : complete);
     for (String drill : index(Catalog.class, root + "course/index.txt")) {
-      paths.addAll(List.of("course/" + drill + ".yaml", "course/" + drill + ".sh"));
+      files.add(new Resource(root, "course/" + drill + ".yaml"));
+      files.add(new Resource(root, "course/" + drill + ".sh"));
     }
-    return new ClassPathCatalog(root, List.copyOf(paths));
+    return new ClassPathCatalog(List.copyOf(files));
   }
 
-  /** The shared files and those of each system. Released files come first and keep their order. */
-  private static List<String> currentPaths() {
-    List<String> paths = new ArrayList<>(index(Catalog.class, INDEX));
-    Plugins.of(CatalogSource.class).forEach(system -> paths.addAll(system.catalogFiles()));
+  /** The shared files and those of each system. Those that model 2 has come first, in its order. */
+  private static List<Resource> combined(String root) {
+    boolean isFrozen = !root.equals(CURRENT);
+    List<Resource> files =
+        new ArrayList<>(listed(root, isFrozen ? root + "catalog/shared.txt" : INDEX));
+    for (CatalogSource system : Plugins.of(CatalogSource.class)) {
+      if (isFrozen && system.getClass().getName().startsWith(BUILT_IN_SYSTEMS)) {
+        files.addAll(listed(root, root + "catalog/" + system.name() + ".txt"));
+      } else {
+        system.catalogFiles().forEach(path -> files.add(new Resource(CURRENT, path)));
+      }
+    }
     List<String> released = index(Catalog.class, RELEASED_INDEX);
-    paths.sort(
+    files.sort(
         Comparator.comparingInt(
-            path -> released.contains(path) ? released.indexOf(path) : released.size()));
-    return Plugins.unique("catalog file", paths, path -> path);
+            file ->
+                released.contains(file.path()) ? released.indexOf(file.path()) : released.size()));
+    return Plugins.unique("catalog file", files, Resource::path);
+  }
+
+  private static List<Resource> listed(String root, String index) {
+    return index(Catalog.class, index).stream().map(path -> new Resource(root, path)).toList();
   }
 
   /** The lines of a resource, without comments; none if it does not exist. */

@@ -14,39 +14,53 @@ import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Scenario.Machinery;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The versions of the simulation model, and the only table of their differences.
+ * The versions of the simulation model, each with its built-in files and default settings.
  *
  * <p>A released model is frozen: the same scenario, seed and commands give the same trace hash in
- * every later version of Skew. To change behavior, add a setting and give it its former value in
- * the rows of the frozen models. Other code reads settings and never compares versions.
+ * every later version of Skew. To change behavior, add a {@link ModelFeature}, or add a setting and
+ * give it its former value in the rows of the frozen models. Other code never compares versions.
+ * The predicates of this class are described with their features.
  */
 public enum Model {
-  V1(1, TraceHashing.RELEASED_TEXT, "/models/1/", machineryOfModel1()),
-  V2(2, TraceHashing.CODES, "/models/2/", machineryOfModel2()),
-  V3(3, TraceHashing.CODES, "/", currentMachinery());
+  V1(1, TraceHashing.RELEASED_TEXT, "/models/1/", "/models/2/", machineryOfModel1()),
+  V2(2, TraceHashing.CODES, "/models/2/", "/models/2/", machineryOfModel2()),
+  V3(3, TraceHashing.CODES, "/models/3/", "/models/3/", currentMachinery()),
+  V4(4, TraceHashing.CODES, "/", "/", currentMachinery());
 
   /** The model of new runs, and the only one that may still change. */
-  public static final Model DEFAULT = V3;
+  public static final Model DEFAULT = V4;
 
   /** The model of stored data that names none. */
   public static final Model UNVERSIONED = V1;
 
+  /** Parsed on first use. */
+  private static final Map<Model, List<RuleGroup>> RULES = new ConcurrentHashMap<>();
+
   private final int number;
   private final TraceHashing hashing;
   private final String ruleRoot;
+  private final String trainingDirectory;
 
   @SuppressWarnings("ImmutableEnumChecker") // records of unmodifiable lists
   private final Machinery machinery;
 
-  Model(int number, TraceHashing hashing, String ruleRoot, Machinery machinery) {
+  Model(
+      int number,
+      TraceHashing hashing,
+      String ruleRoot,
+      String trainingDirectory,
+      Machinery machinery) {
     this.number = number;
     this.hashing = hashing;
     this.ruleRoot = ruleRoot;
+    this.trainingDirectory = trainingDirectory;
     this.machinery = machinery;
   }
 
@@ -108,158 +122,77 @@ public enum Model {
     return hashing;
   }
 
-  /** Whether service discovery follows membership changes, or keeps the initial targets. */
   public boolean hasDynamicDiscovery() {
-    return switch (this) {
-      case V1 -> false;
-      case V2, V3 -> true;
-    };
+    return ModelFeature.DYNAMIC_DISCOVERY.isIn(this);
   }
 
   /**
    * Whether a job keeps the targets of removed servers, unless the monitoring profile overrides it.
    */
   public boolean hasStaticTargets(ScrapeJob job) {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> job.label().equals("etcd");
-    };
+    return ModelFeature.STATIC_TARGETS.isIn(this) && job.label().equals("etcd");
   }
 
-  /** Whether kube-state-metrics is a scrape target, unless the monitoring profile drops it. */
   public boolean hasKubeStateMetrics() {
-    return switch (this) {
-      case V1 -> false;
-      case V2, V3 -> true;
-    };
+    return ModelFeature.KUBE_STATE_METRICS.isIn(this);
   }
 
-  /** Whether services export all default presets, and callers the outcomes of their requests. */
   public boolean hasApplicationMetrics() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.APPLICATION_METRICS.isIn(this);
   }
 
-  /**
-   * Whether the trace has the log lines of an application: those of a release, of a changed
-   * setting, and of the errors of a release that fails requests.
-   */
   public boolean hasApplicationLogs() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.APPLICATION_LOGS.isIn(this);
   }
 
-  /**
-   * Whether no event has the handle 0. Otherwise, canceling a timer that was never set, as etcd
-   * does at its first linearizable read, cancels the first event of the run if that is still
-   * pending.
-   */
   public boolean reservesFirstHandle() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.RESERVED_FIRST_HANDLE.isIn(this);
   }
 
-  /** Whether a service that changes its version or variables in place appears as a new pod. */
   public boolean showsRollouts() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.VISIBLE_ROLLOUTS.isIn(this);
   }
 
-  /** Whether deleting the data of a store node ends its false responses, as a new volume does. */
   public boolean wipeEndsCorruption() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.WIPE_ENDS_CORRUPTION.isIn(this);
   }
 
-  /** Whether drills are scored by the state of the cluster, and run until they are resolved. */
   public boolean scoresOutcomes() {
-    return switch (this) {
-      case V1 -> false;
-      case V2, V3 -> true;
-    };
+    return ModelFeature.OUTCOME_SCORING.isIn(this);
   }
 
-  /** Whether an operator's change in the timeline can be the fault of a drill. */
   public boolean scoresMistakes() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.MISTAKE_SCORING.isIn(this);
   }
 
-  /**
-   * Whether course drills are scored from the page and by the specific cause, and tickets by team
-   * and component instead of by the words of their evidence.
-   */
   public boolean scoresJudgment() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.JUDGMENT_SCORING.isIn(this);
   }
 
-  /**
-   * Whether process IDs depend on the seed and the host, course drills have noise, and the audit
-   * log of a drill omits its faults.
-   */
   public boolean hidesCauses() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.HIDDEN_CAUSES.isIn(this);
   }
 
-  /** Whether a command for one role selects the same nodes as the other commands of its line. */
   public boolean sharesSelections() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.SHARED_SELECTIONS.isIn(this);
   }
 
-  /** Whether the selector {@code leader} also selects a primary that is not elected. */
   public boolean selectsPrimaries() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.PRIMARY_AS_LEADER.isIn(this);
   }
 
-  /**
-   * Whether the measures of outage time extend to the seconds between operations, so that they do
-   * not depend on the request rate.
-   */
   public boolean estimatesOutages() {
-    return switch (this) {
-      case V1, V2 -> false;
-      case V3 -> true;
-    };
+    return ModelFeature.ESTIMATED_OUTAGES.isIn(this);
   }
 
   /** The routing of runs that have no Alertmanager configuration. */
   public Routing routing() {
-    return switch (this) {
-      case V1 -> Routing.pageSeverityOnly();
-      case V2, V3 -> Routing.usual();
-    };
+    return ModelFeature.CRITICAL_PAGES.isIn(this) ? Routing.usual() : Routing.pageSeverityOnly();
   }
 
   /** The class path directory that holds its {@code runbooks} and {@code course}. */
   public String trainingDirectory() {
-    return switch (this) {
-      case V1, V2 -> "/models/2/";
-      case V3 -> "/";
-    };
+    return trainingDirectory;
   }
 
   /** The settings that apply where a scenario file gives none. */
@@ -269,50 +202,32 @@ public enum Model {
 
   /** The built-in alert rules. They trigger auto-remediation, so they affect the trace. */
   public List<RuleGroup> rules() {
-    return switch (this) {
-      case V1 -> RulesV1.GROUPS;
-      case V2 -> RulesV2.GROUPS;
-      case V3 -> RulesV3.GROUPS;
-    };
-  }
-
-  /** Holder classes parse the rules once, on first use. */
-  private static final class RulesV1 {
-    static final List<RuleGroup> GROUPS = V1.parseRules();
-  }
-
-  private static final class RulesV2 {
-    static final List<RuleGroup> GROUPS = V2.parseRules();
-  }
-
-  private static final class RulesV3 {
-    static final List<RuleGroup> GROUPS = V3.parseRules();
+    return RULES.computeIfAbsent(
+        this, model -> model.parseRules(text -> text, RuleFile.Dialect.DEFAULT));
   }
 
   /** The files of its built-in rules, including those of systems from other jars. */
   public List<RuleSource> ruleFiles() {
-    return Catalog.onClassPath(ruleRoot).list(EntryKind.RULES).stream()
-        .filter(entry -> !entry.fileName().equals(RulePack.AS_PRINTED.fileName()))
-        .map(entry -> new RuleSource(entry.fileName(), entry.text()))
-        .toList();
+    return ruleEntries().map(entry -> new RuleSource(entry.fileName(), entry.text())).toList();
   }
 
   /** The text of one of its {@linkplain #ruleFiles rule files}, by its name without a suffix. */
   public Optional<String> ruleFile(String name) {
-    return Catalog.onClassPath(ruleRoot)
-        .find(EntryKind.RULES, name)
-        .filter(entry -> !entry.fileName().equals(RulePack.AS_PRINTED.fileName()))
+    return ruleEntries()
+        .filter(entry -> entry.name().equals(name))
+        .findFirst()
         .map(Catalog.Entry::text);
+  }
+
+  private Stream<Catalog.Entry> ruleEntries() {
+    return Catalog.onClassPath(ruleRoot).list(EntryKind.RULES).stream()
+        .filter(entry -> !entry.fileName().equals(RulePack.AS_PRINTED.fileName()));
   }
 
   /** Those of its {@linkplain #ruleFiles rule files} that {@link RulePack} names. */
   public List<RulePack> rulePacks() {
     List<String> names = ruleFiles().stream().map(RuleSource::name).toList();
     return Stream.of(RulePack.values()).filter(pack -> names.contains(pack.fileName())).toList();
-  }
-
-  private List<RuleGroup> parseRules() {
-    return parseRules(text -> text, RuleFile.Dialect.DEFAULT);
   }
 
   List<RuleGroup> parseRules(UnaryOperator<String> adapt, RuleFile.Dialect dialect) {

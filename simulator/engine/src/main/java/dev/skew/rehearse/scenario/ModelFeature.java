@@ -1,0 +1,65 @@
+package dev.skew.rehearse.scenario;
+
+/**
+ * The differences between models that have no scenario key, each with the first model that has it.
+ * A new feature needs only a row here, and a call of {@link #isIn} where it applies.
+ */
+public enum ModelFeature {
+  /** Service discovery follows membership changes. */
+  DYNAMIC_DISCOVERY(Model.V2),
+  /** The exporter kube-state-metrics is a scrape target, unless the monitoring profile drops it. */
+  KUBE_STATE_METRICS(Model.V2),
+  /** Drills are scored by the state of the cluster, and run until they are resolved. */
+  OUTCOME_SCORING(Model.V2),
+  /** The severity {@code critical} pages by default, as {@code page} does. */
+  CRITICAL_PAGES(Model.V2),
+  /** Services export all default presets, and callers the outcomes of their requests. */
+  APPLICATION_METRICS(Model.V3),
+  /**
+   * The trace has the log lines of an application: those of a release, of a changed setting, and of
+   * the errors of a release that fails requests.
+   */
+  APPLICATION_LOGS(Model.V3),
+  /**
+   * No event has the handle 0. Otherwise, canceling a timer that was never set, as etcd does at its
+   * first linearizable read, cancels the first event of the run if that is still pending.
+   */
+  RESERVED_FIRST_HANDLE(Model.V3),
+  /** A service that changes its version or variables in place appears as a new pod. */
+  VISIBLE_ROLLOUTS(Model.V3),
+  /** Deleting the data of a store node ends its false responses, as a new volume does. */
+  WIPE_ENDS_CORRUPTION(Model.V3),
+  /** An operator's change in the timeline can be the fault of a drill. */
+  MISTAKE_SCORING(Model.V3),
+  /**
+   * Course drills are scored from the page and by the specific cause, and tickets by team and
+   * component instead of by the words of their evidence.
+   */
+  JUDGMENT_SCORING(Model.V3),
+  /**
+   * Process IDs depend on the seed and the host, course drills have noise, and the audit log of a
+   * drill omits its faults.
+   */
+  HIDDEN_CAUSES(Model.V3),
+  /** A command for one role selects the same nodes as the other commands of its line. */
+  SHARED_SELECTIONS(Model.V3),
+  /** The selector {@code leader} also selects a primary that is not elected. */
+  PRIMARY_AS_LEADER(Model.V3),
+  /**
+   * The measures of outage time extend to the seconds between operations, so that they do not
+   * depend on the request rate.
+   */
+  ESTIMATED_OUTAGES(Model.V3),
+  /** Some scrape jobs keep the targets of removed servers. */
+  STATIC_TARGETS(Model.V3);
+
+  private final Model first;
+
+  ModelFeature(Model first) {
+    this.first = first;
+  }
+
+  public boolean isIn(Model model) {
+    return model.number() >= first.number();
+  }
+}
