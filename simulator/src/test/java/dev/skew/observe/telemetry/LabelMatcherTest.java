@@ -21,8 +21,10 @@ class LabelMatcherTest {
 
   @Test
   void plainAlternativesMatchAsTheirRegularExpressionDoes() {
-    List<String> values = List.of("", "a", "A", "b", "ab", "a|b", "a-b", "a:b", "a\n", "é");
-    for (String expression : List.of("", "|", "a", "a|", "|a|a", "b|a", "a-b|a:b", "é", "a.|b")) {
+    List<String> values =
+        List.of("", "a", "A", "b", "ab", "a|b", "a-b", "a:b", "a\n", "é", "/a", "a b", " ");
+    for (String expression :
+        List.of("", "|", "a", "a|", "|a|a", "b|a", "a-b|a:b", "é", "a.|b", "/a|a b", "a| ")) {
       LabelMatcher match = LabelMatcher.of(Kind.MATCH, "job", expression);
       LabelMatcher noMatch = LabelMatcher.of(Kind.NO_MATCH, "job", expression);
       for (String value : values) {
@@ -32,6 +34,27 @@ class LabelMatcherTest {
         assertThat(noMatch.matches(value)).as("%s on %s", noMatch, value).isEqualTo(!expected);
       }
     }
+  }
+
+  @Test
+  void listsAlternativesWithSlashesSpacesAndAnyLetters() {
+    assertThat(listed(Kind.MATCH, "/var|/|/var")).containsExactly("/", "/var");
+    assertThat(listed(Kind.MATCH, "idle in transaction|active"))
+        .containsExactly("active", "idle in transaction");
+    assertThat(listed(Kind.MATCH, "zürich|köln")).containsExactly("köln", "zürich");
+    assertThat(listed(Kind.MATCH, "")).containsExactly("");
+    assertThat(listed(Kind.EQUAL, "a.|b")).containsExactly("a.|b");
+  }
+
+  @Test
+  void patternsAndNegationsListNoValues() {
+    assertThat(listed(Kind.MATCH, "a.|b")).isEmpty();
+    assertThat(listed(Kind.NO_MATCH, "a|b")).isEmpty();
+    assertThat(listed(Kind.NOT_EQUAL, "a")).isEmpty();
+  }
+
+  private static List<String> listed(Kind kind, String expression) {
+    return LabelMatcher.of(kind, "job", expression).listedValues();
   }
 
   @Test

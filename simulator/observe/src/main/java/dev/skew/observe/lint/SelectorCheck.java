@@ -191,7 +191,7 @@ final class SelectorCheck implements RuleLint.Check {
     if (label == null || matcher.matches("")) {
       return Optional.empty();
     }
-    List<String> listed = Selectors.listedValues(matcher);
+    List<String> listed = matcher.listedValues();
     boolean isImpossible =
         label.possible().isEmpty()
             ? !listed.isEmpty() && label.impossible().containsAll(listed)

@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 /** Reasons about label matchers without knowing the series. */
 final class Selectors {
 
-  private static final Pattern ALTERNATIVES = Pattern.compile("[\\w\\-/: |]+");
   private static final Pattern STATUS_LABEL = Pattern.compile("(?i).*(status|code|outcome).*");
 
   /** In each notation for the result of a request, the value for success and those for failure. */
@@ -45,24 +44,13 @@ final class Selectors {
         .findFirst();
   }
 
-  /** All values that a matcher accepts; empty if it does not list them. */
-  static List<String> listedValues(LabelMatcher matcher) {
-    if (matcher.kind() == LabelMatcher.Kind.EQUAL) {
-      return List.of(matcher.value());
-    }
-    return matcher.kind() == LabelMatcher.Kind.MATCH
-            && ALTERNATIVES.matcher(matcher.value()).matches()
-        ? List.of(matcher.value().split("\\|", -1))
-        : List.of();
-  }
-
   /** Whether every series that passes the matchers also passes another one. */
   static boolean implies(List<LabelMatcher> matchers, LabelMatcher other) {
     return (other.kind() == LabelMatcher.Kind.MATCH && other.value().equals(".*"))
         || matchers.contains(other)
         || matchers.stream()
             .filter(each -> each.name().equals(other.name()))
-            .map(Selectors::listedValues)
+            .map(LabelMatcher::listedValues)
             .anyMatch(values -> !values.isEmpty() && values.stream().allMatch(other::matches));
   }
 
@@ -72,7 +60,7 @@ final class Selectors {
   }
 
   private static boolean excludes(LabelMatcher one, LabelMatcher other) {
-    List<String> values = listedValues(one);
+    List<String> values = one.listedValues();
     return values.isEmpty()
         ? one.kind() == LabelMatcher.Kind.MATCH
             && other.kind() == LabelMatcher.Kind.NO_MATCH

@@ -47,7 +47,7 @@ public final class LabelMatcher {
   /** The alternatives of an expression such as {@code etcd|store}; none for any other. */
   private static List<String> words(String expression) {
     boolean isPlain =
-        expression.chars().allMatch(c -> Character.isLetterOrDigit(c) || "|_-:".indexOf(c) >= 0);
+        expression.chars().allMatch(c -> Character.isLetterOrDigit(c) || "|_-:/ ".indexOf(c) >= 0);
     return isPlain
         ? Arrays.stream(expression.split("\\|", -1)).distinct().sorted().toList()
         : List.of();
@@ -87,7 +87,12 @@ public final class LabelMatcher {
     return value;
   }
 
-  boolean isNegated() {
+  /** All values that it accepts, sorted; empty if it does not list them. */
+  public List<String> listedValues() {
+    return isNegated() ? List.of() : literals;
+  }
+
+  private boolean isNegated() {
     return kind == Kind.NOT_EQUAL || kind == Kind.NO_MATCH;
   }
 

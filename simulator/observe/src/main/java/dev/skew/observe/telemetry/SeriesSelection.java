@@ -38,8 +38,8 @@ public final class SeriesSelection {
 
   private static Collection<String> candidates(Collection<String> all, List<LabelMatcher> ofName) {
     for (LabelMatcher each : ofName) {
-      if (!each.isNegated() && !each.literals().isEmpty()) {
-        return each.literals();
+      if (!each.listedValues().isEmpty()) {
+        return each.listedValues();
       }
     }
     return all;
