@@ -55,8 +55,15 @@ public final class ObjectStore {
 
   /** Whether a time has come. If it has not, its arrival will count as a change. */
   public boolean hasPassed(long nanos) {
-    wakeNanos = nanos > nowNanos ? Math.min(wakeNanos, nanos) : wakeNanos;
+    wakeAt(nanos);
     return nanos <= nowNanos;
+  }
+
+  /** Counts the arrival of a future time as a change, so that the controllers run again then. */
+  public void wakeAt(long nanos) {
+    if (nanos > nowNanos) {
+      wakeNanos = Math.min(wakeNanos, nanos);
+    }
   }
 
   /** Converts virtual time to seconds since the epoch. */

@@ -70,7 +70,7 @@ public final class ControlPlane {
     store.all(DisruptionBudget.class).forEach(budget -> budget.measure(store));
     store.all(Quota.class).forEach(quota -> quota.measure(store));
     for (Pod pod : store.all(Pod.class)) {
-      store.hasPassed(Quota.releaseNanos(pod));
+      store.wakeAt(Quota.releaseNanos(pod));
     }
   }
 }

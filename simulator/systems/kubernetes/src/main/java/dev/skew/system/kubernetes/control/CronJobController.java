@@ -64,7 +64,7 @@ final class CronJobController implements Controller {
   private OptionalLong startIfDue(CronJob cron) {
     Schedule schedule = cron.spec().schedule();
     long nowSeconds = store.secondsAt(store.nowNanos());
-    store.hasPassed(store.nanosAt(schedule.after(nowSeconds)));
+    store.wakeAt(store.nanosAt(schedule.after(nowSeconds)));
     long dueSeconds = schedule.notAfter(nowSeconds);
     long dueNanos = store.nanosAt(dueSeconds);
     if (dueNanos <= cron.status().lastScheduleNanos().orElse(cron.createdNanos())

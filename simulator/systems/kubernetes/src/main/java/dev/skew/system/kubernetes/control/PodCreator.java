@@ -83,7 +83,7 @@ final class PodCreator {
           earlier == null ? SimTime.SECOND : Math.min(maxDelayNanos, 2 * earlier.delayNanos());
       long dueNanos = api.store().nowNanos() + delayNanos;
       retries.put(owner, new Retry(dueNanos, delayNanos, owner.generation(), statuses(owner)));
-      api.store().hasPassed(dueNanos);
+      api.store().wakeAt(dueNanos);
       return Optional.of(e.getMessage());
     }
   }
