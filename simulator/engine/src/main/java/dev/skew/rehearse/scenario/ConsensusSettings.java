@@ -167,6 +167,16 @@ public record ConsensusSettings(
     return (int) (election.toNanos() / tick.toNanos());
   }
 
+  /** Whether the members have certificates. */
+  public boolean usesTls() {
+    return !certificateExpiry.isZero();
+  }
+
+  /** The scheme of the members' URLs. */
+  public String scheme() {
+    return usesTls() ? "https" : "http";
+  }
+
   /** A minor release of etcd. */
   public enum Release implements Labelled {
     V3_4("etcd-3.4"),

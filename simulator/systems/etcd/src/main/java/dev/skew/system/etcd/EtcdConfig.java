@@ -55,7 +55,7 @@ final class EtcdConfig {
 
   EtcdConfig(NodeId node, List<NodeId> voters, ConsensusSettings settings) {
     name = node.name();
-    scheme = settings.certificateExpiry().isZero() ? "http" : "https";
+    scheme = settings.scheme();
     optional = Map.of("ETCD_NAME", name, "ETCD_AUTO_COMPACTION_MODE", "periodic");
     required.put("ETCD_DATA_DIR", "/var/lib/etcd");
     required.put("ETCD_LISTEN_PEER_URLS", scheme + "://0.0.0.0:2380");

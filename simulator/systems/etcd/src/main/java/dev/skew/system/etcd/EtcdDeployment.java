@@ -231,7 +231,7 @@ final class EtcdDeployment extends Deployment implements EtcdSite, EtcdCoordinat
     if (node.spare() && !settings.raftOnly()) {
       software.erase();
     }
-    if (!settings.certificateExpiry().isZero()) {
+    if (settings.usesTls()) {
       long notAfterNanos = trueTimeNanos() + settings.certificateExpiry().toNanos();
       certificates.install(node.id(), Certificates.Validity.until(notAfterNanos, trueTimeNanos()));
     }

@@ -51,7 +51,7 @@ public record EtcdCluster(Hosts hosts) {
   }
 
   String scheme() {
-    return site().settings().certificateExpiry().isZero() ? "http" : "https";
+    return site().settings().scheme();
   }
 
   /** Resolves a host name, a service DNS name or a pod address to a machine. */
