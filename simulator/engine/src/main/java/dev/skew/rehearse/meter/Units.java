@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 
 /** Formats measured values with no more digits than a measurement supports. */
 public final class Units {
@@ -30,6 +31,17 @@ public final class Units {
           + List.of("us", "ms", "s").get(scale / 3);
     }
     return Quantities.duration(Duration.of(micros, ChronoUnit.MICROS));
+  }
+
+  /** A duration rounded to whole seconds: {@code 4m7s}. */
+  public static String wholeSeconds(double seconds) {
+    return Quantities.duration(Duration.ofSeconds(Math.round(seconds)));
+  }
+
+  /** An elapsed time in minutes and seconds: {@code 4:07}, {@code 64:07}. */
+  public static String stopwatch(long nanos) {
+    long seconds = nanos / 1_000_000_000;
+    return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
   }
 
   /** A timestamp, to the second. */

@@ -366,7 +366,7 @@ public final class Monitoring implements RunListener {
 
   /** The same with the configured routing, or the default of the model. */
   public AlertHistory alerts(AlertingConfig config, long atNanos) {
-    return alerts(config.routing().orElseGet(scenario::routing), atNanos);
+    return alerts(config.routingFor(scenario), atNanos);
   }
 
   /** The same with silences applied. */

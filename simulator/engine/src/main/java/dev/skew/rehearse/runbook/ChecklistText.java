@@ -1,6 +1,6 @@
 package dev.skew.rehearse.runbook;
 
-import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.runbook.Checklist.Item;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -65,7 +65,7 @@ public final class ChecklistText {
     Step step = item.step();
     String answer = step.answer().isEmpty() ? "" : "(" + step.answer() + ") ";
     String since =
-        item.sinceNanos().isPresent() ? "  " + formatTime(item.sinceNanos().getAsLong()) : "";
+        item.sinceNanos().isPresent() ? "  " + Units.stopwatch(item.sinceNanos().getAsLong()) : "";
     text.append("%s %2d  %s%s%s\n".formatted(mark(item), number, answer, step.task(), since));
     boolean isStarted = item.state() == Checklist.State.BEGUN;
     if (isStarted || item.state() == Checklist.State.NEXT) {
@@ -85,12 +85,6 @@ public final class ChecklistText {
       case OPEN -> "[ ]";
       case NOT_NEEDED -> "[-]";
     };
-  }
-
-  /** Minutes and seconds into the run. */
-  private static String formatTime(long nanos) {
-    long seconds = nanos / SimTime.SECOND;
-    return "%d:%02d".formatted(seconds / 60, seconds % 60);
   }
 
   private static void line(StringBuilder text, String line) {

@@ -4,6 +4,8 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +43,16 @@ public record AlertingConfig(
   /** With the rules as a monitoring system evaluates them, which adapts the built-in ones. */
   public AlertingConfig evaluatedBy(RunListener monitoring) {
     return new AlertingConfig(monitoring.ruleGroups(), skipped, routing, ignored);
+  }
+
+  /** The user's routing, or else the scenario's default, which honors the pages of its drill. */
+  public Routing routingFor(Scenario scenario) {
+    return routing.orElseGet(scenario::routing);
+  }
+
+  /** The user's routing, or else the model's default. */
+  public Routing routingFor(Model model) {
+    return routing.orElseGet(model::routing);
   }
 
   /** The alerting rules, in file order. */

@@ -14,6 +14,7 @@ import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.Unary;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -154,7 +155,6 @@ final class Printer {
   }
 
   private static String seconds(long millis) {
-    String sign = millis < 0 ? "-" : "";
-    return sign + "%d.%03d".formatted(Math.abs(millis / 1000), Math.abs(millis % 1000));
+    return BigDecimal.valueOf(millis, 3).toPlainString();
   }
 }

@@ -82,7 +82,7 @@ public record CauseCheck(
   }
 
   private void paging(CourseDrill drill, Paging paging, AlertHistory alerts, HiddenFault fault) {
-    Routing routing = drill.alerting().routing().orElseGet(drill.scenario()::routing);
+    Routing routing = drill.alerting().routingFor(drill.scenario());
     List<String> expected = drill.scenario().drill().orElseThrow().pages();
     if (paging.alert().isEmpty()) {
       failures.add("no alert paged: " + whyNot(alerts, routing, fault));

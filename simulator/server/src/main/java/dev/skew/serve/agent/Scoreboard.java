@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.shell.Columns;
-import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -89,7 +89,7 @@ public record Scoreboard(String responder, int total, List<Play> plays) {
         "%s: gold in %.1f%% of %s (%s%s)",
         responder,
         100 * goldShare(),
-        DisplayText.count(total, "play"),
+        Sentences.count(total, "play"),
         counts,
         total > plays.size() ? ", " + (total - plays.size()) + " not-started" : "");
   }

@@ -3,6 +3,7 @@ package dev.skew.serve.cli;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.Mode;
 import dev.skew.rehearse.backtest.HistoryException;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.alert.BacktestCommand;
@@ -225,7 +226,7 @@ public final class Main {
   private int reject(List<?> problems) {
     problems.forEach(console.err()::println);
     if (problems.size() > 1) {
-      console.err().println(DisplayText.count(problems.size(), "problem"));
+      console.err().println(Sentences.count(problems.size(), "problem"));
     }
     return ExitCode.BAD_INPUT;
   }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.rehearse.backtest.TimeRange;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.rehearse.meter.Sentences;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.ConnectException;
@@ -149,7 +149,7 @@ public final class PrometheusClient {
         throw failure(problem + "; the server asks to wait " + delay + ", so try again later");
       }
       if (attempt == retries) {
-        String attempts = DisplayText.count(attempt + 1L, "attempt");
+        String attempts = Sentences.count(attempt + 1L, "attempt");
         throw failure(problem + " (" + attempts + "); check the URL and the server");
       }
       try {

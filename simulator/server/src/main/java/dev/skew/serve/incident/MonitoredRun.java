@@ -55,7 +55,7 @@ record MonitoredRun(
         new AlertingConfig(
             alerting.rules(),
             alerting.skipped(),
-            Optional.of(alerting.routing().orElseGet(request.scenario()::routing)));
+            Optional.of(alerting.routingFor(request.scenario())));
     return new MonitoredRun(
         report,
         monitoring,

@@ -6,6 +6,7 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.rehearse.incident.replay.ReplayKind;
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
@@ -120,7 +121,7 @@ record RuleCheck(
       if (delay != null && reference != null && Math.abs(reference - delay) < interval) {
         warnings.add(
             "The difference is less than the evaluation interval (%s), so it depends on when the rules happen to be evaluated"
-                .formatted(RuleVerdict.duration(interval)));
+                .formatted(Units.wholeSeconds(interval)));
       }
       Check check = Check.of(incident.document(), outcome);
       long untested =
@@ -169,7 +170,7 @@ record RuleCheck(
           caused.stream().flatMapToLong(each -> each.firedAtMillis().stream()).min();
       if (paged.isPresent()) {
         String firing =
-            "fired after " + RuleVerdict.duration((fired.orElseThrow() - faultMillis) / 1e3);
+            "fired after " + Units.wholeSeconds((fired.orElseThrow() - faultMillis) / 1e3);
         return timed(rule, State.PAGED, paged.getAsLong() - faultMillis, firing);
       }
       if (fired.isPresent()) {

@@ -1,7 +1,6 @@
 package dev.skew.serve.incident;
 
-import dev.skew.world.fault.Quantities;
-import java.time.Duration;
+import dev.skew.rehearse.meter.Units;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +21,6 @@ record RuleVerdict(
     @Nullable Double builtIn) {
 
   private static final int MIN_ROUNDED_SECONDS = 120;
-
-  static String duration(double seconds) {
-    return Quantities.duration(Duration.ofSeconds(Math.round(seconds)));
-  }
 
   String text() {
     List<String> sentences = new ArrayList<>(List.of(check.qualify(answer())));
@@ -60,7 +55,7 @@ record RuleVerdict(
     Double reference = recorded == null ? builtIn : recorded;
     if (reference == null) {
       return "These rules would have paged %s after the first fault; the built-in rules do not page."
-          .formatted(duration(delay));
+          .formatted(Units.wholeSeconds(delay));
     }
     return "These rules would have paged %s the %s."
         .formatted(
@@ -73,7 +68,7 @@ record RuleVerdict(
     double size = Math.abs(gain);
     return size < 1
         ? "at the same time as"
-        : duration(size < MIN_ROUNDED_SECONDS ? size : 60.0 * Math.round(size / 60))
+        : Units.wholeSeconds(size < MIN_ROUNDED_SECONDS ? size : 60.0 * Math.round(size / 60))
             + (gain > 0 ? " sooner than" : " later than");
   }
 }

@@ -65,7 +65,7 @@ public final class TuningTask extends StatusTask {
             order.gate(),
             order.plan(),
             order.profile(),
-            order.monitoring().routing().orElseGet(order.model()::routing));
+            order.monitoring().alerting().routingFor(order.model()));
     return new Outcome(
         JsonText.object(report::writeTo), improvedRules(tuning), Reproduction.of(order, tuning));
   }

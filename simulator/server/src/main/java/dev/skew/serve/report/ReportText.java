@@ -35,17 +35,17 @@ public final class ReportText {
     long untested = failed.stream().filter(ExpectationResult::untested).count();
     List<String> reasons = new ArrayList<>();
     if (failed.size() > untested) {
-      reasons.add(DisplayText.count(failed.size() - untested, "expectation") + " not met");
+      reasons.add(Sentences.count(failed.size() - untested, "expectation") + " not met");
     }
     if (untested > 0) {
-      reasons.add(DisplayText.count(untested, "expectation") + " not tested");
+      reasons.add(Sentences.count(untested, "expectation") + " not tested");
     }
     if (!report.violations().isEmpty()) {
       ViolationReport first = report.violations().get(0);
       reasons.add(
           "%s, first: %s at %s"
               .formatted(
-                  DisplayText.count(report.violationCount(), "violation"),
+                  Sentences.count(report.violationCount(), "violation"),
                   first.invariant(),
                   DisplayText.clock(first.atNanos())));
     }

@@ -16,6 +16,7 @@ import dev.skew.rehearse.adopt.AlertGroup;
 import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.adopt.Basis;
 import dev.skew.rehearse.adopt.ProfileProposal;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.io.PrintStream;
@@ -115,11 +116,11 @@ public final class CheckedRules {
     out.printf(
         "%n%d of %s can be exercised%s%s.%n",
         testable,
-        DisplayText.count(alerts.size(), "alert"),
+        Sentences.count(alerts.size(), "alert"),
         assumed == 0 ? "" : ", " + assumed + " of them on assumed metrics",
         all.skipped().isEmpty()
             ? ""
-            : "; " + DisplayText.count(all.skipped().size(), "rule") + " skipped");
+            : "; " + Sentences.count(all.skipped().size(), "rule") + " skipped");
     Map<Status, List<String>> lines = new EnumMap<>(Status.class);
     for (AdoptedAlert alert : adoption.alerts()) {
       Status status = Status.of(alert);
@@ -143,8 +144,7 @@ public final class CheckedRules {
       if (!group.names().isEmpty()) {
         names.add(
             "  %s: %s"
-                .formatted(
-                    DisplayText.count(group.alerts().size(), "alert"), group.describeNames()));
+                .formatted(Sentences.count(group.alerts().size(), "alert"), group.describeNames()));
       }
     }
     adoption
@@ -210,11 +210,10 @@ public final class CheckedRules {
     }
     out.printf(
         "%n%s: %d of %s would reach no one.%n",
-        file, undelivered.size(), DisplayText.count(alerts.size(), "alert"));
+        file, undelivered.size(), Sentences.count(alerts.size(), "alert"));
     printLimited(out, undelivered, verbose);
     limits.forEach(
-        (limit, count) ->
-            out.printf("  note: %s (%s)%n", limit, DisplayText.count(count, "alert")));
+        (limit, count) -> out.printf("  note: %s (%s)%n", limit, Sentences.count(count, "alert")));
   }
 
   private DeliveryCheck deliveryCheck(Routing routing, Rule.Alerting alert) {

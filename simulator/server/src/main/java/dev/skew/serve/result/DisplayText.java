@@ -2,7 +2,7 @@ package dev.skew.serve.result;
 
 import java.util.Locale;
 
-/** Formats times, counts and arguments for display, independent of JVM and locale. */
+/** Formats times and arguments for display, independent of JVM and locale. */
 public final class DisplayText {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -41,11 +41,6 @@ public final class DisplayText {
     return seconds < 100 * 60
         ? Math.round(seconds / 60) + " min"
         : String.format(Locale.ROOT, "%.1f h", seconds / 3600);
-  }
-
-  /** {@code 1 run}, {@code 1,200 runs}. */
-  public static String count(long count, String noun) {
-    return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
   }
 
   /** Quotes a shell argument if necessary. */

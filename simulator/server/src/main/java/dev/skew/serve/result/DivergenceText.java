@@ -1,5 +1,6 @@
 package dev.skew.serve.result;
 
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.recording.ReplayComparison;
 import dev.skew.rehearse.simulation.Checkpoint;
 
@@ -14,9 +15,9 @@ public final class DivergenceText {
         .formatted(
             DisplayText.clock(Math.min(recorded.atNanos(), replayed.atNanos())),
             recorded.hash(),
-            DisplayText.count(recorded.events(), "event"),
+            Sentences.count(recorded.events(), "event"),
             replayed.hash(),
-            DisplayText.count(replayed.events(), "event"));
+            Sentences.count(replayed.events(), "event"));
   }
 
   /**

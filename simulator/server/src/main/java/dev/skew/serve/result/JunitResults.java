@@ -1,6 +1,7 @@
 package dev.skew.serve.result;
 
 import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
@@ -177,7 +178,7 @@ public final class JunitResults implements ResultWriter {
 
     static Suite ofSomeSeeds(SweepSummary summary) {
       List<Case> cases = new ArrayList<>();
-      String never = "met in none of " + DisplayText.count(summary.runs(), "run");
+      String never = "met in none of " + Sentences.count(summary.runs(), "run");
       summary
           .someSeedHits()
           .forEach((description, met) -> cases.add(new Case(description, met > 0 ? "" : never)));

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.report.RuleFileUpdater;
@@ -37,7 +38,7 @@ final class TuneRecommendations {
     edits.stream().limit(limit).forEach(section.code()::addAll);
     int hidden = Math.max(0, fixes.size() - limit) + Math.max(0, edits.size() - limit);
     if (hidden > 0) {
-      section.addParagraph("Use --details for " + DisplayText.count(hidden, "more change") + ".");
+      section.addParagraph("Use --details for " + Sentences.count(hidden, "more change") + ".");
     }
     Tuning.Seeds seeds = tuning.seeds();
     if (!edits.isEmpty()) {

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.Problem;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.adopt.ProfileProposal;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.advice.Tuning;
@@ -259,12 +260,11 @@ public final class TuneSections {
 
   private String source(Noise noise) {
     if (noise.event().equals(Noise.HISTORY)) {
-      return "history (" + DisplayText.count(noise.firings(), "time") + ")";
+      return "history (" + Sentences.count(noise.firings(), "time") + ")";
     }
     String scenario = noise.scenario().equals(tuning.scenario()) ? "" : noise.scenario() + " ";
     return "%s%s (%d in %s)"
-        .formatted(
-            scenario, noise.event(), noise.firings(), DisplayText.count(noise.runs(), "run"));
+        .formatted(scenario, noise.event(), noise.firings(), Sentences.count(noise.runs(), "run"));
   }
 
   private TuneSection undelivered() {
@@ -340,7 +340,7 @@ public final class TuneSections {
 
   private static void propose(ProfileProposal proposal, TuneSection section) {
     String gain =
-        "the selectors of " + DisplayText.count(proposal.testable(), "rule") + " would match";
+        "the selectors of " + Sentences.count(proposal.testable(), "rule") + " would match";
     if (proposal.builtIn().isPresent()) {
       section.addParagraph("With --profile " + proposal.builtIn().get() + ", " + gain + ".");
     } else {
@@ -389,7 +389,7 @@ public final class TuneSections {
     }
     if (tuning.abortedRuns() > 0) {
       section.addParagraph(
-          DisplayText.count(tuning.abortedRuns(), "run")
+          Sentences.count(tuning.abortedRuns(), "run")
               + " stopped early on an invariant violation; results up to that point are included.");
     }
     if (tuning.runs() > 0) {
@@ -398,7 +398,7 @@ public final class TuneSections {
               .formatted(
                   tuning.seeds().first(),
                   tuning.seeds().last(),
-                  DisplayText.count(tuning.runs(), "run"),
+                  Sentences.count(tuning.runs(), "run"),
                   DisplayText.roughDuration(tuning.virtualMillis() / 1000.0)));
     }
     return section;

@@ -1,5 +1,6 @@
 package dev.skew.serve.result;
 
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.report.Difference;
@@ -45,7 +46,7 @@ public final class TuneSummary {
       lines.add(
           "%s on assumed bindings, which need your review."
               .formatted(
-                  DisplayText.count(assumed, "verdict") + (assumed == 1 ? " rests" : " rest")));
+                  Sentences.count(assumed, "verdict") + (assumed == 1 ? " rests" : " rest")));
     }
     Assumptions.paragraph(tuning.assumptions()).ifPresent(lines::add);
     return lines;
@@ -59,7 +60,7 @@ public final class TuneSummary {
                 each ->
                     each.verdict().kind().isProblem() || !each.delivery().duplicated().isEmpty())
             .count();
-    String all = DisplayText.count(kinds.size(), "alert");
+    String all = Sentences.count(kinds.size(), "alert");
     if (kinds.stream().allMatch(Kind.NOT_TESTED::equals)) {
       return "No rule could be tested, so this report says nothing about their quality.";
     }
@@ -104,7 +105,7 @@ public final class TuneSummary {
     return unmet == 0
         ? "The requirements are met."
         : "The requirements are not met: %,d of %s did not pass."
-            .formatted(unmet, DisplayText.count(results.size(), "check"));
+            .formatted(unmet, Sentences.count(results.size(), "check"));
   }
 
   private static String differences(List<Difference> all) {

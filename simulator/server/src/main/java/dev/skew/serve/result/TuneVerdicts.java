@@ -1,6 +1,7 @@
 package dev.skew.serve.result;
 
 import dev.skew.rehearse.adopt.AssumedBinding;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.report.Difference;
 import dev.skew.rehearse.tune.report.Gate;
@@ -197,7 +198,7 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
     int excess = section.rows().size() - MAX_ROWS;
     if (!isDetailed && excess > 0) {
       section.rows().subList(MAX_ROWS, section.rows().size()).clear();
-      section.addParagraph("And " + DisplayText.count(excess, "more row") + ".");
+      section.addParagraph("And " + Sentences.count(excess, "more row") + ".");
     }
   }
 }

@@ -101,7 +101,7 @@ public final class SandboxRun implements AutoCloseable {
     this.checkpoints = checkpoints;
     this.injections = new ArrayList<>(injections);
     this.setup = setup;
-    this.routing = setup.routing().orElseGet(request.scenario()::routing);
+    this.routing = setup.alerting().routingFor(request.scenario());
     this.monitoring = setup.monitoring(request);
     this.site = new SiteRecorder(request.scenario());
     this.drill = new DrillMonitor(request);

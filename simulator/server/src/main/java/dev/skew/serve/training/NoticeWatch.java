@@ -25,7 +25,7 @@ public final class NoticeWatch implements RunListener {
   private int taken;
 
   public NoticeWatch(Scenario scenario, AlertingConfig alerting) {
-    this.routing = alerting.routing().orElseGet(scenario::routing);
+    this.routing = alerting.routingFor(scenario);
   }
 
   /** Also reports a call from support in this drill. */

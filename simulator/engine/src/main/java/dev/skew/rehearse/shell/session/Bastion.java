@@ -78,8 +78,7 @@ public final class Bastion implements AutoCloseable {
    */
   public Bastion(
       RunRequest request, List<Runbook> runbooks, AlertingConfig alerting, RunListener listener) {
-    this.alertmanager =
-        new LocalAlertmanager(alerting.routing().orElseGet(request.scenario()::routing));
+    this.alertmanager = new LocalAlertmanager(alerting.routingFor(request.scenario()));
     this.site = new SiteRecorder(request.scenario());
     this.monitoring = new Monitoring(request, alerting.rules());
     this.run =

@@ -3,6 +3,7 @@ package dev.skew.rehearse.search;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.measure.Outage;
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import java.util.ArrayList;
@@ -160,7 +161,7 @@ final class Findings {
     List<TimelineEntry> timeline = new ArrayList<>(trial.report().timeline());
     for (Outage each : trial.outages()) {
       if (each.nanos() > SimTime.SECOND) {
-        String length = ScheduledFault.seconds(Math.toIntExact(each.nanos() / SimTime.SECOND));
+        String length = Units.wholeSeconds(Math.toIntExact(each.nanos() / SimTime.SECOND));
         timeline.add(new TimelineEntry(each.fromNanos(), Level.VIOLATION, "SLO violation starts"));
         timeline.add(
             new TimelineEntry(each.toNanos(), Level.NOTE, "SLO violation ends after " + length));

@@ -2,6 +2,7 @@ package dev.skew.rehearse.search;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.YamlFlow;
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.simulation.Alarm;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ record PagingProperty(Duration grace, Set<String> noise) implements SearchProper
   }
 
   private PropertyViolation violation() {
-    String limit = ScheduledFault.seconds(Math.toIntExact(grace.toSeconds()));
+    String limit = Units.wholeSeconds(Math.toIntExact(grace.toSeconds()));
     return new PropertyViolation(
         "the SLO is violated for more than %s without a page".formatted(limit),
         new YamlFlow()

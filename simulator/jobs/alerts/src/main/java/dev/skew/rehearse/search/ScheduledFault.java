@@ -1,8 +1,7 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.kernel.text.YamlFlow;
-import dev.skew.world.fault.Quantities;
-import java.time.Duration;
+import dev.skew.rehearse.meter.Units;
 
 /**
  * A fault in a schedule.
@@ -33,14 +32,10 @@ record ScheduledFault(
    * @param endSeconds the run's length; a fault that lasts until then has no {@code for}
    */
   String entry(int endSeconds) {
-    YamlFlow entry = new YamlFlow().put("at", seconds(atSeconds));
+    YamlFlow entry = new YamlFlow().put("at", Units.wholeSeconds(atSeconds));
     if (atSeconds + durationSeconds < endSeconds) {
-      entry.put("for", seconds(durationSeconds));
+      entry.put("for", Units.wholeSeconds(durationSeconds));
     }
     return entry.put("fault", kind.line(strength, target)).toString();
-  }
-
-  static String seconds(int seconds) {
-    return Quantities.duration(Duration.ofSeconds(seconds));
   }
 }

@@ -108,8 +108,7 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
     AlertHistory alerts(Report report) {
       return monitoring == null
           ? AlertHistory.NONE
-          : monitoring.alerts(
-              config.routing().orElseGet(report.model()::routing), report.virtualNanos());
+          : monitoring.alerts(config.routingFor(report.model()), report.virtualNanos());
     }
 
     Paging paging(AlertHistory alerts, Report report) {

@@ -100,7 +100,7 @@ public record Responder(String script, Duration pace) {
   /** Plays a drill to its end, which also stops a script that is still running. */
   public Response play(
       RunRequest base, AlertingConfig alerting, List<Runbook> runbooks, RunListener listener) {
-    Routing routing = alerting.routing().orElseGet(base.scenario()::routing);
+    Routing routing = alerting.routingFor(base.scenario());
     try (DrillSession session = new DrillSession(base, alerting, runbooks, listener)) {
       Transcript transcript = new Transcript(session, pace);
       awaitPage(session, base.scenario(), alerting)
@@ -117,7 +117,7 @@ public record Responder(String script, Duration pace) {
    */
   public static Optional<String> awaitPage(
       DrillSession session, Scenario scenario, AlertingConfig alerting) {
-    Routing routing = alerting.routing().orElseGet(scenario::routing);
+    Routing routing = alerting.routingFor(scenario);
     while (!session.isFinished()) {
       Optional<Callout> callout = callout(scenario, routing, session);
       if (callout.isPresent()) {

@@ -22,7 +22,7 @@ final class Callouts {
   }
 
   Callouts(Monitoring monitoring, AlertingConfig alerting, LongSupplier nowNanos) {
-    Routing routing = alerting.routing().orElseGet(monitoring.scenario()::routing);
+    Routing routing = alerting.routingFor(monitoring.scenario());
     this.pagesSince =
         since -> Callout.pages(monitoring.alerts(routing, nowNanos.getAsLong()), routing, since);
   }

@@ -20,7 +20,8 @@ final class IncidentTargets {
   private IncidentTargets() {}
 
   /**
-   * Those of the systems, and these groups of machines:
+   * Returns the targets that each system declares in {@link TuningSupport#incidentTargets},
+   * followed by groups of machines that are derived from the topology. The kinds of group are:
    *
    * <ul>
    *   <li>{@code single}: a machine that is the only one of its service or role

@@ -2,6 +2,7 @@ package dev.skew.rehearse.review;
 
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.meter.Units;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,7 +44,7 @@ public final class ReviewMarkdown {
           "\n## Impact of operator actions\n\nThe same period simulated again without each action:\n\n");
     }
     for (ActionImpact each : review.impacts()) {
-      text.append("- ").append(ReviewText.formatTime(each.action().atNanos())).append(' ');
+      text.append("- ").append(Units.stopwatch(each.action().atNanos())).append(' ');
       text.append(MarkdownText.code(each.action().line())).append(": ");
       text.append(MarkdownText.escape(String.join("; ", ReviewText.without(each)))).append('\n');
     }
@@ -51,7 +52,7 @@ public final class ReviewMarkdown {
     row(text, "Time", "Source", "Event");
     row(text, "---", "---", "---");
     for (Review.Event each : review.timeline()) {
-      row(text, ReviewText.formatTime(each.atNanos()), each.source().title(), each.text());
+      row(text, Units.stopwatch(each.atNanos()), each.source().title(), each.text());
     }
     text.append("\nSeed ").append(review.report().seed()).append(", trace hash `");
     return text.append(review.report().traceHash()).append("`.\n").toString();
@@ -95,7 +96,7 @@ public final class ReviewMarkdown {
       List<String> cells = new ArrayList<>();
       for (List<ShellLine> path : paths) {
         ShellLine step = i < path.size() ? path.get(i) : null;
-        cells.add(step == null ? "" : ReviewText.formatTime(step.atNanos()));
+        cells.add(step == null ? "" : Units.stopwatch(step.atNanos()));
         cells.add(step == null ? "" : ReviewText.participantPrefix(step, path) + step.line());
       }
       row(text, cells.toArray(String[]::new));

@@ -6,6 +6,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ public final class ReviewPage {
 
   private static Map<String, String> step(ShellLine step, List<ShellLine> path) {
     return Map.of(
-        "time", ReviewText.formatTime(step.atNanos()),
+        "time", Units.stopwatch(step.atNanos()),
         "who", ReviewText.participantPrefix(step, path),
         "command", step.line());
   }
@@ -101,7 +102,7 @@ public final class ReviewPage {
 
   private static Map<String, Object> action(ActionImpact impact) {
     return Map.of(
-        "time", ReviewText.formatTime(impact.action().atNanos()),
+        "time", Units.stopwatch(impact.action().atNanos()),
         "command", impact.action().line(),
         "outcomes", ReviewText.without(impact));
   }
@@ -112,7 +113,7 @@ public final class ReviewPage {
   }
 
   private static Map<String, Object> event(Review.Event event) {
-    String time = ReviewText.formatTime(event.atNanos());
+    String time = Units.stopwatch(event.atNanos());
     return Map.of("time", time, "source", event.source(), "text", event.text());
   }
 }

@@ -1,11 +1,11 @@
 package dev.skew.rehearse.review;
 
-import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,16 +57,10 @@ final class ReviewText {
     return path.stream().allMatch(each -> each.who().equals(step.who())) ? "" : step.who() + ": ";
   }
 
-  /** Formats a time as {@code 4:07}. */
-  static String formatTime(long nanos) {
-    long seconds = nanos / SimTime.SECOND;
-    return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
-  }
-
   /** The time from a fault's start to the first matching alert. */
   static String delay(EarliestSignal signal) {
     return signal.atNanos().isPresent()
-        ? formatTime(signal.atNanos().getAsLong() - signal.fault().startNanos())
+        ? Units.stopwatch(signal.atNanos().getAsLong() - signal.fault().startNanos())
         : "";
   }
 

@@ -15,8 +15,8 @@ import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.backtest.RuleResult;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.backtest.TimeRanges;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.DisplayText;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -83,12 +83,12 @@ final class BacktestText {
     }
     line("");
     line(
-        DisplayText.count(results.size(), "alerting rule")
+        Sentences.count(results.size(), "alerting rule")
             + ": "
             + String.join(", ", counts)
             + (skipped.isEmpty()
                 ? ""
-                : "; " + DisplayText.count(skipped.size(), "unsupported rule") + " skipped"));
+                : "; " + Sentences.count(skipped.size(), "unsupported rule") + " skipped"));
   }
 
   private void plot() {
@@ -134,7 +134,7 @@ final class BacktestText {
     }
     return result.tested().isEmpty()
         ? "fired, not tested"
-        : "fired " + DisplayText.count(result.firings().size(), "time");
+        : "fired " + Sentences.count(result.firings().size(), "time");
   }
 
   private static String label(RuleResult.Status status) {
@@ -181,14 +181,13 @@ final class BacktestText {
         .forEach(
             (receiver, pages) ->
                 section(
-                    DisplayText.count(pages.size(), "notification") + " to " + receiver,
+                    Sentences.count(pages.size(), "notification") + " to " + receiver,
                     pages,
                     BacktestText::notification));
     section(
         "Not delivered",
         delivery.undelivered(),
-        each ->
-            each.alert() + ", " + DisplayText.count(each.count(), "time") + ": " + each.reason());
+        each -> each.alert() + ", " + Sentences.count(each.count(), "time") + ": " + each.reason());
   }
 
   private static String notification(Page page) {

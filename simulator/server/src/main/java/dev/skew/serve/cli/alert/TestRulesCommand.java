@@ -6,6 +6,7 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
 import dev.skew.observe.ruletest.RuleTestReport;
 import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
@@ -14,7 +15,6 @@ import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.RuleDirectory;
 import dev.skew.serve.cli.input.RuleFiles;
-import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -59,8 +59,7 @@ public final class TestRulesCommand extends CliCommand {
       checks += report.checks();
       failures += report.failures().size();
     }
-    console.println(
-        DisplayText.count(checks, "check") + ", " + DisplayText.count(failures, "failure"));
+    console.println(Sentences.count(checks, "check") + ", " + Sentences.count(failures, "failure"));
     return failures == 0 ? ExitCode.MET : ExitCode.FAILED;
   }
 

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.console;
 
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.serve.result.DisplayText;
 import java.util.Locale;
 import java.util.function.LongSupplier;
@@ -36,7 +37,7 @@ public final class BatchProgress {
   /** Control experiments run in addition to the counted ones. */
   public String text() {
     if (done > experiments) {
-      return DisplayText.count(experiments, noun) + " done, running controls";
+      return Sentences.count(experiments, noun) + " done, running controls";
     }
     double seconds = (wallNanos.getAsLong() - startNanos) / NANOS_PER_SECOND;
     // The first runs include JIT warm-up and would inflate the estimate.

@@ -5,6 +5,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Criterion;
@@ -71,12 +72,12 @@ public record TextResults(Console console, String replayCommand) implements Resu
     }
     console.printf(
         "%s: %,d passed, %,d failed.%n",
-        DisplayText.count(summary.runs(), "run"), summary.passed(), summary.failed());
+        Sentences.count(summary.runs(), "run"), summary.passed(), summary.failed());
     for (Map.Entry<String, Integer> hits : summary.someSeedHits().entrySet()) {
       boolean isMet = hits.getValue() > 0;
       String status = status(isMet ? "met" : "not met", isMet, !isMet);
       console.printf(
-          "  %s in %s: %s%n", status, DisplayText.count(hits.getValue(), "run"), hits.getKey());
+          "  %s in %s: %s%n", status, Sentences.count(hits.getValue(), "run"), hits.getKey());
     }
     for (SweepSummary.CriterionCounts criterion : summary.criteria()) {
       console.printf(
@@ -241,7 +242,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
         JsonNumbers.roundedSeconds(report.virtualNanos()).toPlainString(),
         wallSeconds,
         virtualSeconds / wallSeconds,
-        DisplayText.count(report.events(), "event"));
+        Sentences.count(report.events(), "event"));
   }
 
   private String metWord(ExpectationResult expectation) {

@@ -2,6 +2,7 @@ package dev.skew.serve.cli.drill;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.course.Level;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.cli.drill.Training.Debrief;
@@ -81,7 +82,7 @@ record CourseText(Console console, Syllabus course) {
             ? ""
             : " in " + DisplayText.shortClock((long) Math.ceil(seconds) * SimTime.SECOND))
         + ", "
-        + DisplayText.count(result.attempts(), "attempt");
+        + Sentences.count(result.attempts(), "attempt");
   }
 
   void overview(List<Progress> trainees) {

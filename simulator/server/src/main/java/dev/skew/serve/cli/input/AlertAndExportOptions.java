@@ -167,8 +167,6 @@ public final class AlertAndExportOptions {
   /** Adds the monitoring system's alerts to a finished run. */
   public FinishedRun withAlerts(Monitoring monitoring, FinishedRun run) {
     return run.with(
-        monitoring.alerts(
-            config.routing().orElseGet(run.report().model()::routing),
-            run.report().virtualNanos()));
+        monitoring.alerts(config.routingFor(run.report().model()), run.report().virtualNanos()));
   }
 }

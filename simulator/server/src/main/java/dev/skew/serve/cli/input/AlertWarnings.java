@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.input;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -10,7 +11,6 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.DisplayText;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,8 +49,7 @@ public record AlertWarnings(
     List<String> shown = new ArrayList<>(all.stream().limit(MAX_RULES_SHOWN).toList());
     if (all.size() > shown.size()) {
       shown.add(
-          DisplayText.count(all.size() - shown.size(), "more alert")
-              + " not tested; see skew check");
+          Sentences.count(all.size() - shown.size(), "more alert") + " not tested; see skew check");
     }
     return shown;
   }

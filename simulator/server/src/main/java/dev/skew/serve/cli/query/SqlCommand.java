@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.observe.sql.SqlDatabase;
 import dev.skew.observe.sql.SqlLimits;
 import dev.skew.observe.sql.SqlQueryException;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
@@ -12,7 +13,6 @@ import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.server.RemoteOptions;
-import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.SqlJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -126,7 +126,7 @@ public final class SqlCommand extends CliCommand {
     if (export == null) {
       new SqlResultPrinter(console).write(database.execute(sql, values), format);
     } else {
-      String rows = DisplayText.count(database.export(sql, values), "row");
+      String rows = Sentences.count(database.export(sql, values), "row");
       console.println(rows + " written to " + export);
     }
   }

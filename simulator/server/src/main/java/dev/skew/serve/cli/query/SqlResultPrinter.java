@@ -3,9 +3,9 @@ package dev.skew.serve.cli.query;
 import dev.skew.observe.sql.CsvText;
 import dev.skew.observe.sql.SqlAnswer;
 import dev.skew.observe.sql.SqlAnswer.Column;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.shell.Queries;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.SqlJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ record SqlResultPrinter(Console console) {
     } else {
       printTable(result);
     }
-    String rows = DisplayText.count(result.rows().size(), "row");
+    String rows = Sentences.count(result.rows().size(), "row");
     console.println(
         console.paint(Console.Paint.FAINT, result.isCut() ? "truncated to " + rows : rows));
     result.hints().forEach(hint -> console.println("hint: " + hint));
@@ -80,7 +80,7 @@ record SqlResultPrinter(Console console) {
     printCsvLine(result.columns().stream().map(Column::name).toList());
     result.rows().forEach(this::printCsvLine);
     if (result.isCut()) {
-      String rows = DisplayText.count(result.rows().size(), "row");
+      String rows = Sentences.count(result.rows().size(), "row");
       console.err().println("result truncated to " + rows + "; use --export for the full result");
     }
     result.hints().forEach(hint -> console.err().println("hint: " + hint));

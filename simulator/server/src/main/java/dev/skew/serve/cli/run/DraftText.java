@@ -7,6 +7,7 @@ import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.incident.replay.Draft;
 import dev.skew.rehearse.incident.replay.ReplayKind;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.result.DisplayText;
@@ -58,11 +59,11 @@ record DraftText(Console console) {
                 draft.kind() == ReplayKind.NONE
                     ? "no fault"
                     : "a " + draft.kind().label() + " replay",
-                DisplayText.count(commands.size(), "row"),
-                DisplayText.count(timeline.rows().size() - commands.size(), "annotation"),
+                Sentences.count(commands.size(), "row"),
+                Sentences.count(timeline.rows().size() - commands.size(), "annotation"),
                 extra == 0
                     ? ""
-                    : ", " + DisplayText.count(extra, "command") + " from the metrics alone"));
+                    : ", " + Sentences.count(extra, "command") + " from the metrics alone"));
     line(
         draft.kind() == ReplayKind.NONE
             ? "It does not reproduce the incident, so its run fails."

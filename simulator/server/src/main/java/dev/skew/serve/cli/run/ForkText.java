@@ -133,7 +133,7 @@ record ForkText(Console console) {
     int better = Collections.frequency(changes, Change.BETTER);
     int worse = Collections.frequency(changes, Change.WORSE);
     if (better + worse > 0) {
-      String tally = DisplayText.count(better, "measure") + " better, " + worse + " worse";
+      String tally = Sentences.count(better, "measure") + " better, " + worse + " worse";
       console.println("           " + console.paint(Paint.STRONG, tally));
     }
   }

@@ -6,6 +6,7 @@ import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Row.Measurement;
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.cli.console.Console;
@@ -29,7 +30,7 @@ record ImportText(Console console) {
     console.println(
         console.paint(Paint.STRONG, name)
             + ", "
-            + DisplayText.count(timeline.rows().size(), "row")
+            + Sentences.count(timeline.rows().size(), "row")
             + (first == null ? "" : " from " + first));
     for (Row each : timeline.rows()) {
       console.printf(

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.ReplayComparison;
@@ -17,7 +18,6 @@ import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
-import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.DivergenceText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.RunJson;
@@ -108,7 +108,7 @@ public final class ReplayCommand extends CliCommand {
         comparison.isEqual()
             ? console.paint(Console.Paint.GOOD, "replay matches the recording")
             : console.paint(Console.Paint.WORST, DivergenceText.of(comparison));
-    String matched = DisplayText.count(comparison.equalCheckpoints(), "checkpoint");
+    String matched = Sentences.count(comparison.equalCheckpoints(), "checkpoint");
     console.paragraph(verdict + " (" + matched + " verified)");
   }
 

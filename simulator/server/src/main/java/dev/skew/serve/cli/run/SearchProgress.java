@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.search.SearchResult;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Threads;
@@ -77,7 +78,7 @@ final class SearchProgress implements AutoCloseable {
         "%,d of %,d runs, %s%s",
         partial.runs(),
         totalRuns,
-        DisplayText.count(partial.findings().size(), "finding"),
+        Sentences.count(partial.findings().size(), "finding"),
         estimate);
   }
 

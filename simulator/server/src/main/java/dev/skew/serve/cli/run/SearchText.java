@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.search.Finding;
 import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.rehearse.search.SearchResult;
@@ -62,22 +63,22 @@ record SearchText(
         "%s of %s: %s%n",
         result.runs() < request.runs()
             ? String.format(Locale.ROOT, "%,d of %,d runs", result.runs(), request.runs())
-            : DisplayText.count(result.runs(), "run"),
+            : Sentences.count(result.runs(), "run"),
         result.scenario(),
         findings.isEmpty()
             ? console.paint(
                 result.passed() ? Paint.GOOD : Paint.FAINT,
                 "no violations found" + (result.runs() < request.runs() ? " so far" : ""))
-            : console.paint(Paint.BAD, DisplayText.count(findings.size(), "finding"))
+            : console.paint(Paint.BAD, Sentences.count(findings.size(), "finding"))
                 + " from "
-                + DisplayText.count(result.failedRuns(), "failing run"));
+                + Sentences.count(result.failedRuns(), "failing run"));
   }
 
   private void finding(int number, Finding finding, SearchResult result) {
     console.printf(
         "%s  (%s%s)%n",
         console.paint(Paint.STRONG, number + ". " + String.join(" and ", finding.kinds())),
-        DisplayText.count(finding.runs(), "run"),
+        Sentences.count(finding.runs(), "run"),
         finding.isMinimal() ? "" : ", not fully shrunk");
     console.println("   " + finding.violation().description());
     console.println();

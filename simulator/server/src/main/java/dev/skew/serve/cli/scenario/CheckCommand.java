@@ -9,6 +9,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.serve.cli.console.BadInputException;
@@ -21,7 +22,6 @@ import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
 import dev.skew.serve.result.CheckedRules;
-import dev.skew.serve.result.DisplayText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -133,7 +133,7 @@ public final class CheckCommand extends CliCommand {
     }
     boolean hasFindings = checked.stream().anyMatch(CheckedFile::hasFindings) || drills.fails();
     if (problems > 0 && !format.isJson()) {
-      console.err().println(DisplayText.count(problems, "problem"));
+      console.err().println(Sentences.count(problems, "problem"));
     }
     return problems > 0 ? ExitCode.BAD_INPUT : hasFindings ? ExitCode.FAILED : ExitCode.MET;
   }

@@ -114,7 +114,7 @@ public record TuningEndpoints(
         throws BadFileException {
       TuningRequest stored = request.stored(model);
       MonitoringSetup monitoring = stored.monitoring().read(scenario);
-      Routing routing = monitoring.routing().orElseGet(model::routing);
+      Routing routing = monitoring.alerting().routingFor(model);
       Optional<RuleSet> old = Optional.empty();
       if (stored.against() != null) {
         MonitoringRequest against = new MonitoringRequest(stored.against(), null, null);
