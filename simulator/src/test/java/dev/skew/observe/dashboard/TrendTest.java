@@ -50,7 +50,9 @@ class TrendTest {
   @Test
   void figuresStoredUnderAFormerQueryAreStillShown() {
     Trend.Run old = new Trend.Run("old", Map.of("max(mysql_slave_lag_seconds)", 9.0));
-    Trend.Run recent = new Trend.Run("recent", Map.of(TruthHealthDashboard.STALENESS, 1.0));
+    Trend.Run recent =
+        new Trend.Run(
+            "recent", Map.of("max(mysql_slave_lag_seconds or store_replication_lag_seconds)", 1.0));
 
     Row staleness = Trend.of("truth-audit", List.of(old, recent), 0).panels().get(2).rows().get(0);
 

@@ -14,6 +14,10 @@ import java.util.regex.Pattern;
 
 /** Finds releases and configuration changes in what the processes export about themselves. */
 final class ChangeMarkers {
+  static final List<String> COLUMNS = List.of("ago", "instances");
+
+  /** What a deployment adds to the names of its pods. */
+  static final String POD_SUFFIX = "-[4-9bcdf]+-[a-z0-9]{5}";
 
   private static final String BUILD = "app_build_info";
   private static final String REVISION = "app_config_revision";
@@ -32,7 +36,7 @@ final class ChangeMarkers {
       count by (app) (app_config_revision > app_config_revision offset 1m)
       or max by (app) (app_config_revision) != max by (app) (app_config_revision offset 1m)""";
 
-  private static final Pattern POD = Pattern.compile(".+" + AppQueries.POD_SUFFIX + "(:.*)?");
+  private static final Pattern POD = Pattern.compile(".+" + POD_SUFFIX + "(:.*)?");
 
   /** The same change on another instance belongs to one rollout if it follows within this time. */
   private static final long ROLLOUT_GAP_MILLIS = 120_000;
@@ -60,7 +64,7 @@ final class ChangeMarkers {
   }
 
   /** The latest changes, newest first, with the time since the first scrape that showed each. */
-  static Panel panel(DashboardQuerier querier) {
+  static List<Row> rows(DashboardQuerier querier) {
     List<Rollout> rollouts = new ArrayList<>();
     find(
         querier,
@@ -80,13 +84,11 @@ final class ChangeMarkers {
           }
         });
     double nowSeconds = querier.value("time()");
-    List<Row> rows =
-        rollouts.stream()
-            .sorted(Comparator.comparingLong(rollout -> -rollout.firstMillis))
-            .limit(MAX_ROWS)
-            .map(rollout -> row(querier, rollout, nowSeconds))
-            .toList();
-    return Panel.table("changes", "Changes", List.of("ago", "instances"), rows);
+    return rollouts.stream()
+        .sorted(Comparator.comparingLong(rollout -> -rollout.firstMillis))
+        .limit(MAX_ROWS)
+        .map(rollout -> row(querier, rollout, nowSeconds))
+        .toList();
   }
 
   private static boolean isOfPod(Seen seen) {

@@ -3,35 +3,16 @@ package dev.skew.observe.dashboard;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.telemetry.SeriesSource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Every dashboard, by name. */
 public final class Dashboards {
-
-  /** A set of panels on one subject, with the name by which it is requested. */
-  private record Dashboard(
-      String name, String title, Function<DashboardQuerier, List<Panel>> panels) {}
-
-  private static final List<Dashboard> ALL =
-      List.of(
-          new Dashboard("truth-health", "Truth Health Monitor", TruthHealthDashboard::panels),
-          new Dashboard("truth-audit", "Daily Truth Audit", TruthAuditDashboard::panels),
-          new Dashboard("standup", "Daily Standup Dashboard", StandupDashboard::panels),
-          new Dashboard("pillars", "Four Pillars of Time Visibility", PillarsDashboard::panels),
-          new Dashboard("clock-skew", "Clock Skew Monitor", ClockSkewDashboard::panels),
-          new Dashboard("message-flow", "Message Flow Reality Check", MessageFlowDashboard::panels),
-          new Dashboard("timeouts", "Timeout Effectiveness Grid", TimeoutsDashboard::panels),
-          new Dashboard(
-              "logical-clocks", "Logical Clock Inspector", LogicalClocksDashboard::panels),
-          new Dashboard("retry-storm", "Retry Storm Radar", RetryStormDashboard::panels),
-          new Dashboard("services", "Services", ServicesDashboard::panels),
-          new Dashboard("slo", "SLO", SloDashboard::panels),
-          new Dashboard("workloads", "Workloads", WorkloadsDashboard::panels));
 
   private final PromqlEngine engine;
   private final UnaryOperator<String> rewriteQuery;
@@ -50,7 +31,7 @@ public final class Dashboards {
   /** Returns the dashboard titles by name, in the order in which to check them on call. */
   public static Map<String, String> titles() {
     Map<String, String> titles = new LinkedHashMap<>();
-    ALL.forEach(dashboard -> titles.put(dashboard.name(), dashboard.title()));
+    DashboardFile.BUILT_IN.forEach((name, file) -> titles.put(name, file.title()));
     return titles;
   }
 
@@ -74,22 +55,41 @@ public final class Dashboards {
         atMillis);
   }
 
-  /** Builds a dashboard from stored values, keyed by query. */
+  /** Builds a dashboard from stored values, keyed by their current or former queries. */
   static DashboardView fromStored(String name, Map<String, Double> figures, long atMillis) {
-    return view(name, DashboardQuerier.fromStored(figures), atMillis);
+    Map<String, Double> values = new LinkedHashMap<>(figures);
+    for (PanelDefinition panel : file(name).panels()) {
+      for (PanelDefinition.Query query : panel.queries()) {
+        values.putIfAbsent(query.text(), figures.getOrDefault(query.formerly(), Double.NaN));
+      }
+    }
+    return view(
+        name,
+        new DashboardQuerier(
+            query -> new PromqlResult.Scalar(0, values.getOrDefault(query, Double.NaN)),
+            UnaryOperator.identity()),
+        atMillis);
   }
 
   private static DashboardView view(String name, DashboardQuerier querier, long atMillis) {
-    for (Dashboard dashboard : ALL) {
-      if (dashboard.name().equals(name)) {
-        return new DashboardView(
-            name, dashboard.title(), atMillis, dashboard.panels().apply(querier));
+    DashboardFile file = file(name);
+    List<Panel> panels = new ArrayList<>();
+    for (PanelDefinition definition : file.panels()) {
+      Panel panel = new PanelEvaluator(definition, querier).evaluate();
+      if (!definition.isOptional() || !panel.rows().isEmpty()) {
+        panels.add(panel);
       }
     }
-    throw new IllegalArgumentException(
-        "unknown dashboard \""
-            + name
-            + "\"; expected one of "
-            + String.join(", ", titles().keySet()));
+    return new DashboardView(name, file.title(), atMillis, panels);
+  }
+
+  private static DashboardFile file(String name) {
+    DashboardFile file = DashboardFile.BUILT_IN.get(name);
+    if (file == null) {
+      throw new IllegalArgumentException(
+          "unknown dashboard \"%s\"; expected one of %s"
+              .formatted(name, String.join(", ", titles().keySet())));
+    }
+    return file;
   }
 }

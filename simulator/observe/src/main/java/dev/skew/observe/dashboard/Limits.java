@@ -1,5 +1,8 @@
 package dev.skew.observe.dashboard;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * The severity thresholds of a figure. A value equal to a threshold does not exceed it.
  *
@@ -19,30 +22,30 @@ public record Limits(Side side, double warn, double alert, double page) {
 
   static final Limits NONE = new Limits(Side.ABOVE, Double.NaN, Double.NaN, Double.NaN);
 
-  static Limits above(double warn, double page) {
-    return new Limits(Side.ABOVE, warn, page, page);
-  }
+  private static final Pattern TEXT =
+      Pattern.compile(
+          "warn (above|below|beyond) ([^, ]+)(?:, alert ([^, ]+))?(?:, page ([^, ]+))?");
 
-  static Limits above(double warn, double alert, double page) {
-    return new Limits(Side.ABOVE, warn, alert, page);
-  }
-
-  static Limits below(double warn, double page) {
-    return new Limits(Side.BELOW, warn, page, page);
-  }
-
-  /** Thresholds that never exceed {@code WARN}. */
-  static Limits warnBelow(double warn) {
-    return below(warn, Double.NEGATIVE_INFINITY);
-  }
-
-  /** Thresholds that never exceed {@code WARN}. */
-  static Limits warnAbove(double warn) {
-    return above(warn, Double.POSITIVE_INFINITY);
-  }
-
-  static Limits awayFromZero(double warn, double alert, double page) {
-    return new Limits(Side.AWAY_FROM_ZERO, warn, alert, page);
+  /** Reads text such as {@code warn above 1, alert 2, page 3}; the empty text sets no limits. */
+  static Limits parse(String text) {
+    if (text.isEmpty()) {
+      return NONE;
+    }
+    Matcher parts = TEXT.matcher(text);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException(
+          "expected limits such as \"warn above 1, alert 2, page 3\", got " + text);
+    }
+    Side side =
+        switch (parts.group(1)) {
+          case "above" -> Side.ABOVE;
+          case "below" -> Side.BELOW;
+          default -> Side.AWAY_FROM_ZERO;
+        };
+    double never = side == Side.BELOW ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
+    double page = parts.group(4) == null ? never : Double.parseDouble(parts.group(4));
+    double alert = parts.group(3) == null ? page : Double.parseDouble(parts.group(3));
+    return new Limits(side, Double.parseDouble(parts.group(2)), alert, page);
   }
 
   /** Whether any threshold is set. */

@@ -34,22 +34,6 @@ public record Panel(
     this("", title, form, target, columns, rows);
   }
 
-  static Panel figures(String id, String title, String target, Row... rows) {
-    return new Panel(id, title, Form.FIGURES, target, List.of(), List.of(rows));
-  }
-
-  static Panel bars(String id, String title, String target, List<Row> rows) {
-    return new Panel(id, title, Form.BARS, target, List.of(), rows);
-  }
-
-  static Panel table(String id, String title, List<String> columns, List<Row> rows) {
-    return new Panel(id, title, Form.TABLE, "", columns, rows);
-  }
-
-  Panel withTarget(String other) {
-    return new Panel(id, title, form, other, columns, rows);
-  }
-
   public Severity severity() {
     return rows.stream().map(Row::severity).reduce(Severity.NONE, Severity::worse);
   }

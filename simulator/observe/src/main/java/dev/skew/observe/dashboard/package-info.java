@@ -1,7 +1,8 @@
 /**
  * Dashboards as data: the value, severity and query of every figure at one time.
  *
- * <p>{@link Dashboards} looks them up by name. They read only time series, and must not depend on
+ * <p>{@link Dashboards} looks them up by name. Each is a YAML resource, which {@code DashboardFile}
+ * reads and {@code PanelEvaluator} evaluates. They read only time series, and must not depend on
  * the simulated world, its checkers or any renderer.
  */
 @NullMarked

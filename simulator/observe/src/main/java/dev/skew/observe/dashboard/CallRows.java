@@ -1,0 +1,136 @@
+package dev.skew.observe.dashboard;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Builds the rows about calls that take more than a query and its limits. */
+final class CallRows {
+  /**
+   * A timeout above this multiple of the recommendation only ties up resources. It gets a note but
+   * no warning, because it is harmless until a callee is slow.
+   */
+  private static final double MAX_RATIO = 3;
+
+  /** The failure rate at which a circuit breaker with default settings opens. */
+  private static final double OPEN_THRESHOLD = 0.5;
+
+  /** The position of the success rate among the queries of the summary and the outcomes. */
+  private static final int SUCCEEDED = 2;
+
+  private CallRows() {}
+
+  /** The first row, the share within the timeout, is rated only if the success rate is unknown. */
+  static List<Row> summary(List<Row> rows) {
+    Row inTime = rows.get(0);
+    Figure share = inTime.figures().get(0);
+    List<Row> rated = new ArrayList<>(rows);
+    rated.set(
+        0,
+        rows.get(SUCCEEDED).figures().get(0).isKnown()
+            ? new Row(
+                inTime.label(), new Figure(share.value(), share.unit(), Limits.NONE, share.query()))
+            : neverOk(inTime));
+    return rated;
+  }
+
+  static List<Row> outcomes(List<Row> rows) {
+    return rows.stream()
+        .map(row -> row.figures().get(SUCCEEDED).isKnown() ? row : neverOk(row))
+        .toList();
+  }
+
+  /** Without outcomes, timeouts can show trouble but not health, because fast errors are unseen. */
+  private static Row neverOk(Row row) {
+    return new Row(
+        row.label(),
+        row.figures().stream()
+            .map(each -> each.severity() == Severity.OK ? each.with(Severity.NONE) : each)
+            .toList(),
+        row.note());
+  }
+
+  /** Rates each configured timeout by the recommended one. */
+  static List<Row> ladder(Map<String, Figure> configured, Map<String, Figure> recommended) {
+    List<Row> rows = new ArrayList<>();
+    configured.forEach(
+        (path, timeout) ->
+            rows.add(ladderRow(path, timeout, recommended.getOrDefault(path, Figure.UNKNOWN))));
+    return rows;
+  }
+
+  private static Row ladderRow(String path, Figure timeout, Figure optimal) {
+    if (!optimal.isKnown()) {
+      return new Row(path, List.of(timeout, optimal), "no traffic");
+    }
+    double ratio = timeout.value() / optimal.value();
+    if (ratio < 1) {
+      Severity severity = ratio < 0.5 ? Severity.ALERT : Severity.WARN;
+      return new Row(
+          path,
+          List.of(timeout.with(severity), optimal),
+          "too short: causes premature timeouts and retries");
+    }
+    String note = ratio > MAX_RATIO ? "too long: delays failure detection" : "";
+    return new Row(path, List.of(timeout.with(Severity.OK), optimal), note);
+  }
+
+  /** Rates each circuit breaker by its failure rate and its state, keyed as {@code NAME STATE}. */
+  static List<Row> breakers(Map<String, Figure> failures, Map<String, Figure> states) {
+    List<Row> rows = new ArrayList<>();
+    failures.forEach((name, rate) -> rows.add(breaker(name, state(states, name), rate)));
+    return rows;
+  }
+
+  private static String state(Map<String, Figure> states, String breaker) {
+    for (String state : List.of("open", "forced_open", "half_open", "disabled")) {
+      if (states.containsKey(breaker + " " + state)) {
+        return state.replace('_', '-');
+      }
+    }
+    return "closed";
+  }
+
+  private static Row breaker(String name, String state, Figure failures) {
+    Figure rate = failures.value() < 0 ? failures.withValue(Double.NaN) : failures; // too few calls
+    if (state.endsWith("open")) {
+      return new Row(name, List.of(rate.with(Severity.WARN)), state);
+    }
+    if (rate.value() >= OPEN_THRESHOLD) {
+      return new Row(name, List.of(rate.with(Severity.ALERT)), state + ", should be open");
+    }
+    return new Row(name, List.of(rate.isKnown() ? rate.with(Severity.OK) : rate), state);
+  }
+
+  /** Converts the cumulative buckets to one fraction per bucket. */
+  static List<Row> distribution(Map<String, Figure> buckets, Row late, Row never) {
+    Map<Double, Figure> cumulative = new TreeMap<>();
+    buckets.forEach((bound, figure) -> cumulative.put(bound(bound), figure));
+    List<Row> rows = new ArrayList<>();
+    double before = 0;
+    for (Map.Entry<Double, Figure> bucket : cumulative.entrySet()) {
+      Figure figure = bucket.getValue();
+      double fraction = figure.value() - before;
+      before = figure.value();
+      if (fraction > 0 && !bucket.getKey().isInfinite()) {
+        rows.add(new Row(upTo(bucket.getKey()), figure.withValue(fraction)));
+      }
+    }
+    if (late.figures().get(0).value() > 0) {
+      rows.add(late);
+    }
+    rows.add(never);
+    return rows;
+  }
+
+  private static double bound(String text) {
+    return text.equals("+Inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(text);
+  }
+
+  private static String upTo(double seconds) {
+    return seconds < 1
+        ? "up to %.3g ms".formatted(seconds * 1e3)
+        : "up to %.3g s".formatted(seconds);
+  }
+}

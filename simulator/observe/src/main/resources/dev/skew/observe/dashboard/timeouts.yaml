@@ -1,0 +1,50 @@
+# Whether call timeouts are too short or too long.
+title: Timeout Effectiveness Grid
+panels:
+  - id: timeout-outcomes
+    title: Timeout Outcome Matrix
+    type: timeout-outcomes
+    row: "{service} -> {destination}"
+    queries:
+      - title: sent (1h)
+        query: $sumByPath(increase(messages_sent_total[1h]))
+      # It has no limits, because a fast error is also within the timeout.
+      - title: within timeout
+        unit: share
+        query: $withinTimeout($sumByPath)
+      - title: succeeded (1m)
+        unit: share
+        limits: $successLimits
+        query: $outcomeShare(success; 1m)
+      # Models 1 and 2 export no outcomes, but count timeouts.
+      - title: timed out (1m)
+        unit: share
+        limits: warn above 0.3, page 0.5
+        query: |-
+          $outcomeShare(timeout; 1m)
+          or clamp_max($sumByPath(rate(request_timeouts_total[1m]))
+            / $sumByPath(rate(messages_sent_total[1m])), 1)
+      - title: failed (1m)
+        unit: share
+        query: $outcomeShare(failure; 1m)
+
+  - id: timeout-ladder
+    title: Timeout Ladder
+    type: timeout-ladder
+    row: "{service} -> {destination}"
+    unit: seconds
+    queries:
+      - title: configured
+        query: max by (service, destination) (request_timeout_seconds)
+      # Twice the p99 latency, plus the callee's own downstream timeout, plus 100 ms. A queue answers
+      # before it delivers, and the timeout of an ingress is only a last resort.
+      - title: recommended
+        query: |-
+          2 * histogram_quantile(0.99, sum by (le, service, destination)
+                (rate(http_request_duration_seconds_bucket[1h])))
+            + on (destination) group_left ()
+              (max by (destination) (label_replace(max by (service) (request_timeout_seconds
+                unless on (instance) (queue_messages or ingress_server_up)),
+                "destination", "$1", "service", "(.+)"))
+              or 0 * max by (destination) (request_timeout_seconds))
+            + 0.1

@@ -1,0 +1,110 @@
+# The consistency of the cluster, with an overall score.
+title: Truth Health Monitor
+fragments:
+  storeFailures: |-
+    (sum(increase(quorum_writes_total{result!="ok"}[5m])) or vector(0))
+      / sum(increase(quorum_writes_total[5m]))
+  writes: grpc_method=~"Put|Txn|DeleteRange"
+  etcdFailures: |-
+    (sum(increase(grpc_server_handled_total{$writes, grpc_code!="OK"}[5m])) or vector(0))
+      / sum(increase(grpc_server_handled_total{$writes}[5m]))
+  quarantined: count(count by (node) (quarantined_node))
+  # The factors of the score. Each is a healthy fraction, and is 1 if its system is absent.
+  storeSuccess: 1 - (($storeFailures) >= 0 or vector(0))
+  etcdSuccess: 1 - (($etcdFailures) >= 0 or vector(0))
+  hasLeader: avg(etcd_server_has_leader) or vector(1)
+  freshness: 1 - clamp_max(max($lags) / 30, 1) or vector(1)
+  notQuarantined: 1 - $quarantined / count(app_info) or vector(1)
+panels:
+  - id: quorum-failures
+    title: Write Quorum Failures
+    type: figures
+    target: below 1 % over 5m
+    unit: share
+    limits: warn above 0.005, page 0.01
+    queries:
+      - title: quorum store
+        query: $storeFailures
+      - title: etcd
+        query: $etcdFailures
+
+  - id: consistency-lag
+    title: P99 Consistency Lag
+    type: figures
+    target: below 5 s
+    queries:
+      - title: replica lag
+        unit: seconds
+        limits: warn above 3, page 5
+        query: quantile(0.99, $lags)
+      # A replica with a stopped SQL thread reports no lag, which is worse than high lag.
+      - title: stopped MySQL replicas
+        limits: $mustBeZero
+        query: sum((mysql_slave_status_slave_sql_running or mysql_slave_status_replica_sql_running) == bool 0)
+
+  - id: fork-length
+    title: Fork Length
+    type: figures
+    target: at most 1 entry
+    queries:
+      # These entries may conflict with the log of the other members.
+      - title: uncommitted entries without a leader
+        limits: warn above 1, page 2
+        query: max(raft_uncommitted_entries * (etcd_server_has_leader == bool 0))
+
+  - id: byzantine-alerts
+    title: Byzantine Alerts
+    type: figures
+    target: 0
+    queries:
+      - title: quarantined nodes
+        limits: warn above 0, page 1
+        query: $quarantined or vector(0)
+
+  - id: conflict-resolution
+    title: Conflict Resolution
+    type: figures
+    target: at most 10 manual per day
+    queries:
+      - title: conflicts (24h)
+        query: $conflicts
+      - title: auto-resolved
+        query: sum(increase(conflicts_resolved_total{by!="operator"}[24h]))
+      - title: manual
+        limits: warn above 10, page 50
+        query: $manualMerges
+
+  - id: versions
+    title: Version Distribution
+    type: bars
+    target: at most 2 versions
+    row: "{app_version}"
+    queries:
+      - title: share of nodes
+        unit: share
+        query: count by (app_version) (app_info) / scalar(count(app_info))
+
+  - id: confidence
+    title: Truth Confidence Score
+    type: figures
+    target: above 99 %
+    unit: share
+    limits: warn below 0.99, page 0.9
+    queries:
+      - title: overall score
+        query: |-
+          ($storeSuccess)
+            * ($etcdSuccess)
+            * ($hasLeader)
+            * ($freshness)
+            * ($notQuarantined)
+      - title: store write success rate
+        query: $storeSuccess
+      - title: etcd write success rate
+        query: $etcdSuccess
+      - title: etcd members with a leader
+        query: $hasLeader
+      - title: replica freshness
+        query: $freshness
+      - title: nodes not quarantined
+        query: $notQuarantined
