@@ -220,6 +220,24 @@
             </configuration>
           </execution>
           <execution>
+            <id>grafana-dashboards</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${assembly.skipAssembly}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>src/test/java/dev/skew/serve/prometheus/GrafanaFiles.java</argument>
+                <argument>${project.build.directory}/grafana</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The runner of the specifications drops those that cannot be built, in silence. -->
             <id>every-specification-ran</id>
             <phase>verify</phase>

@@ -28,6 +28,10 @@
   </dependencySets>
   <fileSets>
     <fileSet>
+      <directory>${project.build.directory}/grafana</directory>
+      <outputDirectory>visualizer/grafana/dashboards</outputDirectory>
+    </fileSet>
+    <fileSet>
       <directory>src/dist/deploy</directory>
       <outputDirectory>deploy</outputDirectory>
     </fileSet>

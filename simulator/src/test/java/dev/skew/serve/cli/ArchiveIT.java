@@ -38,6 +38,8 @@ class ArchiveIT {
   void containsTheManualAndNoBuildFiles() {
     assertThat(installation.home().resolve("docs/guides/validate-alerts.md")).isRegularFile();
     assertThat(installation.home().resolve("LICENSE")).isRegularFile();
+    assertThat(installation.home().resolve("visualizer/grafana/dashboards/slo.json"))
+        .hasSameBinaryContentAs(Path.of("target/grafana/slo.json"));
     assertThat(installation.home().resolve("scenarios/src")).doesNotExist();
   }
 

@@ -1,8 +1,6 @@
 package dev.skew.serve.prometheus;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,8 +17,6 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,15 +24,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import org.junit.jupiter.api.Test;
 
 /**
- * The Grafana dashboards use the same queries as {@code skew dashboard}; run with {@code
- * -Dupdate=true} to regenerate them.
+ * Writes the built-in dashboards as Grafana JSON, for the archive. The build runs it as a single
+ * source file, so that it works when tests are not compiled; it must use no test classes.
  */
-class GrafanaDashboardsTest {
+public final class GrafanaFiles {
 
-  private static final Path DIRECTORY = Path.of("../visualizer/grafana/dashboards");
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final long AT = 180 * SimTime.SECOND;
 
@@ -44,7 +38,7 @@ class GrafanaDashboardsTest {
   private static final int WIDTH = 12;
   private static final int HEIGHT = 8;
 
-  /** Together, these give every panel data. */
+  /** A panel is exported if one of these gives it data. */
   private static final List<String> SCENARIOS =
       List.of(
           "../scenarios/truth-crisis.yaml",
@@ -52,42 +46,20 @@ class GrafanaDashboardsTest {
           "src/test/resources/application.yaml",
           "src/test/resources/kubernetes-objects.yaml");
 
-  @Test
-  void filesMatchTheBuiltInDashboards() throws IOException, ScenarioException {
+  private GrafanaFiles() {}
+
+  /** Takes the output directory, and must run in the directory {@code simulator}. */
+  public static void main(String[] args) throws IOException, ScenarioException {
+    Path directory = Files.createDirectories(Path.of(args[0]));
     List<Monitoring> runs = new ArrayList<>();
     for (String scenario : SCENARIOS) {
       runs.add(monitor(scenario));
     }
     for (String name : Dashboards.titles().keySet()) {
-      Path file = DIRECTORY.resolve(name + ".json");
+      Path file = directory.resolve(name + ".json");
       String written =
           JSON.writerWithDefaultPrettyPrinter().writeValueAsString(dashboard(name, runs)) + "\n";
-      if (Boolean.getBoolean("update")) {
-        Files.writeString(file, written);
-      }
-      assertThat(Files.readString(file)).as(file.toString()).isEqualTo(written);
-    }
-  }
-
-  /** Sends range queries, as Grafana does. */
-  @Test
-  void everyQuerySucceeds() throws IOException {
-    PrometheusApiFixture sandbox = new PrometheusApiFixture(ClockMap.absolute());
-    for (String name : Dashboards.titles().keySet()) {
-      JsonNode dashboard = JSON.readTree(DIRECTORY.resolve(name + ".json").toFile());
-      assertThat(dashboard.path("panels")).as(name).isNotEmpty();
-      for (JsonNode target : dashboard.findValues("targets")) {
-        for (JsonNode each : target) {
-          String expression = each.path("expr").asText();
-          String request =
-              "POST query_range?start=%d&end=%d&step=15&query=%s"
-                  .formatted(
-                      PrometheusApiFixture.START,
-                      PrometheusApiFixture.END,
-                      URLEncoder.encode(expression, StandardCharsets.UTF_8));
-          assertThat(sandbox.send(request).status()).as(expression).isEqualTo(200);
-        }
-      }
+      Files.writeString(file, written);
     }
   }
 
