@@ -88,8 +88,11 @@ record Rig(Path directory) {
         continue;
       }
       String[] words = line.split(" ", 2);
-      Path parent = words[0].equals(PUBLIC) ? PublicRules.ROOT : PROJECT.resolve("scenarios/rules");
-      files.put(parent.resolve(words[1]), words[0]);
+      Path file =
+          words[0].equals(PUBLIC)
+              ? PublicRules.path(words[1])
+              : PROJECT.resolve("scenarios/rules/" + words[1]);
+      files.put(file, words[0]);
     }
     return files;
   }

@@ -5,28 +5,39 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Published rule files, from the directory in {@code SKEW_MONITORING_FILES}. */
+/** Published rule files, which are not part of the project. */
 public final class PublicRules {
 
-  public static final Path ROOT =
-      Path.of(
-          System.getenv()
-              .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"));
+  private static final Path REFERENCE = Checkout.path("../shared/reference").normalize();
+  private static final Path MONITORING =
+      Path.of(System.getenv().getOrDefault("SKEW_MONITORING_FILES", REFERENCE + "/monitoring"));
 
   private PublicRules() {}
+
+  /** Where a file is expected. The mixins of PostgreSQL and PgBouncer have their own directory. */
+  public static Path path(String name) {
+    return (name.startsWith("postgres-mixins/") ? REFERENCE : MONITORING).resolve(name);
+  }
+
+  /** The path of a file, or skips the test if it is missing. */
+  public static Path require(String name) {
+    Path file = path(name);
+    assumeTrue(Files.exists(file), "the public rule file " + file + " is missing");
+    return file;
+  }
 
   /** Reads files such as {@code mixins/etcd-alerts.yaml}, or skips the test if one is missing. */
   public static List<RuleGroup> read(String... names) throws IOException, BadFileException {
     List<RuleGroup> groups = new ArrayList<>();
     for (String name : names) {
-      Path file = ROOT.resolve(name);
-      assumeTrue(Files.exists(file), "the public rule file " + file + " is missing");
+      Path file = require(name);
       groups.addAll(RuleFile.read(name, Files.readString(file), RuleFile.Dialect.DEFAULT).groups());
     }
     return groups;

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.skew.oracle.PublicRules;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
@@ -216,6 +217,37 @@ class CheckRulesTest {
         .satisfiesExactly(
             first -> assertThat(first).contains("thanos/alerts.yaml:209:", "no-partner"),
             second -> assertThat(second).contains("thanos/alerts.yaml:550:", "no-buckets"));
+  }
+
+  @Test
+  void thePostgresMixinHasSevenRealDefectsAndThePgbouncerMixinNone() {
+    Path postgres = PublicRules.require("postgres-mixins/postgres-exporter-alerts.yaml");
+    Path pgbouncer = PublicRules.require("postgres-mixins/pgbouncer-alerts.yaml");
+
+    assertThat(
+            check(postgres.toString(), pgbouncer.toString())
+                .out()
+                .lines()
+                .filter(line -> line.matches(".*:\\d+:\\d+: .* \\([a-z-]+\\)")))
+        .map(
+            line ->
+                line.replaceAll(".*postgres-exporter-alerts.yaml:(\\d+):.* \\((.*)\\)", "$1 $2"))
+        .containsExactly(
+            // SlowQueries prints $labels.cluster after "by (datname, job, instance, server)".
+            // An external label would not help, because $labels does not include those.
+            "51 lost-label",
+            // The exporter declares max_tx_duration a GAUGE: max(now() - xact_start). It falls
+            // when the oldest transaction ends, which rate() takes for a counter reset.
+            "56 rate-of-gauge",
+            // QPS, CacheHitRatio and AcquiredTooManyLocks drop cluster as SlowQueries does.
+            "65 lost-label",
+            "83 lost-label",
+            "127 lost-label",
+            // TablesNotVaccumed prints $labels.instance after "without (pod, instance)".
+            "175 lost-label",
+            // It also needs timestamp(a > b) to be ten hours old. Prometheus gives the result of
+            // a comparison the time of the evaluation.
+            "180 unreachable-threshold");
   }
 
   private String rules(String name, String rules) throws IOException {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Each alert fires under a fault of the automatic plan, and none fires before the fault. */
 @Tag("soak")
 class PostgresAlertsTest {
-  private static final String POSTGRES = "mixins/postgres-exporter-alerts.yaml";
+  private static final String POSTGRES = "postgres-mixins/postgres-exporter-alerts.yaml";
 
   /** The other alerts of the mixin are explained in docs/postgres-monitoring.md. */
   private static final List<String> POSTGRES_MIXIN =
@@ -70,7 +70,7 @@ class PostgresAlertsTest {
 
   @Test
   void allOfThePgbouncerMixinFireWhenThePoolIsFull() throws Exception {
-    RuleSet rules = publicRules("mixins/pgbouncer-alerts.yaml");
+    RuleSet rules = publicRules("postgres-mixins/pgbouncer-alerts.yaml");
 
     assertThat(fired(rules, "postgres-lock-queue")).hasSize(4).containsAll(rules.names());
   }
@@ -125,7 +125,6 @@ class PostgresAlertsTest {
   }
 
   private static RuleSet publicRules(String name) throws Exception {
-    PublicRules.read(name); // skips the test without the file
-    return Tunings.read(Files.readString(PublicRules.ROOT.resolve(name)), Routing.usual());
+    return Tunings.read(Files.readString(PublicRules.require(name)), Routing.usual());
   }
 }
