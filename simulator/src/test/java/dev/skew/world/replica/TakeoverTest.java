@@ -144,6 +144,45 @@ class TakeoverTest {
   }
 
   @Test
+  void aSwitchoverFailsWithoutThePrimary() {
+    bench.isolate(0);
+
+    bench.order(1, new ReplicaOrder.Promote(false));
+    bench.run(Duration.ofSeconds(11));
+
+    assertThat(bench.events(ReplicaEvent.TakeoverFailed.class))
+        .containsExactly(
+            new ReplicaEvent.TakeoverFailed(bench.id(1), SwitchoverError.PRIMARY_TIMEOUT.with()));
+    assertThat(bench.put(1, "k", "v").outcome()).isEqualTo(Outcome.FAILED);
+  }
+
+  /** The candidate restarts while the final response is on its way. */
+  @Test
+  void aPrimaryInDoubtIsUnlockedByACandidateThatDidNotTakeOver() {
+    bench.order(1, new ReplicaOrder.Promote(false));
+    bench.run(Duration.ofNanos(7_500_000));
+    assertThat(bench.node(0).isReadOnly()).isTrue();
+
+    bench.crash(1);
+    bench.run(Duration.ofSeconds(15));
+
+    assertThat(bench.put(0, "k", "v").outcome()).isEqualTo(Outcome.OK);
+    assertThat(bench.node(1).source()).contains(bench.id(0));
+  }
+
+  @Test
+  void aSwitchoverDoesNotOvertakeACommitThatWaitsForTheDisk() {
+    bench.freezeDisk(0);
+    bench.submit(0, new Operation.Put("k", "v"), "");
+
+    bench.order(1, new ReplicaOrder.Promote(false));
+    bench.run(Duration.ofSeconds(11));
+
+    assertThat(bench.events(ReplicaEvent.TakeoverFailed.class)).hasSize(1);
+    assertThat(bench.node(1).source()).contains(bench.id(0));
+  }
+
+  @Test
   void onlyOneOfTwoConcurrentCandidatesTakesOver() {
     bench.order(1, new ReplicaOrder.Promote(false));
     bench.order(2, new ReplicaOrder.Promote(false));
