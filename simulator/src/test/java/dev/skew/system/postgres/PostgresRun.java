@@ -1,6 +1,7 @@
 package dev.skew.system.postgres;
 
 import dev.skew.kernel.Trace;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.LiveRun;
 import dev.skew.rehearse.simulation.RecoveryProblem;
@@ -29,11 +30,12 @@ public final class PostgresRun implements AutoCloseable {
   private final List<String> results = new ArrayList<>();
   private int second;
 
-  private PostgresRun(String section, String store, String hosts) {
+  private PostgresRun(Model model, String section, String store, String hosts) {
     run =
         new LiveRun(
             """
             name: database
+            model: %d
             duration: 1h
             topology: { nodes: [{ role: postgres, count: 3 }, %s { role: client }] }
             postgres: { %s }
@@ -43,7 +45,7 @@ public final class PostgresRun implements AutoCloseable {
                   requests: { timeout: 3s }, start: 1s }
             expect: [{ invariant: acknowledged-writes, verdict: open }]
             """
-                .formatted(store, section, hosts));
+                .formatted(model.number(), store, section, hosts));
     Trace trace = run.cluster().trace();
     trace.on(ProgramLog.class, (at, log) -> logs.add(log));
     trace.on(PostgresEvent.class, (at, event) -> events.add(event));
@@ -62,12 +64,16 @@ public final class PostgresRun implements AutoCloseable {
   }
 
   public static PostgresRun withPatroni(String section, String hosts) {
-    return new PostgresRun(section, "{ role: etcd, count: 3 },", hosts).advance(25);
+    return withPatroni(Model.DEFAULT, section, hosts);
+  }
+
+  public static PostgresRun withPatroni(Model model, String section, String hosts) {
+    return new PostgresRun(model, section, "{ role: etcd, count: 3 },", hosts).advance(25);
   }
 
   /** Without Patroni, after 5 healthy seconds. */
   public static PostgresRun plain(String section) {
-    return new PostgresRun(section, "", "").advance(5);
+    return new PostgresRun(Model.DEFAULT, section, "", "").advance(5);
   }
 
   public PostgresRun advance(int seconds) {

@@ -51,7 +51,9 @@ public enum ModelFeature {
    */
   ESTIMATED_OUTAGES(Model.V3),
   /** Some scrape jobs keep the targets of removed servers. */
-  STATIC_TARGETS(Model.V3);
+  STATIC_TARGETS(Model.V3),
+  /** Responders answer for lost commits only after a promotion of theirs that was not refused. */
+  REFUSED_PROMOTIONS_EXCUSED(Model.V4);
 
   private final Model first;
 

@@ -7,6 +7,7 @@ import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
@@ -43,12 +44,29 @@ public final class PostgresDeployment extends Deployment {
   private final PostgresSettings settings;
   private final Servers servers;
   private final Environment environment = new Environment();
+  private final boolean excusesRefusals;
   private boolean isFailoverRequested;
 
   public PostgresDeployment(SystemSchema system, Cluster cluster) {
     super(system, cluster);
     this.settings = cluster.scenario().machinery().section(PostgresSettings.class);
     this.servers = new Servers(cluster, members());
+    this.excusesRefusals = ModelFeature.REFUSED_PROMOTIONS_EXCUSED.isIn(cluster.scenario().model());
+    if (excusesRefusals) {
+      cluster
+          .trace()
+          .on(PostgresEvent.class, (at, event) -> isFailoverRequested |= isManualFailover(event));
+    }
+  }
+
+  /** Whether a member takes the leader key as the candidate of a requested failover. */
+  private boolean isManualFailover(PostgresEvent event) {
+    return event.type() == PostgresEvent.Kind.LOCK_ACQUIRED
+        && servers
+            .host(event.node())
+            .flatMap(DatabaseHost::patroni)
+            .flatMap(patroni -> patroni.cluster().handover())
+            .equals(Optional.of(new ClusterState.Handover("", event.node().name())));
   }
 
   public PostgresSettings settings() {
@@ -77,9 +95,13 @@ public final class PostgresDeployment extends Deployment {
     return dcs().flatMap(store -> store.read(ClusterState.PREFIX)).map(ClusterState::new);
   }
 
-  /** Notes that an operator has chosen a new primary, and so answers for what that loses. */
-  public void onFailoverRequested() {
-    isFailoverRequested = true;
+  /**
+   * Notes that an operator has chosen a new primary, and so answers for what that loses.
+   *
+   * @param isAccepted false if the request is refused, or Patroni has yet to decide
+   */
+  public void onFailoverRequested(boolean isAccepted) {
+    isFailoverRequested |= isAccepted || !excusesRefusals;
   }
 
   /** Runs an action in a step of a host's process, unless the host is down. */

@@ -118,7 +118,7 @@ final class PatroniActions {
         .apply(
             active -> {
               if (active.fault() instanceof Failover) {
-                active.get(PostgresDeployment.class).onFailoverRequested();
+                active.get(PostgresDeployment.class).onFailoverRequested(/* isAccepted= */ false);
               }
               PostgresCommands.request(
                   active,

@@ -235,7 +235,9 @@ final class SqlActions {
         .apply(
             active -> {
               if (active.fault() instanceof Promote) {
-                active.get(PostgresDeployment.class).onFailoverRequested();
+                boolean hasStandby =
+                    !PostgresCommands.servers(active).primaries().containsAll(active.nodes());
+                active.get(PostgresDeployment.class).onFailoverRequested(hasStandby);
               }
               PostgresCommands.request(
                   active,
