@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.Tunings;
+import dev.skew.rehearse.tune.advice.Tuner;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.TuningPlan;
@@ -12,6 +14,7 @@ import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.verdict.Verdict.Kind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -53,6 +56,33 @@ class JudgeTest {
         not-tested              | 1m | up{job="node"} == 0 or absent(no_such_metric)
         not-tested              | 1m | up{job="node"} == 1 unless on (instance) no_such_metric
         not-tested              | 1m | no_such_metric == 0
+        not-tested              | 1m | absent(no_such_metric)
+        not-tested              | 0s | vector(1)
+        not-reached             | 1m | absent(up{job="node"})
+        not-reached             | 1m | count(up{job="node"} == 1) == 7
+        not-reached             | 1m | count(up{job="node"}) > 10
+        not-reached             | 1m | avg(up{job="node"}) < 0.2
+        cannot-fire             | 1m | up{job="node"} > NaN
+        missed                  | 0s | 100 * avg_over_time(up{job="node"}[1m]) < 0.5
+        noisy                   | 1m | 100 * (1 - avg_over_time(up{job="node"}[1m])) > 0.9
+        """);
+  }
+
+  /** Silence counts against a rule only if the user's fault came near its condition. */
+  @TestFactory
+  Stream<DynamicTest> rulesInAUsersScenario() {
+    Scenario scenario = Tunings.etcd("{at: 3m, for: 2m, fault: chaos node crash --nodes etcd-0}");
+    return verdicts(
+        rules -> Tunings.setup(rules, scenario, 2),
+        """
+        detects                 | 1m | up{job="etcd"} == 0
+        missed                  | 3m | up{job="etcd"} == 0
+        missed                  | 0s | avg(up{job="etcd"}) < 0.5
+        not-reached             | 0s | avg(up{job="etcd"}) < 0.1
+        not-reached             | 0s | absent(up{job="etcd"})
+        not-reached             | 0s | avg_over_time(up{job="etcd"}[1d]) < 0.5
+        not-reached             | 8m | min_over_time(up{job="etcd"}[10m]) == 0
+        always-fires            | 1m | count(up{job="etcd"}) < 50
         """);
   }
 
@@ -160,6 +190,15 @@ class JudgeTest {
   }
 
   private static Stream<DynamicTest> verdicts(String faults, String table) {
+    return verdicts(
+        rules ->
+            TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT)
+                .only(List.of(faults.split(",", -1)))
+                .setup(rules, Tuning.Seeds.of(1, 2)),
+        table);
+  }
+
+  private static Stream<DynamicTest> verdicts(Function<RuleSet, Tuner.Setup> setup, String table) {
     List<String[]> rows = table.lines().map(line -> line.split(" *\\| *", 3)).toList();
     RuleSet rules =
         Tunings.ruleSet(
@@ -169,10 +208,7 @@ class JudgeTest {
                         "{alert: A%d, for: %s, expr: '%s'}"
                             .formatted(i, rows.get(i)[1], rows.get(i)[2]))
                 .toArray(String[]::new));
-    TuningPlan plan =
-        TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT)
-            .only(List.of(faults.split(",", -1)));
-    Tuning tuning = Tunings.tune(plan.setup(rules, Tuning.Seeds.of(1, 2)), "off");
+    Tuning tuning = Tunings.tune(setup.apply(rules), "off");
     return IntStream.range(0, rows.size())
         .mapToObj(
             i ->
