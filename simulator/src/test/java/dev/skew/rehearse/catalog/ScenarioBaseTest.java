@@ -41,6 +41,13 @@ class ScenarioBaseTest {
   }
 
   @Test
+  void theKeyCanFollowAByteOrderMark() throws Exception {
+    assertThat(
+            ScenarioReader.read(write("\uFEFFbase: system.yaml\nname: drill\n")).topology().nodes())
+        .hasSize(3);
+  }
+
+  @Test
   void errorsKeepTheirLines() throws IOException {
     Path file = write("name: drill\nbase: system.yaml\nduration: soon\n");
     assertThatThrownBy(() -> ScenarioReader.read(file)).hasMessageContaining("drill.yaml:3:");

@@ -3,10 +3,9 @@ package dev.skew.rehearse.generate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.skew.rehearse.compose.ScenarioTemplate;
+import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.generate.Trial.Verdict;
 import dev.skew.rehearse.scenario.DrillPart;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.TestScenarios;
@@ -124,7 +123,7 @@ class IncidentGeneratorTest {
 
   static Scenario drill(String text, Candidate fault) throws Exception {
     return read(
-        new DrillWriter(read(text), ScenarioTemplate.of("", text, Model.DEFAULT)).write(fault, 1));
+        new DrillWriter(read(text), new ScenarioSections("", text, read(text))).write(fault, 1));
   }
 
   private static Scenario read(String text) {

@@ -3,8 +3,6 @@ package dev.skew.rehearse.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.compose.ScenarioTemplate;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -24,7 +22,8 @@ class FaultCandidatesTest {
       throws IOException, ScenarioException, BadFileException {
     Path file = Path.of("../scenarios", name + ".yaml");
     Scenario scenario = ScenarioReader.read(file);
-    ScenarioTemplate template = ScenarioTemplate.of(name, Files.readString(file), Model.DEFAULT);
+    ScenarioTemplate template =
+        ScenarioTemplate.of(name, Files.readString(file), ScenarioReader.read(file));
     List<String> entries = new ArrayList<>();
     for (FaultKind kind : FaultCandidates.of(scenario)) {
       for (int strength = 0; strength < kind.strengths().size(); strength++) {

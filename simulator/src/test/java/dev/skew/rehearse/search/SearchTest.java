@@ -3,8 +3,6 @@ package dev.skew.rehearse.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.compose.ScenarioTemplate;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Report;
@@ -99,14 +97,6 @@ class SearchTest {
         .flatMap(FaultKind::targets)
         .contains("all", "majority")
         .doesNotContain("minority");
-  }
-
-  @Test
-  void splitsExpectationsInFlowStyle() throws BadFileException {
-    String text = "name: a\nexpect: [{ invariant: x }, { invariant: z }]\nduration: 1m\n";
-
-    assertThat(ScenarioTemplate.of("a.yaml", text, Model.DEFAULT).expectations())
-        .containsExactly("{ invariant: x }", "{ invariant: z }");
   }
 
   private static SearchResult search(String text, BatchExecutor executor)

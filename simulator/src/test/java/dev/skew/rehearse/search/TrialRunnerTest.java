@@ -3,10 +3,8 @@ package dev.skew.rehearse.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.compose.ScenarioTemplate;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Simulation;
 import java.util.List;
@@ -18,7 +16,7 @@ class TrialRunnerTest {
       new TrialRunner(new Simulation(), AlertingConfig.of(List.of()), MonitoringProfile.DEFAULT);
 
   @Test
-  void anInvalidScenarioIsAnInternalError() throws BadFileException {
+  void anInvalidScenarioIsAnInternalError() throws Exception {
     Schedule schedule = crashOf("etcd-4");
 
     assertThatIllegalStateException()
@@ -27,7 +25,7 @@ class TrialRunnerTest {
   }
 
   @Test
-  void aResizedScheduleMayLackANodeButMustBeWellFormed() throws BadFileException {
+  void aResizedScheduleMayLackANodeButMustBeWellFormed() throws Exception {
     Schedule schedule = crashOf("etcd-4");
 
     assertThat(runner.runResized(schedule, List.of())).isEmpty();
@@ -36,12 +34,12 @@ class TrialRunnerTest {
         .withMessageContaining("invalid YAML");
   }
 
-  private static Schedule crashOf(String node) throws BadFileException {
-    String text = "topology: { nodes: [{ role: etcd, count: 3 }] }\n";
+  private static Schedule crashOf(String node) throws Exception {
+    String text = "name: test\nduration: 1m\ntopology: { nodes: [{ role: etcd, count: 3 }] }\n";
     FaultKind crash =
         new FaultKind("crash", "chaos node crash", List.of(""), "--nodes", List.of(node));
     return new Schedule(
-        ScenarioTemplate.of("test", text, Model.DEFAULT),
+        ScenarioTemplate.of("test", text, ScenarioReader.read("test", text)),
         1,
         10,
         List.of(new ScheduledFault(crash, 0, 0, 1, 1)));

@@ -1,19 +1,18 @@
 package dev.skew.rehearse.catalog;
 
 import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlEdit;
 import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
 
 /**
  * Completes a scenario file that names another one as its {@code base}. This happens when the file
@@ -27,7 +26,7 @@ public final class ScenarioBase {
   public static final String FILE_NAME = "\\w[\\w.-]{0,200}\\.ya?ml";
 
   private static final Pattern LINE =
-      Pattern.compile("(?m)^base: +([\"']?)(" + FILE_NAME + ")\\1 *(?: #.*)?$");
+      Pattern.compile("(?m)(?:^|(?<=^\\uFEFF))base: +([\"']?)(" + FILE_NAME + ")\\1 *(?: #.*)?$");
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a scenario", "a key");
 
   private ScenarioBase() {}
@@ -75,9 +74,7 @@ public final class ScenarioBase {
 
   /** The lines of each top-level key; none unless the text is a valid block mapping. */
   private static Map<String, String> sections(String text) {
-    return YamlTree.read(text, KIND, new Problems("")) instanceof MappingNode root
-            && root.getFlowStyle() == FlowStyle.BLOCK
-        ? YamlTree.sections(text, root)
-        : new LinkedHashMap<>();
+    YamlValue root = YamlValue.read(text, KIND, new Problems(""));
+    return root == null ? Map.of() : YamlEdit.sections(root);
   }
 }

@@ -1,4 +1,4 @@
-/** Writes scenario files, for the jobs that derive one scenario from another. */
+/** The shared parts of written scenarios: sections kept from another file, and service graphs. */
 @NullMarked
 package dev.skew.rehearse.compose;
 

@@ -1,5 +1,6 @@
 package dev.skew.kernel.text;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,11 +13,12 @@ import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.CollectionNode;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /**
- * Edits YAML or JSON in place, keeping comments and layout. Each method returns the new text of the
- * whole file, which must be read again before the next edit.
+ * Edits YAML or JSON in place and copies parts of it, keeping comments and layout. An edit returns
+ * the new text of the whole file, which must be read again before the next edit.
  */
 public final class YamlEdit {
   private static final Pattern ALIAS = Pattern.compile("\\*[^\\s,\\]}]+");
@@ -123,24 +125,34 @@ public final class YamlEdit {
   /** Adds an entry to the map of a scalar, after that scalar if it is written there. */
   public static String addAfter(YamlValue sibling, String key, String value) {
     YamlValue map = sibling.parent();
-    String text = map.origin.text;
-    Node firstKey = ((MappingNode) map.node).getValue().get(0).getKeyNode();
-    int first = map.origin.offset(firstKey.getStartMark());
-    String before = text.substring(lineStart(text, first), first);
-    String newLine = lineBreak(map) + (before.isBlank() ? before : " ".repeat(before.length()));
-    String separator = !isFlow(map) ? newLine : before.isBlank() ? "," + newLine : ", ";
     String entry =
-        isQuoted(firstKey)
+        isQuoted(keys(map).get(0))
             ? YamlText.json(key) + ": " + YamlText.json(value)
             : key + ": " + plain(value);
     // An override follows the merge key, because go-yaml v2 lets a later merge win.
     YamlValue previous = isInPlace(sibling) ? sibling : lastOwnScalar(map);
     if (previous == null) {
-      return splice(map, first, first, entry + separator);
+      return addFirst(map, entry);
     }
     int end = previous.start() + previous.source().stripTrailing().length();
-    end = isFlow(map) ? end : lineEnd(text, end);
-    return splice(map, end, end, separator + entry);
+    end = isFlow(map) ? end : lineEnd(map.origin.text, end);
+    return splice(map, end, end, separator(map) + entry);
+  }
+
+  /** Adds an entry, given as one line of YAML, at the start of a map. */
+  static String addFirst(YamlValue map, String entry) {
+    if (keys(map).isEmpty()) {
+      return splice(map, map.end() - 1, map.end() - 1, entry);
+    }
+    int first = map.origin.offset(keys(map).get(0).getStartMark());
+    return splice(map, first, first, entry + separator(map));
+  }
+
+  /** What stands between two entries of a map, judging by the layout of the first. */
+  private static String separator(YamlValue map) {
+    String before = linePrefix(map.origin, keys(map).get(0));
+    String newLine = lineBreak(map) + (before.isBlank() ? before : " ".repeat(before.length()));
+    return !isFlow(map) ? newLine : before.isBlank() ? "," + newLine : ", ";
   }
 
   private static @Nullable YamlValue lastOwnScalar(YamlValue map) {
@@ -179,6 +191,48 @@ public final class YamlEdit {
     return line.isBlank() || (line.strip().startsWith("#") && indent(line) <= margin);
   }
 
+  /** The unindented text of each entry, up to the next key; none unless it is a block mapping. */
+  public static Map<String, String> sections(YamlValue map) {
+    Map<String, String> sections = new LinkedHashMap<>();
+    List<Node> keys = isFlow(map) ? List.of() : keys(map);
+    for (int i = 0; i < keys.size(); i++) {
+      int end = i + 1 < keys.size() ? map.origin.offset(keys.get(i + 1).getStartMark()) : map.end();
+      if (keys.get(i) instanceof ScalarNode key) {
+        sections.put(key.getValue(), excerpt(map.origin, key, end));
+      }
+    }
+    return sections;
+  }
+
+  /** The unindented text of a list item. In block style, it includes the comments after it. */
+  public static String item(YamlValue list, int index) {
+    List<YamlValue> items = list.items();
+    YamlValue item = items.get(index);
+    int next = index + 1 < items.size() ? items.get(index + 1).start() : list.end();
+    return excerpt(list.origin, item.node, isFlow(list) ? item.end() : next)
+        .replaceFirst("\n\\s*-\\s*$", "");
+  }
+
+  private static String excerpt(YamlSource origin, Node first, int end) {
+    int start = origin.offset(first.getStartMark());
+    String margin = " ".repeat(linePrefix(origin, first).length());
+    // An alias has the position of its anchor, so the next node can seem to come earlier.
+    return origin.text.substring(start, Math.max(start, end)).replace("\n" + margin, "\n");
+  }
+
+  /** What precedes a node on its line, without a byte order mark. */
+  private static String linePrefix(YamlSource origin, Node node) {
+    int start = origin.offset(node.getStartMark());
+    return origin.text.substring(lineStart(origin.text, start), start).replace("\uFEFF", "");
+  }
+
+  /** The keys that are written in a map, as opposed to merged into it. */
+  private static List<Node> keys(YamlValue value) {
+    return value.node instanceof MappingNode map
+        ? map.getValue().stream().map(NodeTuple::getKeyNode).toList()
+        : List.of();
+  }
+
   private static String splice(YamlValue value, int from, int to, String replacement) {
     YamlSource origin = value.origin;
     String text = origin.text.substring(0, from) + replacement + origin.text.substring(to);
@@ -194,8 +248,7 @@ public final class YamlEdit {
   }
 
   private static boolean isMerged(YamlValue value) {
-    return value.parent().node instanceof MappingNode map
-        && map.getValue().stream().noneMatch(entry -> entry.getKeyNode().equals(value.key));
+    return value.parent().isMap() && !keys(value.parent()).contains(value.key);
   }
 
   private static boolean isFlow(YamlValue value) {

@@ -101,18 +101,37 @@ public final class YamlText {
     return out.toString();
   }
 
+  /** A map for one line of any length, quoted as if each entry were put into the result. */
+  public static YamlFlow line(Map<?, ?> map) {
+    YamlFlow line = new YamlFlow();
+    map.forEach((key, value) -> line.add(key.toString(), lineValue(value)));
+    return line;
+  }
+
+  private static String lineValue(Object value) {
+    if (value instanceof List<?> list) {
+      return list.stream().map(YamlText::lineValue).collect(Collectors.joining(", ", "[", "]"));
+    }
+    if (value instanceof Map<?, ?> map) {
+      return line(map).toString();
+    }
+    return value instanceof String text ? YamlFlow.flowScalar(text) : value.toString();
+  }
+
   private static boolean fits(Object value, int width) {
     return !(value instanceof Map || value instanceof List)
         || flow(value).length() <= Math.max(2, width);
   }
 
   /** Data, or a value of another document, on one line. */
-  static String flow(Object value) {
+  public static String flow(Object value) {
     if (value instanceof YamlValue node) {
       if (node.isMap() || node.isList()) {
         return flow(node.isMap() ? node.entries() : node.items());
       }
-      return node.isPlain() && node.text().matches("[\\w.]+") ? node.text() : json(node.text());
+      String text = YamlNodes.text(node.node);
+      boolean isBare = node.isEmpty() || YamlNodes.isNumber(node.node) || text.matches("[\\w.]+");
+      return node.isPlain() && isBare ? text : json(text);
     }
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {
       return map.entrySet().stream()

@@ -3,9 +3,7 @@ package dev.skew.kernel.text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -207,23 +205,5 @@ public final class YamlTree {
   private void report(Optional<Mark> mark, String message) {
     int line = mark.map(Mark::getLine).orElse(0) + 1;
     problems.add(line, mark.map(Mark::getColumn).orElse(0) + 1, "", message);
-  }
-
-  /** The text of each entry of a document's root, up to the next key. */
-  public static Map<String, String> sections(String text, MappingNode root) {
-    Map<String, String> sections = new LinkedHashMap<>();
-    List<Node> keys = root.getValue().stream().map(NodeTuple::getKeyNode).toList();
-    for (int i = 0; i < keys.size(); i++) {
-      int end = i + 1 < keys.size() ? offset(text, keys.get(i + 1).getStartMark()) : text.length();
-      if (keys.get(i) instanceof ScalarNode key) {
-        sections.put(key.getValue(), text.substring(offset(text, key.getStartMark()), end));
-      }
-    }
-    return sections;
-  }
-
-  /** The index in a text of a mark, which counts code points. */
-  public static int offset(String text, Optional<Mark> mark) {
-    return text.offsetByCodePoints(0, mark.map(Mark::getIndex).orElse(0));
   }
 }

@@ -5,13 +5,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -52,6 +49,11 @@ public final class YamlValue {
     return root == null
         ? null
         : new YamlValue(new YamlSource(text, problems, null), null, "", root, root);
+  }
+
+  /** A node whose text is not at hand. It has no source, and its problems go unreported. */
+  static YamlValue detached(Node node) {
+    return new YamlValue(new YamlSource("", new Problems(""), null), null, "", node, node);
   }
 
   /** The documents of a text that are not empty; none if it is invalid, which is reported. */
@@ -166,7 +168,7 @@ public final class YamlValue {
     return collect(true, YamlValue::reject);
   }
 
-  private Map<String, YamlValue> collect(boolean inOrder, BiConsumer<YamlValue, String> errors) {
+  Map<String, YamlValue> collect(boolean inOrder, BiConsumer<YamlValue, String> errors) {
     Map<String, YamlValue> entries = new LinkedHashMap<>();
     if (!(node instanceof MappingNode mapping)) {
       errors.accept(this, "must be a map, got " + YamlNodes.describe(node));
@@ -258,15 +260,7 @@ public final class YamlValue {
    * @param entry as YAML source on one line
    */
   public String withEntry(String entry) {
-    MappingNode map = (MappingNode) node;
-    if (map.getFlowStyle() == FlowStyle.FLOW) {
-      int at = text.indexOf('{', start()) + 1;
-      return text.substring(0, at) + entry + ", " + text.substring(at);
-    }
-    Optional<Mark> first = map.getValue().get(0).getKeyNode().getStartMark();
-    int at = origin.offset(first);
-    String indent = " ".repeat(first.orElseThrow().getColumn());
-    return text.substring(0, at) + entry + "\n" + indent + text.substring(at);
+    return YamlEdit.addFirst(this, entry);
   }
 
   private boolean requireScalar() {

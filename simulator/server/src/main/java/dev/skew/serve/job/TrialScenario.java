@@ -2,6 +2,7 @@ package dev.skew.serve.job;
 
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
+import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -37,7 +38,6 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 final class TrialScenario {
 
   private static final Logger LOG = LoggerFactory.getLogger(TrialScenario.class);
-  private static final YamlTree.Kind KIND = new YamlTree.Kind("a scenario", "a name");
   private static final DumpSettings YAML = DumpSettings.builder().setSplitLines(false).build();
 
   /** The latest time that a timeline accepts. */
@@ -69,7 +69,9 @@ final class TrialScenario {
   private static Node edited(String baseText, Scenario trial) throws ScenarioException {
     Scenario base = ScenarioReader.read(trial.name(), baseText, trial.model());
     Map<String, Node> root =
-        fields(Objects.requireNonNull(YamlTree.read(baseText, KIND, new Problems(trial.name()))));
+        fields(
+            Objects.requireNonNull(
+                YamlTree.read(baseText, ScenarioSections.KIND, new Problems(trial.name()))));
     root.keySet().removeAll(Set.of("description", "teaches", "remedies", "drill"));
     root.put(
         "model",

@@ -258,14 +258,12 @@ class ImpactDraftTest {
   }
 
   @Test
-  void aTeamsScenarioMustBeValidInBlockStyleAndHaveUsers() {
+  void aTeamsScenarioMustBeValidAndHaveUsers() {
     Map.of(
             TEAM.replace("duration: 1m", "duration: soon"),
             "duration",
             TEAM.replaceFirst("workloads.*", ""),
-            "add a workload",
-            "{ name: a, duration: 1m, topology: { nodes: [{ role: etcd }] } }",
-            "on its own line")
+            "add a workload")
         .forEach(
             (text, problem) ->
                 assertThatThrownBy(() -> TeamScenario.read("team.yaml", text))

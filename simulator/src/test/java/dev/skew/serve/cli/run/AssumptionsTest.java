@@ -3,7 +3,7 @@ package dev.skew.serve.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.compose.ScenarioTemplate;
+import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
@@ -111,7 +111,7 @@ class AssumptionsTest {
   }
 
   private static List<String> inherited(String text) throws BadFileException, ScenarioException {
-    ScenarioTemplate template = ScenarioTemplate.of("a", text, ScenarioReader.read("a", text));
-    return ScenarioReader.read("b", template.begin("b", 60).toString()).assumptions();
+    ScenarioSections sections = new ScenarioSections("a", text, ScenarioReader.read("a", text));
+    return ScenarioReader.read("b", sections.begin("b", 60).toString()).assumptions();
   }
 }

@@ -2,8 +2,8 @@ package dev.skew.rehearse.ledger;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.compose.ScenarioSections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,15 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record SettingOverride(String path, String value) {
 
-  private static final YamlTree.Kind KIND =
-      new YamlTree.Kind("a scenario", "name, duration and topology");
-
   private static final Pattern STEP = Pattern.compile("\\[(\\d{1,4})]|([^.\\[\\]]+)");
 
   /** Replaces only that value, so that all other positions stay valid for error messages. */
   String applyTo(String file, String text) throws BadFileException {
     Problems problems = new Problems(file);
-    YamlValue root = YamlValue.read(text, KIND, problems);
+    YamlValue root = YamlValue.read(text, ScenarioSections.KIND, problems);
     YamlValue setting = root == null ? null : resolve(root);
     if (root != null && setting == null && problems.count() == 0) {
       problems.add(

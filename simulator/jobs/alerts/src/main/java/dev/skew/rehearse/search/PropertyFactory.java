@@ -1,7 +1,6 @@
 package dev.skew.rehearse.search;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.rehearse.compose.ScenarioTemplate;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Invariant;
@@ -59,7 +58,7 @@ record PropertyFactory(SearchRequest request, Scenario scenario, ScenarioTemplat
           && each.probe() instanceof Probe.OfInvariant == ofInvariants
           && !(each.probe() instanceof Probe.OfAlert)
           && !allowsViolation) {
-        texts.add(template.expectations().get(i));
+        texts.add(template.sections().item("expect", i));
       }
     }
     return texts;

@@ -1,6 +1,5 @@
 package dev.skew.rehearse.search;
 
-import dev.skew.rehearse.compose.ScenarioTemplate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

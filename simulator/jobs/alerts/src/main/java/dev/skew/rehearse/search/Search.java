@@ -6,7 +6,6 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.rehearse.compose.ScenarioTemplate;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.scenario.Scenario;

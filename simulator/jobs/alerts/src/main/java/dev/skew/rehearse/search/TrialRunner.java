@@ -1,6 +1,5 @@
 package dev.skew.rehearse.search;
 
-import dev.skew.rehearse.compose.ScenarioTemplate;
 import dev.skew.rehearse.measure.Outage;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.Monitoring;

@@ -4,7 +4,7 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
-import dev.skew.rehearse.compose.ScenarioTemplate;
+import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes the drill file of an incident. Only its timeline and its debrief depend on the cause. */
-record DrillWriter(Scenario scenario, ScenarioTemplate template) {
+record DrillWriter(Scenario scenario, ScenarioSections sections) {
   private static final int MAX_LISTED = 30;
 
   String write(Candidate fault, long seed) {
     long start =
         scenario.workloads().stream().mapToLong(each -> each.start().toSeconds()).min().orElse(0);
-    YamlWriter yaml = template.begin("incident-" + seed, Math.toIntExact(start + 120));
+    YamlWriter yaml = sections.begin("incident-" + seed, Math.toIntExact(start + 120));
     List<String> window = List.of((start + 60) + "s", (start + 90) + "s");
     yaml.begin("timeline")
         .item(

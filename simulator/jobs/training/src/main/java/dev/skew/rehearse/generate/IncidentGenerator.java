@@ -3,7 +3,7 @@ package dev.skew.rehearse.generate;
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.compose.ScenarioTemplate;
+import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -51,7 +51,7 @@ public final class IncidentGenerator {
     }
     this.file = file;
     this.scenario = scenario;
-    this.writer = new DrillWriter(scenario, ScenarioTemplate.of(file, text, scenario));
+    this.writer = new DrillWriter(scenario, new ScenarioSections(file, text, scenario));
     this.kinds = List.copyOf(Candidate.of(scenario).values());
     if (kinds.isEmpty()) {
       throw new NoIncidentException(

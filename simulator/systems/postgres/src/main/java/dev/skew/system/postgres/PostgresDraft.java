@@ -1,6 +1,6 @@
 package dev.skew.system.postgres;
 
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.system.postgres.server.PostgresSettings;
 import java.util.Map;

@@ -1,8 +1,11 @@
 package dev.skew.rehearse.incident.replay;
 
+import static dev.skew.kernel.text.YamlText.line;
+
 import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.scenario.SystemSchema;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,15 +94,12 @@ record ApplicationText(
   }
 
   private static YamlFlow node(String service) {
-    return new YamlFlow().put("role", "service").put("service", YamlWriter.oneLine(service, 63));
+    return line(ServiceGraph.nodes(YamlWriter.oneLine(service, 63), null));
   }
 
   void sections(YamlWriter yaml) {
-    YamlFlow ingress =
-        new YamlFlow()
-            .put("host", host(front))
-            .put("certificateExpiresIn", "80d")
-            .list("routes", new YamlFlow().put("path", "/").put("to", front));
+    List<?> routes = List.of(ServiceGraph.route("/", front, null));
+    YamlFlow ingress = line(ServiceGraph.ingress(host(front), "80d", routes));
     YamlFlow probe = new YamlFlow().quoted("url", "https://" + host(front) + "/");
     yaml.blankLine().begin("services").begin("graph");
     YamlFlow proxy = new YamlFlow().put("name", INGRESS).put("ingress", ingress);
@@ -117,11 +117,7 @@ record ApplicationText(
           .item(new YamlFlow().put("from", INGRESS).put("to", front).put("timeout", timeout()))
           .end();
     }
-    yaml.put(
-            "defaultEdge",
-            new YamlFlow()
-                .put("timeout", latency.isZero() ? "1s" : timeout())
-                .put("retry", new YamlFlow().put("attempts", 0)))
+    yaml.put("defaultEdge", line(ServiceGraph.defaultEdge(latency.isZero() ? "1s" : timeout())))
         .end();
     if (runsInPods()) {
       yaml.blankLine().source(BundledText.read(getClass(), "pods.yaml").replace("FRONT", front));
@@ -150,14 +146,13 @@ record ApplicationText(
       calls.add(PROVIDER);
     }
     calls.addAll(stores());
-    YamlFlow endpoint = new YamlFlow().put("name", name);
-    return calls.isEmpty() ? endpoint : endpoint.list("calls", calls);
+    return line(ServiceGraph.endpoint(name, null, calls));
   }
 
   /** A data store would receive only the sample, so its callers run at the simulated rate. */
   YamlFlow load(String simulatedRate) {
     return inventory.systems().isEmpty()
-        ? new YamlFlow().put("rate", RATE + "/s").put("sample", simulatedRate)
-        : new YamlFlow().put("rate", simulatedRate);
+        ? line(ServiceGraph.load(RATE + "/s", simulatedRate))
+        : line(ServiceGraph.load(simulatedRate, null));
   }
 }

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.incident.replay;
 
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.cluster.LinkProfiles;
+import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -18,54 +18,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import org.snakeyaml.engine.v2.common.FlowStyle;
-import org.snakeyaml.engine.v2.nodes.MappingNode;
 
 /** The user's scenario, whose system and workloads replace those of a draft. */
-final class TeamScenario {
-
-  private static final YamlTree.Kind KIND =
-      new YamlTree.Kind("a scenario", "name, duration and topology");
-
-  /** The keys that a draft writes itself. */
-  private static final Set<String> REPLACED =
-      Words.of("name description teaches assumptions start duration timeline expect drill");
-
-  private final Scenario scenario;
-  private final List<String> sections;
-
-  private TeamScenario(Scenario scenario, List<String> sections) {
-    this.scenario = scenario;
-    this.sections = sections;
-  }
+record TeamScenario(Scenario scenario, ScenarioSections sections) {
 
   static TeamScenario read(String file, String text) {
-    Scenario scenario;
     try {
-      scenario = ScenarioReader.read(file, text);
-    } catch (ScenarioException e) {
+      Scenario scenario = ScenarioReader.read(file, text);
+      if (scenario.workloads().isEmpty()) {
+        throw new IllegalArgumentException(file + ": add a workload, so that there are users");
+      }
+      return new TeamScenario(scenario, new ScenarioSections(file, text, scenario));
+    } catch (ScenarioException | BadFileException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    if (!(YamlTree.read(text, KIND, new Problems(file)) instanceof MappingNode root)
-        || root.getFlowStyle() != FlowStyle.BLOCK) {
-      throw new IllegalArgumentException(file + ": put each top-level key on its own line");
-    }
-    if (scenario.workloads().isEmpty()) {
-      throw new IllegalArgumentException(file + ": add a workload, so that there are users");
-    }
-    Map<String, String> sections = YamlTree.sections(text, root);
-    sections.keySet().removeAll(REPLACED);
-    return new TeamScenario(scenario, List.copyOf(sections.values()));
-  }
-
-  Scenario scenario() {
-    return scenario;
   }
 
   void write(YamlWriter yaml) {
-    sections.forEach(each -> yaml.blankLine().source(each));
+    sections.writeTo(yaml);
   }
 
   List<String> services() {

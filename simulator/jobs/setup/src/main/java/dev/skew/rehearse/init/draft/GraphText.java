@@ -2,7 +2,8 @@ package dev.skew.rehearse.init.draft;
 
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
+import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.metrics.Traffic;
 import dev.skew.rehearse.meter.Units;
@@ -49,8 +50,7 @@ final class GraphText {
             .formatted(timeoutSeconds()));
     yaml.begin("services");
     yaml.comment("Without work, a service takes 2ms for a request, besides its calls.");
-    Object defaults =
-        Entries.of("timeout", timeoutSeconds() + "s", "retry", Entries.of("attempts", 0));
+    Object defaults = ServiceGraph.defaultEdge(timeoutSeconds() + "s");
     yaml.source(YamlText.compact(Entries.of("defaultEdge", defaults)));
     yaml.comment("A service can call only those after it.").begin("graph");
     for (Node node : order) {
@@ -131,14 +131,10 @@ final class GraphText {
   /** The first takes the share that the others leave. */
   private List<Object> endpoints(Node node, List<String> callees) {
     List<Object> endpoints = new ArrayList<>();
-    load.endpoints(node)
-        .forEach(
-            (name, share) ->
-                endpoints.add(
-                    Entries.of(
-                        "name", name,
-                        "share", endpoints.isEmpty() ? null : Units.percent(share),
-                        "calls", callees)));
+    for (var each : load.endpoints(node).entrySet()) {
+      String share = endpoints.isEmpty() ? null : Units.percent(each.getValue());
+      endpoints.add(ServiceGraph.endpoint(each.getKey(), share, callees));
+    }
     return endpoints;
   }
 
@@ -146,13 +142,12 @@ final class GraphText {
     List<Object> routes = new ArrayList<>();
     for (Node.Call call : node.calls) {
       String share = routes.isEmpty() ? null : Units.percent(call.share);
-      routes.add(Entries.of("path", call.path, "to", call.to.name, "share", share));
+      routes.add(ServiceGraph.route(call.path, call.to.name, share));
     }
     if (node.hasTls) {
       notes.assume("Certificates expire in 90 days");
     }
-    return Entries.of(
-        "host", node.host, "certificateExpiresIn", node.hasTls ? "90d" : null, "routes", routes);
+    return ServiceGraph.ingress(node.host, node.hasTls ? "90d" : null, routes);
   }
 
   private Map<String, Object> edge(Node caller, Node.Call call) {

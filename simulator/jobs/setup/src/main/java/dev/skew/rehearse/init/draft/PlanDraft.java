@@ -7,7 +7,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.adopt.AlertGroup;
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;

@@ -4,7 +4,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.metrics.Measurements;
 import dev.skew.rehearse.init.metrics.ObservedBindings;

@@ -2,7 +2,8 @@ package dev.skew.rehearse.init.draft;
 
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlWriter;
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
+import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Platform;
@@ -61,7 +62,7 @@ final class ScenarioText {
       if (node.role == Node.Role.SYSTEM) {
         groups.add(Entries.of("role", node.name, "count", count));
       } else if (!node.isHosted()) {
-        groups.add(Entries.of("role", "service", "service", node.name, "count", count));
+        groups.add(ServiceGraph.nodes(node.name, count));
       }
     }
     groups.add(Entries.of("role", "client"));
@@ -89,11 +90,8 @@ final class ScenarioText {
                 "start",
                 "5s",
                 "open",
-                Entries.of(
-                    "rate",
-                    Units.rate(load.rate(node)),
-                    "sample",
-                    isSampled ? Units.rate(sample) : null),
+                ServiceGraph.load(
+                    Units.rate(load.rate(node)), isSampled ? Units.rate(sample) : null),
                 "mix",
                 Entries.of("read", 4, "write", 1),
                 "requests",

@@ -3,7 +3,7 @@ package dev.skew.rehearse.init.metrics;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.MetricGuess;
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.monitor.ExampleSignals;
 import dev.skew.rehearse.scenario.MetricPresets;

@@ -4,7 +4,7 @@ import dev.skew.kernel.text.InvalidDataException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.kernel.text.YamlWriter;
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Platform;
 import dev.skew.system.kubernetes.api.Manifest;

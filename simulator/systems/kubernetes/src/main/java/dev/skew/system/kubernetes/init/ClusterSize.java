@@ -1,6 +1,6 @@
 package dev.skew.system.kubernetes.init;
 
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
 import java.util.Collection;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package dev.skew.system.kubernetes.init;
 
 import dev.skew.kernel.text.YamlValue;
-import dev.skew.rehearse.init.Entries;
+import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.world.plugin.Plugins;

@@ -1,7 +1,10 @@
 package dev.skew.system.service.incident;
 
+import static dev.skew.kernel.text.YamlText.line;
+
 import dev.skew.kernel.text.YamlBlock;
 import dev.skew.kernel.text.YamlFlow;
+import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.incident.sheet.Quantity;
 import dev.skew.rehearse.meter.Units;
@@ -151,13 +154,7 @@ final class ApplicationDraft {
   Map<String, YamlBlock> sections() {
     YamlBlock nodes = new YamlBlock();
     Stream.concat(Stream.of(INGRESS), order.stream())
-        .forEach(
-            each ->
-                nodes.item(
-                    new YamlFlow()
-                        .put("role", "service")
-                        .put("service", each)
-                        .put("count", INSTANCES)));
+        .forEach(each -> nodes.item(line(ServiceGraph.nodes(each, INSTANCES))));
     double slowest =
         series.stream()
             .filter(each -> each.quantity().isLatency())
@@ -167,12 +164,9 @@ final class ApplicationDraft {
     String timeout = (long) Math.min(3600, Math.max(3, Math.ceil(HEADROOM * slowest))) + "s";
     YamlBlock graph = new YamlBlock().item(ingress());
     order.forEach(each -> graph.item(service(each, slowest)));
-    YamlFlow edge =
-        new YamlFlow().put("timeout", timeout).put("retry", new YamlFlow().put("attempts", 0));
-    YamlFlow open = new YamlFlow().put("rate", Units.rate(total));
-    if (weight() > 1.1) {
-      open.put("sample", Units.rate(sample));
-    }
+    YamlFlow edge = line(ServiceGraph.defaultEdge(timeout));
+    YamlFlow open =
+        line(ServiceGraph.load(Units.rate(total), weight() > 1.1 ? Units.rate(sample) : null));
     YamlFlow users =
         new YamlFlow().put("name", "users").put("target", "services").put("open", open);
     Map<String, YamlBlock> sections = new LinkedHashMap<>();
@@ -187,23 +181,19 @@ final class ApplicationDraft {
   /** The first route takes the share that the others leave. */
   private YamlFlow ingress() {
     double sum = routes.values().stream().mapToDouble(Double::doubleValue).sum();
-    List<YamlFlow> all = new ArrayList<>();
+    List<Object> all = new ArrayList<>();
     routes.entrySet().stream()
         .sorted(Comparator.comparingDouble(each -> -each.getValue()))
         .forEach(
             each -> {
-              YamlFlow route =
-                  new YamlFlow()
-                      .put("path", all.isEmpty() ? "/" : "/" + each.getKey())
-                      .put("to", each.getKey());
-              all.add(
-                  all.isEmpty()
-                      ? route
-                      : route.put("share", Units.percent(Math.max(1e-5, each.getValue() / sum))));
+              String share =
+                  all.isEmpty() ? null : Units.percent(Math.max(1e-5, each.getValue() / sum));
+              String path = all.isEmpty() ? "/" : "/" + each.getKey();
+              all.add(ServiceGraph.route(path, each.getKey(), share));
             });
     return new YamlFlow()
         .put("name", INGRESS)
-        .put("ingress", new YamlFlow().list("routes", all.toArray(YamlFlow[]::new)));
+        .put("ingress", line(ServiceGraph.ingress(null, null, all)));
   }
 
   private YamlFlow service(String name, double slowestSeconds) {
@@ -234,9 +224,7 @@ final class ApplicationDraft {
     }
     return steps.isEmpty()
         ? service
-        : service.list(
-            "endpoints",
-            new YamlFlow().put("name", "GET /").list("calls", steps.toArray(YamlFlow[]::new)));
+        : service.list("endpoints", line(ServiceGraph.endpoint("GET /", null, steps)));
   }
 
   /** Two or more percentiles give a distribution, which is log-normal where they leave it open. */

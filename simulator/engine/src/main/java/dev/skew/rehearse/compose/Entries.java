@@ -1,4 +1,4 @@
-package dev.skew.rehearse.init;
+package dev.skew.rehearse.compose;
 
 import java.util.LinkedHashMap;
 import java.util.List;
