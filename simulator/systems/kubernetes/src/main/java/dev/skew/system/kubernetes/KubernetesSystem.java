@@ -14,6 +14,7 @@ import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Section;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scene.NodeShape;
+import dev.skew.rehearse.shell.kubectl.KubectlCommand;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
@@ -136,12 +137,12 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
 
   @Override
   public Optional<String> exactCommand(List<String> words) {
-    return ActionEquivalents.exact(words);
+    return KubectlCommand.parse(words).flatMap(ActionEquivalents::exact);
   }
 
   @Override
   public Optional<String> equivalentCommand(List<String> words) {
-    return ActionEquivalents.of(words);
+    return KubectlCommand.parse(words).flatMap(ActionEquivalents::of);
   }
 
   @Override

@@ -2,60 +2,89 @@ package dev.skew.system.service;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.shell.kubectl.KubectlCommand;
 import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The commands that a timeline uses in place of kubectl's changes to a deployment. */
 final class KubectlEquivalents {
-  private static final Pattern CHANGE =
-      Pattern.compile(
-          "kubectl (set env|set image|rollout undo) deploy(?:ments?)?(?:\\.apps)?[/ ]([a-z0-9-]+)(?: (.+))?");
+  private static final Set<String> DEPLOYMENT =
+      Set.of(
+          "deploy",
+          "deployment",
+          "deployments",
+          "deploy.apps",
+          "deployment.apps",
+          "deployments.apps");
+
+  /** An argument of {@code set env}: {@code NAME=VALUE}, or {@code NAME-} without a value. */
+  private record Variable(String name, Optional<String> value) {
+    private static final Pattern SYNTAX = Pattern.compile("(?<name>\\w+)(?:=(?<value>.+)|-)");
+
+    static Optional<Variable> parse(String argument) {
+      Matcher match = SYNTAX.matcher(argument);
+      return match.matches()
+          ? Optional.of(
+              new Variable(match.group("name"), Optional.ofNullable(match.group("value"))))
+          : Optional.empty();
+    }
+
+    ChaosLine change(String service) {
+      return value.isPresent()
+          ? chaos(RolloutFaults.Configure.class)
+              .with("service", service)
+              .with("set", name + "=" + value.get())
+          : chaos(new RolloutFaults.Rollback(service, 0, false, name));
+    }
+  }
 
   private KubectlEquivalents() {}
 
   /** Only new values of variables need no knowledge of the earlier rollouts. */
-  static Optional<String> exact(List<String> words) {
+  static Optional<String> exact(KubectlCommand command) {
     boolean setsValues =
-        String.join(" ", words).startsWith("kubectl set env ")
-            && words.stream()
-                .skip(words.size() > 3 && words.get(3).contains("/") ? 4 : 5)
-                .allMatch(word -> word.matches("\\w+=.+"));
-    return setsValues ? of(words) : Optional.empty();
+        command.verb().equals("set env")
+            && command.options().isEmpty()
+            && command.arguments().stream()
+                .allMatch(each -> Variable.parse(each).flatMap(Variable::value).isPresent());
+    return setsValues ? of(command) : Optional.empty();
   }
 
-  static Optional<String> of(List<String> words) {
-    Matcher line = CHANGE.matcher(String.join(" ", words));
-    if (!line.matches()) {
+  static Optional<String> of(KubectlCommand command) {
+    String service = command.name();
+    // Only the commands of a cluster can name a namespace.
+    if (command.options().containsKey("--namespace")
+        || !DEPLOYMENT.contains(command.kind())
+        || !service.matches("[a-z0-9-]+")) {
       return Optional.empty();
     }
-    String service = line.group(2);
-    String rest = Objects.requireNonNullElse(line.group(3), "");
-    Stream<ChaosLine> commands =
-        switch (line.group(1)) {
+    Optional<ChaosLine> line =
+        switch (command.verb()) {
           case "set env" ->
-              words.stream()
-                  .filter(word -> word.matches("\\w+(=.+|-)"))
-                  .map(change -> setVariable(service, change));
+              command.arguments().stream()
+                  .flatMap(each -> Variable.parse(each).stream())
+                  .map(each -> each.change(service))
+                  .reduce(ChaosLine::then);
           case "set image" ->
-              Stream.of(
+              Optional.of(
                   chaos(RolloutFaults.Release.class)
                       .with("service", service)
-                      .with(
-                          "version",
-                          rest.matches(".*:\\S+") ? rest.replaceAll(".*:", "") : "VERSION"));
-          default -> Stream.of(chaos(new RolloutFaults.Rollback(service, 1, false, "")));
+                      .with("version", tag(command.arguments())));
+          case "rollout undo" ->
+              Optional.of(chaos(new RolloutFaults.Rollback(service, 1, false, "")));
+          default -> Optional.empty();
         };
-    return commands.reduce(ChaosLine::then).map(ChaosLine::toString);
+    return line.map(ChaosLine::toString);
   }
 
-  private static ChaosLine setVariable(String service, String change) {
-    return change.contains("=")
-        ? chaos(RolloutFaults.Configure.class).with("service", service).with("set", change)
-        : chaos(new RolloutFaults.Rollback(service, 0, false, change.replaceFirst("-$", "")));
+  /** The tag of the last {@code CONTAINER=IMAGE:TAG}, or a placeholder. */
+  private static String tag(List<String> images) {
+    String image = images.isEmpty() ? "" : images.get(images.size() - 1);
+    int start = image.lastIndexOf(':') + 1;
+    return start > 0 && start < image.length() ? image.substring(start) : "VERSION";
   }
 }

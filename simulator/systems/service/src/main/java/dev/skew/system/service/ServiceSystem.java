@@ -18,6 +18,7 @@ import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
 import dev.skew.rehearse.scene.TrafficCounters;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.ToolSpec;
+import dev.skew.rehearse.shell.kubectl.KubectlCommand;
 import dev.skew.rehearse.shell.kubectl.PodTemplate;
 import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
 import dev.skew.rehearse.simulation.Cluster;
@@ -203,12 +204,12 @@ public final class ServiceSystem
 
   @Override
   public Optional<String> exactCommand(List<String> words) {
-    return KubectlEquivalents.exact(words);
+    return KubectlCommand.parse(words).flatMap(KubectlEquivalents::exact);
   }
 
   @Override
   public Optional<String> equivalentCommand(List<String> words) {
-    return KubectlEquivalents.of(words);
+    return KubectlCommand.parse(words).flatMap(KubectlEquivalents::of);
   }
 
   @Override
