@@ -149,10 +149,11 @@ class RolloutFaultsTest {
 
       shop.run("kubectl rollout undo deploy/web");
       assertThat(shop.run("kubectl describe deploy web"))
-          .contains(":v9.0.0", "ORDERS_TIMEOUT:  1ms");
+          .contains(":v9.0.0")
+          .containsPattern("ORDERS_TIMEOUT: +1ms\n");
 
       shop.service("rollback --service web");
-      assertThat(shop.run("kubectl describe deploy web")).contains("ORDERS_TIMEOUT:  3s");
+      assertThat(shop.run("kubectl describe deploy web")).containsPattern("ORDERS_TIMEOUT: +3s\n");
       assertThat(shop.run("kubectl rollout history deploy/web"))
           .contains("\n6 ")
           .doesNotContain("\n7 ");

@@ -45,7 +45,9 @@ class ServiceEnvironmentTest {
                   .text())
           .isEqualTo("deployment.apps/web env updated\n");
       assertThat(desk.type("kubectl describe deploy web").text())
-          .contains("API_TIMEOUT:  1us", "LOAD_SHEDDING:  queue-length", "LOAD_SHEDDING_LIMIT:  3");
+          .containsPattern("API_TIMEOUT: +1us\n")
+          .containsPattern("LOAD_SHEDDING: +queue-length\n")
+          .containsPattern("LOAD_SHEDDING_LIMIT: +3\n");
       assertThat(desk.type(ERRORS).text()).contains("=>");
 
       desk.type("kubectl set env deploy/web API_TIMEOUT- LOAD_SHEDDING- LOAD_SHEDDING_LIMIT-");

@@ -117,6 +117,44 @@ class KubectlTest {
   }
 
   @Test
+  void machinesHaveTheTablesAndDescriptionsOfACluster() {
+    assertThat(kubectl("get nodes -o wide")).contains("CONTAINER-RUNTIME", MachineObjects.VERSION);
+    assertThat(kubectl("describe pod etcd-0")).containsPattern("Controlled By: +StatefulSet/etcd");
+    assertThat(kubectl("describe pvc data-etcd-0")).containsPattern("Used By: +etcd-0");
+    assertThat(kubectl("describe pv local-etcd-0")).containsPattern("Path: +/var/lib/etcd");
+    assertThat(kubectl("describe deploy api-server"))
+        .containsPattern("NewReplicaSet: +api-server-");
+  }
+
+  @Test
+  void timesThatMachinesDoNotRecordAreLeftOut() {
+    assertThat(kubectl("get pod mysql-1 -o yaml"))
+        .contains("exitCode: 137")
+        .doesNotContain("finishedAt", "lastTransitionTime");
+    assertThat(kubectl("describe pod mysql-1")).containsPattern("Finished: +<unknown>");
+  }
+
+  @Test
+  void anObjectStaysTheSameUntilItIsReplaced() {
+    String query = "get pod/mysql-1 node/mysql-1 -o json";
+    String before = kubectl(query);
+    String uid = kubectl("get pod mysql-1 -o jsonpath={.metadata.uid}").strip();
+
+    session.type("sleep 5");
+    assertThat(kubectl(query)).isEqualTo(before);
+
+    kubectl("delete pod mysql-1");
+    assertThat(kubectl(query)).contains("uid").doesNotContain(uid);
+  }
+
+  @Test
+  void eventsAreInTheOrderOfTime() {
+    assertThat(kubectl("get events -o custom-columns=T:.lastTimestamp --no-headers").lines())
+        .hasSizeGreaterThan(5)
+        .isSorted();
+  }
+
+  @Test
   void badInputIsAnError() {
     for (String line :
         List.of(

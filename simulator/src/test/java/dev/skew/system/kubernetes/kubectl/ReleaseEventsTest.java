@@ -33,6 +33,26 @@ class ReleaseEventsTest {
   }
 
   @Test
+  void aServiceHidesTheClientsOfTheSameName() {
+    String scenario =
+        RELEASE.formatted("release --version v2.2.0").replace("shipping", "api-server");
+    try (Terminal shell = new Terminal(scenario)) {
+      assertThat(shell.text("kubectl get deploy --no-headers"))
+          .containsPattern("api-server +1/1")
+          .hasLineCount(1);
+    }
+  }
+
+  @Test
+  void aServiceWithoutReadyPodsHasNoEndpoints() {
+    try (Terminal shell = new Terminal(RELEASE.formatted("release --version v2.2.0"))) {
+      shell.type("chaos node pause --nodes shipping-0; sleep 35");
+
+      assertThat(shell.text("kubectl get endpoints")).containsPattern("shipping +<none>");
+    }
+  }
+
+  @Test
   void model2KeepsItsPods() {
     try (Terminal shell =
         new Terminal("model: 2\n" + RELEASE.formatted("release --version v2.2.0"))) {

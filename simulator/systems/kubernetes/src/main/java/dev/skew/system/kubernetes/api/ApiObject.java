@@ -31,6 +31,7 @@ public abstract class ApiObject<S> {
   private long serial;
   private long generation = 1;
   private long createdNanos;
+  private boolean isMirror;
   private OptionalLong deletionNanos = OptionalLong.empty();
 
   ApiObject(Manifest manifest, Function<Fields, S> reader) {
@@ -74,8 +75,15 @@ public abstract class ApiObject<S> {
     return serial;
   }
 
+  /** A mirror has the same one in each snapshot, whatever other objects exist. */
   public final String uid() {
-    return UUID.nameUUIDFromBytes((key() + "#" + serial).getBytes(UTF_8)).toString();
+    long identity = isMirror ? createdNanos : serial;
+    return UUID.nameUUIDFromBytes((key() + "#" + identity).getBytes(UTF_8)).toString();
+  }
+
+  /** Whether it shows a machine or its server; see {@link ObjectStore#mirror}. */
+  public final boolean isMirror() {
+    return isMirror;
   }
 
   /** Grows with each change of its specification. */
@@ -198,7 +206,12 @@ public abstract class ApiObject<S> {
     }
   }
 
-  final void markDeleted(long atNanos) {
+  final void onMirrored(long sinceNanos) {
+    isMirror = true;
+    createdNanos = sinceNanos;
+  }
+
+  public final void markDeleted(long atNanos) {
     deletionNanos =
         changed(deletionNanos, OptionalLong.of(Math.min(atNanos, deletionNanos.orElse(atNanos))));
   }

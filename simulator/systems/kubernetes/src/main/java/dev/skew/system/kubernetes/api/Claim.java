@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.api;
 
 import java.util.List;
+import java.util.Optional;
 
 /** A persistent volume claim. It is bound at once to a volume that any node can attach. */
 public final class Claim extends ApiObject<Claim.Spec> {
@@ -21,11 +22,24 @@ public final class Claim extends ApiObject<Claim.Spec> {
     }
   }
 
+  /** A directory on the disk of a mirrored machine. */
+  public record LocalVolume(String name, String path) {}
+
+  private Optional<LocalVolume> local = Optional.empty();
+
   Claim(Manifest manifest) {
     super(manifest, fields -> Spec.read(fields.at("spec")));
   }
 
   public String volumeName() {
-    return "pvc-" + uid();
+    return local.map(LocalVolume::name).orElseGet(() -> "pvc-" + uid());
+  }
+
+  public Optional<LocalVolume> local() {
+    return local;
+  }
+
+  public void bind(LocalVolume volume) {
+    local = Optional.of(volume);
   }
 }

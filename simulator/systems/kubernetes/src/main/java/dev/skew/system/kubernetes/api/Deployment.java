@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.api;
 
 import dev.skew.kernel.SimTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,6 +76,9 @@ public final class Deployment extends ApiObject<Deployment.Spec> implements Scal
 
   /** The replica set of its current template. */
   public Optional<ReplicaSet> newReplicaSet() {
+    if (isMirror()) { // its template also shows settings that no rollout has set
+      return replicaSets().stream().max(Comparator.comparingInt(ReplicaSet::revision));
+    }
     return replicaSets().stream()
         .filter(each -> each.deployedTemplate().equals(template().tree()))
         .findFirst();

@@ -40,7 +40,7 @@ public final class Events {
     add(new Event(object.key(), true, reason, source, message));
   }
 
-  private void add(Event event) {
+  public void add(Event event) {
     long nowNanos = store.nowNanos();
     Iterator<Entry> oldest = entries.values().iterator();
     while (oldest.hasNext() && (isExpired(oldest.next()) || entries.size() >= MAX_ENTRIES)) {

@@ -49,6 +49,10 @@ public record Manifest(ObjectKey key, Map<String, Object> tree) {
     tree.putAll(Map.of("apiVersion", kind.apiVersion(), "kind", kind.title(), "metadata", kept));
     Manifest manifest =
         new Manifest(key, kind == ObjectKind.SECRET ? ConfigData.encode(tree) : tree);
+    if (tree.get("spec") instanceof Map<?, ?>) {
+      // Only input has this limit: a mirrored group of machines can be larger.
+      manifest.fields().at("spec", "replicas").count(0, Scalable.MAX_REPLICAS);
+    }
     manifest.preview();
     return manifest;
   }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The objects of a cluster. It tracks whether the controllers have anything new to look at. */
 public final class ObjectStore {
+  /** Stands for a time that a mirrored machine does not record. */
+  public static final long UNKNOWN_NANOS = Long.MIN_VALUE;
+
   private static final int SUFFIX_LENGTH = 5;
   private static final int MAX_PREFIX_LENGTH = 58;
 
@@ -139,6 +142,14 @@ public final class ObjectStore {
     byClass.computeIfAbsent(object.getClass(), type -> new TreeMap<>()).put(object.key(), object);
     object.onAdded(this, ++serial, owner);
     onChanged();
+  }
+
+  /** Adds an object that shows something outside a cluster. It is not subject to admission. */
+  public ApiObject<?> mirror(Manifest manifest, @Nullable ApiObject<?> owner, long createdNanos) {
+    ApiObject<?> object = manifest.preview();
+    add(object, owner);
+    object.onMirrored(createdNanos);
+    return object;
   }
 
   /** Assigns a pod to a node. */

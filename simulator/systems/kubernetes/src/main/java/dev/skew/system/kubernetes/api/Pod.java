@@ -13,6 +13,9 @@ public final class Pod extends ApiObject<PodSpec> {
   public static final String CONTAINERS_READY = "ContainersReady";
   public static final String DISRUPTION_TARGET = "DisruptionTarget";
 
+  /** The reason in the status of a mirror whose machine no longer reports. */
+  public static final String NODE_LOST = "NodeLost";
+
   /** The stage of its life. */
   public enum Phase {
     PENDING("Pending"),

@@ -15,7 +15,7 @@ public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scal
     static Spec read(Fields spec) {
       Template template = Template.read(spec.required().at("template"), PodSpec.ALWAYS);
       return new Spec(
-          spec.at("replicas").count(0, MAX_REPLICAS),
+          spec.at("replicas").count(0, Integer.MAX_VALUE),
           Template.selector(spec, template),
           template,
           spec.at("minReadySeconds").nanos(0));

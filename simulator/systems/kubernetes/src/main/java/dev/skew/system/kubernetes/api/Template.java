@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.api;
 
 import dev.skew.kernel.text.JsonText;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -29,6 +30,11 @@ public record Template(
         template.at("metadata", "labels").texts(),
         template.at("metadata", "annotations").texts(),
         spec);
+  }
+
+  /** Reads the template of a deployment or a stateful set. */
+  public static Template of(Map<String, Object> tree) {
+    return read(new Fields(tree, List.of()), PodSpec.ALWAYS);
   }
 
   /** The selector next to a template, which must match it. */

@@ -140,7 +140,7 @@ record ApiClient(Request request, KubernetesCluster cluster) {
     return switch (format) {
       case "" -> verb.isEmpty() ? "" : reference(result.key()) + " " + verb + dryRunSuffix();
       case "name" -> reference(result.key());
-      case "yaml" -> "---\n" + Yaml.STANDARD.write(tree);
+      case "yaml" -> "---\n" + Yaml.write(tree);
       case "json" -> Documents.json(tree);
       default -> throw KubectlException.unsupported("-o " + format + " with this command");
     };

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The objects of a simulated cluster as the API server returns them. */
+/** The objects of a simulated cluster, or of mirrored machines, as the API server returns them. */
 record ClusterObjects(ObjectStore store, Times times) {
 
   List<Resource> list(Kind kind) {
@@ -66,7 +66,8 @@ record ClusterObjects(ObjectStore store, Times times) {
             "creationTimestamp", times.time(object.createdNanos()),
             "deletionTimestamp", times.time(object.deletionNanos()),
             "generation",
-                Optional.of(object.generation()).filter(each -> object instanceof Templated),
+                Optional.of(object.generation())
+                    .filter(each -> object instanceof Templated && !object.isMirror()),
             "ownerReferences", object.owner().stream().map(ClusterObjects::reference).toList()));
     return metadata;
   }
@@ -199,6 +200,7 @@ record ClusterObjects(ObjectStore store, Times times) {
         .set("spec.accessModes", spec.accessModes())
         .set("spec.capacity.storage", capacity)
         .set("spec.claimRef", map("namespace", claim.namespace(), "name", claim.name()))
+        .set("spec.local.path", claim.local().map(Claim.LocalVolume::path))
         .set("spec.persistentVolumeReclaimPolicy", "Delete")
         .set("spec.storageClassName", spec.storageClass())
         .set("status.phase", "Bound")
@@ -227,7 +229,7 @@ record ClusterObjects(ObjectStore store, Times times) {
     return event.object().kind().isNamespaced() ? event.object().namespace() : Namespace.DEFAULT;
   }
 
-  private Resource event(Events.Entry entry) {
+  Resource event(Events.Entry entry) {
     Event event = entry.event();
     ObjectKey object = event.object();
     String name =

@@ -41,10 +41,15 @@ record ClusterRollouts(ApiClient client) {
     ObjectKey address = client.address(workload.key());
     return switch (command) {
       case "status" -> RolloutWatch.run(request(), MAX_WAIT, () -> progress(workload));
-      case "history" -> history(workload);
+      case "history" -> {
+        if (request().args().has("-o")) {
+          throw KubectlException.unsupported("-o with rollout history");
+        }
+        yield history(request(), workload);
+      }
       case "restart" -> client.write(new KubeAction.Restart(address), "restarted", "");
       case "undo" -> {
-        int revision = revision("--to-revision");
+        int revision = revision(request(), "--to-revision");
         String skipped =
             "skipped rollback (current template already matches revision %d)"
                 .formatted(Revisions.find(workload, revision).number());
@@ -54,8 +59,8 @@ record ClusterRollouts(ApiClient client) {
     };
   }
 
-  private int revision(String option) {
-    String text = request().args().value(option, "0");
+  private static int revision(Request request, String option) {
+    String text = request.args().value(option, "0");
     if (!text.matches("\\d{1,9}")) {
       throw KubectlException.error(option + " must be a revision number, got " + text);
     }
@@ -82,10 +87,11 @@ record ClusterRollouts(ApiClient client) {
     }
     Deployment deployment = (Deployment) workload;
     int latest = Revisions.of(workload).keySet().stream().reduce(0, Math::max);
-    if (revision("--revision") != 0 && revision("--revision") != latest) {
+    int desired = revision(request(), "--revision");
+    if (desired != 0 && desired != latest) {
       throw KubectlException.error(
           "desired revision (%d) is different from the running revision (%d)"
-              .formatted(revision("--revision"), latest));
+              .formatted(desired, latest));
     }
     if (deployment
         .condition(Deployment.PROGRESSING)
@@ -101,15 +107,12 @@ record ClusterRollouts(ApiClient client) {
         new RolloutWatch.Counts(status.replicas(), status.updated(), status.available()));
   }
 
-  private Turn history(ApiObject<?> workload) {
-    int revision = revision("--revision");
+  static Turn history(Request request, ApiObject<?> workload) {
+    int revision = revision(request, "--revision");
     String reference = ApiClient.reference(workload.key());
-    if (request().args().has("-o")) {
-      throw KubectlException.unsupported("-o with rollout history");
-    }
     Sheet sheet = new Sheet();
     if (revision > 0) {
-      new PodDescription(sheet, new Times(request().hosts().premises()))
+      new PodDescription(sheet, new Times(request.hosts().premises()))
           .template(Revisions.find(workload, revision).template());
       return Turn.print(reference + " with revision #" + revision + "\n" + sheet.raw() + "\n");
     }

@@ -8,6 +8,7 @@ import dev.skew.system.kubernetes.api.ApiObject;
 import dev.skew.system.kubernetes.api.Job;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
+import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
 import dev.skew.system.kubernetes.api.Resources;
 import dev.skew.system.kubernetes.api.Scalable;
@@ -98,23 +99,13 @@ record ClusterView(KubernetesCluster cluster, Hosts hosts, Times times) implemen
   }
 
   @Override
-  public String columns(Kind kind) {
-    return kind.columns();
-  }
-
-  @Override
-  public Yaml yaml() {
-    return Yaml.STANDARD;
-  }
-
-  @Override
   public String fieldHint(String format, List<Resource> resources) {
     return "";
   }
 
   @Override
-  public String describe(Request request, Resource resource) {
-    return new Descriptions(cluster.store(), times, new Sheet()).text(resource);
+  public ObjectStore store() {
+    return cluster.store();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.kubernetes.api.ObjectStore;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -9,11 +10,13 @@ record Describe(Request request) {
 
   Turn run(List<String> words) {
     List<Resource> found = find(words);
+    ObjectStore store = request.view().store();
+    Times times = new Times(request.hosts().premises());
     return found.isEmpty()
         ? request.nothingFound()
         : Turn.print(
             found.stream()
-                .map(each -> request.view().describe(request, each))
+                .map(each -> new Descriptions(store, times, new Sheet()).text(each))
                 .collect(Collectors.joining("\n\n")));
   }
 

@@ -26,7 +26,6 @@ import dev.skew.system.kubernetes.api.Scalable;
 import dev.skew.system.kubernetes.api.Service;
 import dev.skew.system.kubernetes.api.StatefulSet;
 import dev.skew.system.kubernetes.api.Templated;
-import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.fault.Configurations;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +35,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The text of {@code kubectl describe} for an object of a simulated cluster. */
+/** The text of {@code kubectl describe} for one object. */
 record Descriptions(ObjectStore store, Times times, Sheet sheet) {
 
   private static final String UNSET = "<unset>";
@@ -47,9 +46,7 @@ record Descriptions(ObjectStore store, Times times, Sheet sheet) {
     if (stored.isPresent()) {
       describe(stored.get(), resource);
     } else {
-      Map<String, Object> fields = Trees.copy(resource.body());
-      fields.keySet().removeAll(List.of("apiVersion", "kind", "metadata"));
-      Yaml.STANDARD.write(fields).lines().filter(line -> !fields.isEmpty()).forEach(sheet::row);
+      new DerivedDescription(sheet, resource).write();
     }
     return sheet.aligned().stripTrailing() + "\n";
   }
@@ -302,6 +299,9 @@ record Descriptions(ObjectStore store, Times times, Sheet sheet) {
         .field("Selector", Rows.orNone(service.spec().selector()))
         .field("Type", spec(service, "type"))
         .field("IP", service.clusterIp());
+    if (service.spec().ports().isEmpty()) {
+      sheet.field("Endpoints", Rows.addresses(ClusterObjects.targets(service, List.of())));
+    }
     for (int i = 0; i < service.spec().ports().size(); i++) {
       Service.Port port = service.spec().ports().get(i);
       String name = spec(service, "ports[" + i + "].name");

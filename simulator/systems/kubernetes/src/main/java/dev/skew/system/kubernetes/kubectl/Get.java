@@ -131,7 +131,7 @@ record Get(Request request) {
       case "name" ->
           resources.stream().map(each -> each.reference() + "\n").collect(Collectors.joining());
       case "json" -> Documents.json(document);
-      case "yaml" -> request.view().yaml().write(document);
+      case "yaml" -> Yaml.write(document);
       case "jsonpath" -> JsonPath.render(argument, document);
       case "custom-columns" -> customColumns(resources, argument, hasHeader);
       default ->
@@ -152,8 +152,7 @@ record Get(Request request) {
             .toList();
     List<String> tables = new ArrayList<>();
     for (Kind kind : kinds) {
-      String titles =
-          request.view().columns(kind).replaceFirst(isWide ? "\\|" : "\\|.*", isWide ? "," : "");
+      String titles = kind.columns().replaceFirst(isWide ? "\\|" : "\\|.*", isWide ? "," : "");
       List<String> columns = List.of(titles.split(",", -1));
       List<List<String>> rows = new ArrayList<>();
       rows.add(

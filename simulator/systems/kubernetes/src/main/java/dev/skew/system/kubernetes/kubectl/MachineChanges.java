@@ -230,7 +230,8 @@ record MachineChanges(Request request, MachineView machines) {
 
   private static Turn scale(Workload workload, int count, String success) {
     int current = workload.status().replicas();
-    if (workload.name().equals(KubernetesApi.FRONT) && (current == 0 || count == 0)) {
+    boolean isFront = workload.name().equals(KubernetesApi.FRONT) && workload.pods().isEmpty();
+    if (isFront && (current == 0 || count == 0)) {
       return change(
           chaos(count == 0 ? RunbookAct.FreezeWrites.class : RunbookAct.ResumeWrites.class),
           success);

@@ -3,10 +3,10 @@ package dev.skew.system.kubernetes.kubectl;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.monitor.KubePod;
-import dev.skew.rehearse.shell.Columns;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.kubectl.Workload.Revision;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.UnitAct;
@@ -87,26 +87,8 @@ record MachineRollouts(Request request, Map<String, String> restarted) {
   }
 
   private Turn history(Resource target) {
-    Workload workload = workload(target);
-    Optional<String> revision = request.args().value("--revision");
-    if (revision.isPresent()) {
-      Revision shown = revision(workload, revision.get());
-      StringBuilder variables = new StringBuilder();
-      shown
-          .variables()
-          .forEach((name, value) -> variables.append("\n      " + name + ":\t" + value));
-      return Turn.print(
-          "%s with revision #%s\nPod Template:\n  Containers:\n   %s:\n    Image:\t%s%s"
-              .formatted(
-                  target.reference(),
-                  revision.get(),
-                  workload.container(),
-                  shown.image(),
-                  variables.isEmpty() ? "" : "\n    Environment:" + variables));
-    }
-    Columns table = new Columns("REVISION", "CHANGE-CAUSE");
-    workload.revisions().forEach((number, each) -> table.add(number.toString(), each.cause()));
-    return Turn.print(target.reference() + "\n" + table.render(2));
+    ObjectKey key = workload(target).key();
+    return ClusterRollouts.history(request, request.view().store().find(key).orElseThrow());
   }
 
   private static Revision revision(Workload workload, String revision) {

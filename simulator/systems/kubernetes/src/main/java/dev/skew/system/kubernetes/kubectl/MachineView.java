@@ -9,6 +9,7 @@ import dev.skew.rehearse.shell.Input;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Resources;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.NodeHandle;
@@ -27,19 +28,10 @@ import java.util.stream.Stream;
  */
 record MachineView(Hosts hosts, Map<String, String> restarted) implements View {
 
-  /** The kinds that have fewer columns than in a cluster. */
-  private static final Map<Kind, String> COLUMNS =
-      Map.of(
-          Kind.NODE, "NAME,STATUS,ROLES,AGE,VERSION|INTERNAL-IP,EXTERNAL-IP,OS-IMAGE",
-          Kind.CLAIM, "NAME,STATUS,VOLUME,CAPACITY,ACCESS MODES,AGE|VOLUMEMODE",
-          Kind.VOLUME, "NAME,CAPACITY,ACCESS MODES,STATUS,CLAIM,AGE|VOLUMEMODE",
-          Kind.REPLICA_SET, "NAME,DESIRED,CURRENT,READY|CONTAINERS,IMAGES",
-          Kind.EVENT, "LAST SEEN,TYPE,REASON,OBJECT,MESSAGE|NAME");
-
   /** Fields of real objects that the simulated ones may lack. */
   private static final Pattern USUAL_FIELD =
       Pattern.compile(
-          "\\.(resources|volumes|volumeMounts|ownerReferences|qosClass|uid|annotations|tolerations|affinity|ports|\\w+Probe|command|args|\\w+Revision|updateStrategy|strategy|finishedAt|last\\w+Time|message|resourceVersion|\\w*[gG]eneration)\\b");
+          "\\.(resources|volumes|volumeMounts|ownerReferences|annotations|tolerations|affinity|ports|\\w+Probe|command|args|\\w+Revision|updateStrategy|strategy|finishedAt|last\\w+Time|message|resourceVersion|\\w*[gG]eneration)\\b");
 
   @Override
   public String version() {
@@ -59,23 +51,29 @@ record MachineView(Hosts hosts, Map<String, String> restarted) implements View {
   }
 
   @Override
+  public ObjectStore store() {
+    return MachineObjects.snapshot(hosts);
+  }
+
+  /** Scripts for machines rely on events in the order of time, and on "none" for no endpoints. */
+  @Override
   public List<Resource> list(Kind kind) {
-    return new MachineObjects(hosts, new Times(hosts.premises())).list(kind);
+    ClusterObjects objects = new ClusterObjects(store(), new Times(hosts.premises()));
+    return switch (kind) {
+      case EVENT -> objects.store().events().list().stream().map(objects::event).toList();
+      case ENDPOINTS -> objects.list(kind).stream().map(MachineView::withoutEmptyCells).toList();
+      default -> objects.list(kind);
+    };
+  }
+
+  private static Resource withoutEmptyCells(Resource resource) {
+    List<String> cells = resource.cells().stream().map(Rows::orNone).toList();
+    return new Resource(resource.kind(), resource.name(), resource.body(), cells);
   }
 
   @Override
   public String example(Kind kind) {
     return "etcd-0";
-  }
-
-  @Override
-  public String columns(Kind kind) {
-    return COLUMNS.getOrDefault(kind, kind.columns());
-  }
-
-  @Override
-  public Yaml yaml() {
-    return Yaml.CAUTIOUS;
   }
 
   /** A missing field prints nothing, which must not look like a finding. */
@@ -92,11 +90,6 @@ record MachineView(Hosts hosts, Map<String, String> restarted) implements View {
       }
     }
     return "";
-  }
-
-  @Override
-  public String describe(Request request, Resource resource) {
-    return new MachineDescriptions(request).text(resource);
   }
 
   @Override

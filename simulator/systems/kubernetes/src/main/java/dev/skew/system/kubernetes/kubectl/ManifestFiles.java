@@ -51,7 +51,7 @@ final class ManifestFiles implements FileSource {
     List<VirtualFile> files = new ArrayList<>();
     for (Manifest each : settings.objects()) {
       String path = path(each.key(), settings);
-      Supplier<String> original = () -> Yaml.STANDARD.write(Configurations.of(each, settings));
+      Supplier<String> original = () -> Yaml.write(Configurations.of(each, settings));
       files.add(
           VirtualFile.text(
                   path,

@@ -18,6 +18,7 @@ import dev.skew.system.kubernetes.api.Trees;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ record PodDescription(Sheet sheet, Times times) {
         .field("IP", Rows.ip(pod));
     Descriptions.owner(sheet, pod);
     Object spec = pod.manifest().get("spec");
-    containers("", spec, pod.spec(), status.containers());
+    containers("", spec, pod.spec(), name -> status(pod, name));
     if (!pod.conditions().isEmpty()) {
       sheet.row("Conditions:").row("  Type", "Status");
       pod.conditions().forEach(each -> sheet.row("  " + each.type() + " ", each.status().label()));
@@ -64,7 +65,7 @@ record PodDescription(Sheet sheet, Times times) {
     if (!template.annotations().isEmpty()) {
       sheet.list("  Annotations", Descriptions.annotations(template.annotations()));
     }
-    containers("  ", spec, template.spec(), List.of());
+    containers("  ", spec, template.spec(), name -> {});
     volumes("  ", spec);
     placement(
         "  ",
@@ -76,8 +77,11 @@ record PodDescription(Sheet sheet, Times times) {
     return Trees.get(tree, key) instanceof List<?> list ? list : List.of();
   }
 
+  /**
+   * @param status describes the state of the container of a name
+   */
   private void containers(
-      String margin, @Nullable Object tree, PodSpec spec, List<ContainerStatus> statuses) {
+      String margin, @Nullable Object tree, PodSpec spec, Consumer<String> status) {
     sheet.row(margin + "Containers:");
     for (int i = 0; i < spec.containers().size(); i++) {
       Container container = spec.containers().get(i);
@@ -88,7 +92,7 @@ record PodDescription(Sheet sheet, Times times) {
       ports(items(fields, "ports"));
       words("Command", items(fields, "command"));
       words("Args", items(fields, "args"));
-      statuses.stream().filter(each -> each.name().equals(container.name())).forEach(this::status);
+      status.accept(container.name());
       amounts("Limits", container.limits());
       amounts(
           "Requests",
@@ -136,12 +140,16 @@ record PodDescription(Sheet sheet, Times times) {
     }
   }
 
-  private void status(ContainerStatus status) {
-    state("State", status.state());
-    status.lastTermination().ifPresent(each -> state("Last State", each));
-    sheet
-        .field("    Ready", Condition.Status.of(status.isReady()).label())
-        .field("    Restart Count", status.restarts());
+  private void status(Pod pod, String container) {
+    for (ContainerStatus status : pod.status().containers()) {
+      if (status.name().equals(container)) {
+        state("State", status.state());
+        status.lastTermination().ifPresent(each -> state("Last State", each));
+        sheet
+            .field("    Ready", Condition.Status.of(status.isReady() && !Rows.isLost(pod)).label())
+            .field("    Restart Count", status.restarts());
+      }
+    }
   }
 
   private void state(String name, ContainerStatus.State state) {

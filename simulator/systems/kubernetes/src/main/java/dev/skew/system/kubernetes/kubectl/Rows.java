@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 record Rows(Times times) {
 
   static final String UNKNOWN = "<unknown>";
-  private static final String ROLE_LABEL = "node-role.kubernetes.io/";
+  static final String SYSTEM = "Debian GNU/Linux 12 (bookworm)";
+  static final String ROLE_LABEL = "node-role.kubernetes.io/";
 
   /** The number of addresses that a table lists. */
   private static final int SHOWN_ADDRESSES = 3;
@@ -113,6 +114,15 @@ record Rows(Times times) {
         claim.spec().accessModes(), mode -> mode.replace("Many", "X").replaceAll("[a-z]", ""));
   }
 
+  static String version(Node node) {
+    return node.isMirror() ? MachineObjects.VERSION : ClusterView.VERSION;
+  }
+
+  /** Its containers then do not count as ready, whatever its kubelet last reported. */
+  static boolean isLost(Pod pod) {
+    return pod.status().reason().equals(Pod.NODE_LOST);
+  }
+
   static String roles(Node node) {
     return orNone(
         join(
@@ -128,10 +138,10 @@ record Rows(Times times) {
         status,
         roles(node),
         age,
-        ClusterView.VERSION,
+        version(node),
         node.status().ip(),
         NONE,
-        MachineObjects.SYSTEM,
+        SYSTEM,
         UNKNOWN,
         UNKNOWN);
   }
@@ -182,13 +192,15 @@ record Rows(Times times) {
         containers.stream()
             .flatMap(each -> each.lastTermination().stream())
             .mapToLong(ContainerStatus.Terminated::finishedNanos)
+            .filter(Times::isKnown)
             .max();
     String since =
         pod.restarts() > 0 && lastRestart.isPresent()
             ? " (" + times.age(lastRestart.getAsLong()) + " ago)"
             : "";
+    long ready = isLost(pod) ? 0 : containers.stream().filter(Rows::serves).count();
     return List.of(
-        containers.stream().filter(Rows::serves).count() + "/" + pod.spec().containers().size(),
+        ready + "/" + pod.spec().containers().size(),
         status(pod),
         pod.restarts() + since,
         age,
@@ -206,6 +218,9 @@ record Rows(Times times) {
   static String status(Pod pod) {
     if (pod.isTerminating() && !pod.hasEnded()) {
       return "Terminating";
+    }
+    if (isLost(pod)) {
+      return "Unknown";
     }
     String reason =
         pod.status().containers().stream()

@@ -57,7 +57,8 @@ record Statuses(ObjectStore store, Times times) {
             "conditions",
                 object.conditions().stream().map(each -> condition(object, each)).toList(),
             "observedGeneration",
-                Optional.of(object.generation()).filter(each -> object instanceof Scalable)));
+                Optional.of(object.generation())
+                    .filter(each -> object instanceof Scalable && !object.isMirror())));
     return status;
   }
 
@@ -75,10 +76,9 @@ record Statuses(ObjectStore store, Times times) {
         "status", condition.status().label(),
         "reason", unlessEmpty(condition.reason()),
         "message", unlessEmpty(condition.message()),
-        "lastTransitionTime", times.time(condition.transitionNanos()),
+        "lastTransitionTime", times.ifKnown(condition.transitionNanos()),
         "lastUpdateTime",
-            Optional.of(times.time(condition.updatedNanos()))
-                .filter(each -> object instanceof Deployment));
+            times.ifKnown(condition.updatedNanos()).filter(each -> object instanceof Deployment));
   }
 
   private static Map<String, Object> node(Node node) {
@@ -90,7 +90,7 @@ record Statuses(ObjectStore store, Times times) {
                 map("type", "Hostname", "address", node.name())),
         "capacity", amounts(status.capacity(), status.maxPods()),
         "allocatable", amounts(status.allocatable(), status.maxPods()),
-        "nodeInfo", map("kubeletVersion", ClusterView.VERSION, "osImage", MachineObjects.SYSTEM));
+        "nodeInfo", map("kubeletVersion", Rows.version(node), "osImage", Rows.SYSTEM));
   }
 
   static Map<String, Object> amounts(Resources amounts, int pods) {
@@ -168,9 +168,9 @@ record Statuses(ObjectStore store, Times times) {
               "exitCode",
               end.exitCode(),
               "startedAt",
-              times.time(end.startedNanos()),
+              times.ifKnown(end.startedNanos()),
               "finishedAt",
-              times.time(end.finishedNanos())));
+              times.ifKnown(end.finishedNanos())));
     }
     return map(
         "running", map("startedAt", times.time(((ContainerStatus.Running) state).startedNanos())));

@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes.kubectl;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.shell.Dates;
+import dev.skew.system.kubernetes.api.ObjectStore;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -20,12 +21,22 @@ record Times(Premises premises) {
   }
 
   Optional<String> time(OptionalLong virtualNanos) {
-    return virtualNanos.stream().mapToObj(this::time).findFirst();
+    return ifKnown(virtualNanos.orElse(ObjectStore.UNKNOWN_NANOS));
+  }
+
+  Optional<String> ifKnown(long virtualNanos) {
+    return Optional.of(virtualNanos).filter(Times::isKnown).map(this::time);
+  }
+
+  static boolean isKnown(long virtualNanos) {
+    return virtualNanos != ObjectStore.UNKNOWN_NANOS;
   }
 
   /** As in descriptions. */
   String longTime(long virtualNanos) {
-    return Dates.format(date(virtualNanos), "%a, %d %b %Y %T +0000");
+    return isKnown(virtualNanos)
+        ? Dates.format(date(virtualNanos), "%a, %d %b %Y %T +0000")
+        : Rows.UNKNOWN;
   }
 
   String age(long createdNanos) {

@@ -126,7 +126,7 @@ record Top(Request request) {
     if (request.args().has("--containers")) {
       row.add(1, container);
     }
-    if (request.args().has("-A") && !(request.view() instanceof MachineView)) {
+    if (request.args().has("-A")) {
       row.add(0, namespace);
     }
     return row;

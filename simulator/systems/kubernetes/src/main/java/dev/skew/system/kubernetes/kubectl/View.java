@@ -2,6 +2,7 @@ package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Resources;
 import java.util.List;
 import java.util.Map;
@@ -16,21 +17,17 @@ interface View {
 
   List<Kind> kinds();
 
+  /** The current objects, for reading. */
+  ObjectStore store();
+
   /** The objects of all namespaces, in the order of the API server. */
   List<Resource> list(Kind kind);
 
   /** A name for hints. */
   String example(Kind kind);
 
-  /** In the format of {@link Kind#columns}. */
-  String columns(Kind kind);
-
-  Yaml yaml();
-
   /** Advice if an output format names a field that real objects have and these lack. */
   String fieldHint(String format, List<Resource> resources);
-
-  String describe(Request request, Resource resource);
 
   /**
    * The pod that stands for a workload in {@code logs} and {@code exec}.

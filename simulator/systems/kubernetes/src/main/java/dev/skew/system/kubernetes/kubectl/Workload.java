@@ -8,9 +8,10 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.kubectl.PodTemplate;
 import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
+import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.world.version.Version;
-import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,23 +27,24 @@ import java.util.TreeMap;
 record Workload(
     Hosts hosts, KubeWorkload status, String role, List<KubePod> pods, long createdNanos) {
 
+  /** Servers hide a client program of the same name. */
   static List<Workload> all(Hosts hosts) {
     KubernetesApi api = hosts.premises().kubernetes();
-    List<Workload> all = new ArrayList<>();
+    Map<String, Workload> all = new LinkedHashMap<>();
     for (KubeWorkload each : api.workloads()) {
       List<KubePod> pods =
           api.pods().stream().filter(pod -> pod.owner().equals(each.name())).toList();
       String role = pods.isEmpty() ? Topology.CLIENT : pods.get(0).container();
-      all.add(new Workload(hosts, each, role, pods, 0));
+      all.put(each.name(), new Workload(hosts, each, role, pods, 0));
     }
     Map<String, Long> clients =
         hosts.premises().find(AddedClients.class).map(AddedClients::addedClients).orElse(Map.of());
     clients.forEach(
         (name, since) -> {
           KubeWorkload status = new KubeWorkload(name, true, 1, 1, 1, 1, name, name);
-          all.add(new Workload(hosts, status, "", List.of(), since));
+          all.putIfAbsent(name, new Workload(hosts, status, "", List.of(), since));
         });
-    return all;
+    return List.copyOf(all.values());
   }
 
   static Workload of(Hosts hosts, Resource resource) {
@@ -61,6 +63,10 @@ record Workload(
 
   Kind kind() {
     return status.isDeployment() ? Kind.DEPLOYMENT : Kind.STATEFUL_SET;
+  }
+
+  ObjectKey key() {
+    return MachineObjects.key(kind().stored().orElseThrow(), name());
   }
 
   String container() {

@@ -1,156 +1,257 @@
 package dev.skew.system.kubernetes.kubectl;
 
-import static dev.skew.system.kubernetes.kubectl.MachineObjects.NAME_LABEL;
-import static dev.skew.system.kubernetes.kubectl.Resource.NONE;
+import static dev.skew.system.kubernetes.api.ObjectStore.UNKNOWN_NANOS;
 import static dev.skew.system.kubernetes.kubectl.Resource.map;
 
+import dev.skew.rehearse.monitor.KubeEvents;
 import dev.skew.rehearse.monitor.KubePod;
-import dev.skew.rehearse.monitor.KubernetesApi;
-import dev.skew.rehearse.shell.Hosts;
-import dev.skew.rehearse.shell.kubectl.WorkloadProvider;
+import dev.skew.rehearse.monitor.KubeWorkload;
+import dev.skew.system.kubernetes.api.ApiObject;
+import dev.skew.system.kubernetes.api.Claim;
+import dev.skew.system.kubernetes.api.Condition;
+import dev.skew.system.kubernetes.api.ContainerStatus;
+import dev.skew.system.kubernetes.api.Deployment;
+import dev.skew.system.kubernetes.api.Manifest;
+import dev.skew.system.kubernetes.api.ObjectKind;
+import dev.skew.system.kubernetes.api.ObjectStore;
+import dev.skew.system.kubernetes.api.Pod;
+import dev.skew.system.kubernetes.api.Quantity;
+import dev.skew.system.kubernetes.api.ReplicaSet;
+import dev.skew.system.kubernetes.api.Service;
+import dev.skew.system.kubernetes.api.StatefulSet;
+import dev.skew.system.kubernetes.api.Template;
 import dev.skew.world.host.HostSpec;
+import dev.skew.world.host.OperatingSystem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** The objects that follow from the workloads: services, replica sets and volumes. */
-record WorkloadObjects(Hosts hosts, MachineObjects objects) {
+/** Mirrors one workload on machines, with its revisions, pods, claims and service. */
+record WorkloadObjects(ObjectStore store, Workload workload, List<KubeEvents.Event> events) {
 
-  /** Clients address pods directly, so every service is headless. */
-  Stream<Resource> services() {
-    return withPods().map(this::service);
+  private static final String NAME_LABEL = "app.kubernetes.io/name";
+
+  void add() {
+    Map<String, String> environment = workload.environment();
+    Map<String, Object> spec = spec(workload.status().replicas(), workload.image(), environment);
+    ApiObject<?> owner =
+        workload.status().isDeployment() ? addDeployment(spec) : addStatefulSet(spec);
+    if (workload.role().isEmpty()) {
+      addClientPod(owner);
+    } else if (!workload.pods().isEmpty()) {
+      addService(workload.pods().stream().map(each -> addPod(each, owner, environment)).toList());
+    }
   }
 
-  private Resource service(Workload owner) {
-    return ownedBy(owner, Kind.SERVICE, owner.name(), 0)
-        .set("spec.type", "ClusterIP")
-        .set("spec.clusterIP", "None")
-        .set("spec.selector", map(NAME_LABEL, owner.name()))
-        .row(
-            "ClusterIP",
-            "None",
-            NONE,
-            NONE,
-            objects.times().age(0),
-            NAME_LABEL + "=" + owner.name());
+  private Deployment addDeployment(Map<String, Object> spec) {
+    KubeWorkload now = workload.status();
+    spec.put("strategy", map("type", "RollingUpdate"));
+    Deployment deployment = (Deployment) addUnowned(ObjectKind.DEPLOYMENT, now.name(), spec);
+    int missing = now.replicas() - now.ready();
+    deployment.setStatus(
+        new Deployment.Status(now.replicas(), now.updated(), now.ready(), now.ready(), missing));
+    String reason = now.isAvailable() ? "MinimumReplicasAvailable" : "MinimumReplicasUnavailable";
+    deployment.setCondition(Deployment.AVAILABLE, now.isAvailable(), reason, "");
+    workload
+        .revisions()
+        .descendingMap()
+        .forEach((number, each) -> addReplicaSet(deployment, number, each));
+    return deployment;
   }
 
-  Stream<Resource> endpoints() {
-    return withPods().map(this::endpointsOf);
-  }
-
-  private Resource endpointsOf(Workload workload) {
-    List<KubePod> pods =
-        workload.pods().stream().filter(pod -> pod.deletionNanos().isEmpty()).toList();
-    List<KubePod> ready = pods.stream().filter(KubePod::isReady).toList();
-    List<KubePod> waiting = pods.stream().filter(pod -> !pod.isReady()).toList();
-    Map<String, Object> subset =
-        map("addresses", addresses(ready), "notReadyAddresses", addresses(waiting));
-    return ownedBy(workload, Kind.ENDPOINTS, workload.name(), 0)
-        .set("subsets", pods.isEmpty() ? List.of() : List.of(subset))
-        .row(Rows.addresses(ready.stream().map(KubePod::address).toList()))
-        .row(objects.times().age(0));
-  }
-
-  private static List<Map<String, Object>> addresses(List<KubePod> pods) {
-    return pods.stream().map(pod -> address(pod.address(), pod.id().name())).toList();
-  }
-
-  private static Map<String, Object> address(String ip, String pod) {
-    return map("ip", ip, "nodeName", pod, "targetRef", map("kind", "Pod", "name", pod));
-  }
-
-  /** One for each revision of a deployment. */
-  Stream<Resource> replicaSets() {
-    return Workload.all(hosts).stream()
-        .filter(each -> each.kind() == Kind.DEPLOYMENT)
-        .flatMap(each -> each.revisions().values().stream().map(own -> replicaSet(each, own)));
-  }
-
-  /** A pod belongs to the latest revision with its image. */
-  private Resource replicaSet(Workload owner, Workload.Revision revision) {
+  /** Later revisions must be added first: a pod belongs to the latest one with its image. */
+  private void addReplicaSet(Deployment owner, int number, Workload.Revision revision) {
     String image = revision.image();
-    String name = KubePod.replicaSet(owner.name(), image, revision.variables());
-    boolean isLatest =
-        owner.revisions().descendingMap().values().stream()
-            .filter(each -> each.image().equals(image))
-            .limit(1)
-            .anyMatch(revision::equals);
+    boolean isLatest = replicaSetOf(owner, image).isEmpty();
     List<KubePod> pods =
-        owner.pods().stream().filter(pod -> isLatest && pod.image().equals(image)).toList();
-    long replicas = owner.pods().isEmpty() ? owner.status().replicas() : pods.size();
-    long ready =
-        owner.pods().isEmpty()
-            ? owner.status().ready()
-            : pods.stream().filter(KubePod::isReady).count();
-    return ownedBy(owner, Kind.REPLICA_SET, name, owner.createdNanos())
-        .set("spec.replicas", replicas)
-        .set("status", map("replicas", replicas, "readyReplicas", ready))
-        .row(replicas, replicas, ready, owner.container(), image);
+        workload.pods().stream().filter(pod -> isLatest && pod.image().equals(image)).toList();
+    boolean hasPods = !workload.pods().isEmpty();
+    int replicas = hasPods ? pods.size() : owner.replicas();
+    int ready =
+        hasPods ? (int) pods.stream().filter(KubePod::isReady).count() : owner.status().ready();
+    String name = KubePod.replicaSet(owner.name(), image, revision.variables());
+    long createdNanos =
+        events.stream()
+            .filter(each -> each.cause().isOfDeployment() && each.container().equals(name))
+            .findFirst()
+            .filter(each -> each.cause() == KubeEvents.Cause.SCALED_UP)
+            .map(KubeEvents.Event::atNanos)
+            .orElse(owner.createdNanos());
+    // Two templates can have the same hash.
+    boolean isTaken = store.find(MachineObjects.key(ObjectKind.REPLICA_SET, name)).isPresent();
+    Object spec = spec(replicas, image, revision.variables());
+    Object annotations =
+        map(
+            ReplicaSet.REVISION,
+            Integer.toString(number),
+            Deployment.CHANGE_CAUSE,
+            revision.cause());
+    Manifest manifest =
+        manifest(ObjectKind.REPLICA_SET, isTaken ? name + "-" + number : name, spec)
+            .with(List.of("metadata", "annotations"), annotations);
+    ReplicaSet set = (ReplicaSet) store.mirror(manifest, owner, createdNanos);
+    set.setStatus(new ReplicaSet.Status(replicas, ready, ready));
   }
 
-  Stream<Resource> claims() {
-    return statefulPods().map(this::claim);
+  private static Optional<ApiObject<?>> replicaSetOf(ApiObject<?> owner, String image) {
+    return owner.dependents(ReplicaSet.class).stream()
+        .filter(each -> each.template().spec().containers().get(0).image().equals(image))
+        .findFirst()
+        .map(each -> each);
   }
 
-  private Resource claim(KubePod pod) {
-    String name = "data-" + pod.id();
-    boolean isTerminating =
-        WorkloadProvider.of(pod.container()).isVolumeTerminating(hosts, pod.id());
-    return objects
-        .resource(Kind.CLAIM, name, 0)
-        .set("metadata.labels", MachineObjects.labels(pod.container(), pod.owner()))
-        .set("spec", map("accessModes", List.of("ReadWriteOnce"), "volumeName", volumeName(pod)))
-        .set("status.phase", "Bound")
-        .set("status.capacity.storage", capacity(pod))
-        .row(name, isTerminating ? "Terminating" : "Bound", volumeName(pod), capacity(pod))
-        .row("RWO", objects.times().age(0), "Filesystem");
+  private StatefulSet addStatefulSet(Map<String, Object> spec) {
+    KubeWorkload now = workload.status();
+    spec.put("updateStrategy", map("type", "RollingUpdate"));
+    StatefulSet set = (StatefulSet) addUnowned(ObjectKind.STATEFUL_SET, now.name(), spec);
+    set.setStatus(
+        new StatefulSet.Status(
+            now.replicas(),
+            now.ready(),
+            now.ready(),
+            now.current(),
+            now.updated(),
+            now.currentRevision(),
+            now.updateRevision()));
+    set.setHistory(
+        workload.revisions().entrySet().stream()
+            .map(each -> revision(each.getKey(), each.getValue()))
+            .toList());
+    return set;
   }
 
-  Stream<Resource> volumes() {
-    return statefulPods().map(this::volume);
+  private StatefulSet.Revision revision(int number, Workload.Revision revision) {
+    Template template = Template.of(template(revision.image(), revision.variables()));
+    return new StatefulSet.Revision(
+        number, workload.name() + "-" + number, template, revision.cause());
   }
 
-  private Resource volume(KubePod pod) {
-    String claim = "data-" + pod.id();
-    String path = hosts.premises().operatingSystem(pod.id()).storage().dataDirectory();
-    return objects
-        .resource(Kind.VOLUME, volumeName(pod), 0)
-        .set("spec.accessModes", List.of("ReadWriteOnce"))
-        .set("spec.capacity.storage", capacity(pod))
-        .set("spec.claimRef", map("namespace", KubernetesApi.NAMESPACE, "name", claim))
-        .set("spec.local.path", path)
-        .set("status.phase", "Bound")
-        .row(volumeName(pod), capacity(pod), "RWO", "Bound", KubernetesApi.NAMESPACE + "/" + claim)
-        .row(objects.times().age(0), "Filesystem");
+  private Pod addPod(KubePod server, ApiObject<?> owner, Map<String, String> environment) {
+    String name = server.id().name();
+    Map<String, Object> spec = podSpec(server.image(), environment);
+    if (owner instanceof StatefulSet) {
+      Object source = map("claimName", addClaim(server).name());
+      spec.put("volumes", List.of(map("name", "data", "persistentVolumeClaim", source)));
+    }
+    ApiObject<?> controller = replicaSetOf(owner, server.image()).orElse(owner);
+    Pod pod =
+        (Pod) store.mirror(manifest(ObjectKind.POD, name, spec), controller, server.createdNanos());
+    pod.setStatus(
+        new Pod.Status(
+            server.state() == KubePod.State.CREATING ? Pod.Phase.PENDING : Pod.Phase.RUNNING,
+            server.isNodeLost() ? Pod.NODE_LOST : "",
+            "",
+            Optional.of(new Pod.Sandbox(server.id(), server.address(), server.createdNanos())),
+            List.of(container(server))));
+    pod.setCondition(Condition.READY, server.isReady(), "", "");
+    pod.setCondition(Pod.CONTAINERS_READY, server.isContainerReady(), "", "");
+    store.bind(pod, name);
+    server.deletionNanos().ifPresent(pod::markDeleted);
+    return pod;
   }
 
-  private static String volumeName(KubePod pod) {
-    return "local-" + pod.id();
+  private ContainerStatus container(KubePod server) {
+    ContainerStatus.State state =
+        switch (server.state()) {
+          case CREATING, BACKING_OFF ->
+              new ContainerStatus.Waiting(server.state().waitingReason(), "");
+          case RUNNING, TERMINATED ->
+              server
+                  .termination()
+                  .<ContainerStatus.State>map(WorkloadObjects::terminated)
+                  .orElseGet(() -> running(server));
+        };
+    return new ContainerStatus(
+        server.container(),
+        state,
+        server.lastTermination().map(WorkloadObjects::terminated),
+        server.restarts(),
+        state instanceof ContainerStatus.Running,
+        server.isContainerReady());
   }
 
-  /** The size of the disk that holds the data directory. */
-  private String capacity(KubePod pod) {
-    HostSpec host = hosts.premises().operatingSystem(pod.id()).spec();
-    long bytes = host.dataDiskBytes() > 0 ? host.dataDiskBytes() : host.diskBytes();
-    return bytes % (1L << 30) == 0 ? (bytes >> 30) + "Gi" : (bytes >> 20) + "Mi";
+  private ContainerStatus.Running running(KubePod server) {
+    return new ContainerStatus.Running(
+        events.stream()
+            .filter(each -> each.cause() == KubeEvents.Cause.STARTED)
+            .filter(each -> each.name().equals(server.id().name()))
+            .mapToLong(KubeEvents.Event::atNanos)
+            .max()
+            .orElse(server.createdNanos()));
   }
 
-  private Stream<Workload> withPods() {
-    return Workload.all(hosts).stream().filter(each -> !each.pods().isEmpty());
+  private static ContainerStatus.Terminated terminated(KubePod.Termination end) {
+    return new ContainerStatus.Terminated(
+        end.reason(), end.exitCode(), UNKNOWN_NANOS, UNKNOWN_NANOS);
   }
 
-  private Stream<KubePod> statefulPods() {
-    return withPods()
-        .filter(each -> each.kind() == Kind.STATEFUL_SET)
-        .flatMap(each -> each.pods().stream());
+  /** The pod of a client program, which runs on no simulated machine. */
+  private void addClientPod(ApiObject<?> owner) {
+    String image = workload.image();
+    Manifest manifest = manifest(ObjectKind.POD, owner.name() + "-0", podSpec(image, Map.of()));
+    Pod pod =
+        (Pod)
+            store.mirror(manifest, replicaSetOf(owner, image).orElse(owner), owner.createdNanos());
+    ContainerStatus.State state = new ContainerStatus.Running(owner.createdNanos());
+    ContainerStatus container =
+        new ContainerStatus(workload.container(), state, Optional.empty(), 0, true, true);
+    pod.setStatus(new Pod.Status(Pod.Phase.RUNNING, "", "", Optional.empty(), List.of(container)));
+    pod.setCondition(Condition.READY, true, "", "");
   }
 
-  /** An object with the labels of a workload, and its name in the first cell. */
-  private Resource ownedBy(Workload owner, Kind kind, String name, long createdNanos) {
-    return objects
-        .resource(kind, name, createdNanos)
-        .set("metadata.labels", MachineObjects.labels(owner.container(), owner.name()))
-        .row(name);
+  /** Its volume is the disk that holds the data directory. */
+  private Claim addClaim(KubePod server) {
+    OperatingSystem host = workload.hosts().premises().operatingSystem(server.id());
+    HostSpec disks = host.spec();
+    long bytes = disks.dataDiskBytes() > 0 ? disks.dataDiskBytes() : disks.diskBytes();
+    String size = Quantity.bytes(Math.max(1, bytes >> 20) << 20);
+    Map<String, Object> spec = map("storageClassName", "local", "volumeMode", "Filesystem");
+    spec.put("accessModes", List.of("ReadWriteOnce"));
+    spec.put("resources", map("requests", map("storage", size)));
+    Claim claim = (Claim) addUnowned(ObjectKind.CLAIM, "data-" + server.id(), spec);
+    claim.bind(new Claim.LocalVolume("local-" + server.id(), host.storage().dataDirectory()));
+    if (workload.provider().isVolumeTerminating(workload.hosts(), server.id())) {
+      claim.markDeleted(UNKNOWN_NANOS);
+    }
+    return claim;
+  }
+
+  /** Clients address pods directly, so the service is headless. */
+  private void addService(List<Pod> pods) {
+    Object spec =
+        map("type", "ClusterIP", "clusterIP", "None", "selector", map(NAME_LABEL, workload.name()));
+    Service service = (Service) addUnowned(ObjectKind.SERVICE, workload.name(), spec);
+    service.setEndpoints(pods.stream().filter(pod -> pod.isActive() && pod.isReady()).toList());
+  }
+
+  private ApiObject<?> addUnowned(ObjectKind kind, String name, Object spec) {
+    return store.mirror(manifest(kind, name, spec), null, workload.createdNanos());
+  }
+
+  private Manifest manifest(ObjectKind kind, String name, Object spec) {
+    return Manifest.of(MachineObjects.key(kind, name), labels(), Map.of(), spec);
+  }
+
+  private Map<String, String> labels() {
+    return new TreeMap<>(Map.of("app", workload.container(), NAME_LABEL, workload.name()));
+  }
+
+  private Map<String, Object> spec(long replicas, String image, Map<String, String> environment) {
+    Object selector = map("matchLabels", map(NAME_LABEL, workload.name()));
+    return map(
+        "replicas", replicas, "selector", selector, "template", template(image, environment));
+  }
+
+  private Map<String, Object> template(String image, Map<String, String> environment) {
+    return map("metadata", map("labels", labels()), "spec", podSpec(image, environment));
+  }
+
+  private Map<String, Object> podSpec(String image, Map<String, String> environment) {
+    List<Object> variables = new ArrayList<>();
+    environment.forEach((name, value) -> variables.add(map("name", name, "value", value)));
+    Object container = map("name", workload.container(), "image", image, "env", variables);
+    return map("containers", List.of(container), "restartPolicy", "Always");
   }
 }

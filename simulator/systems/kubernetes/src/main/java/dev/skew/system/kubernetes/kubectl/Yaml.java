@@ -6,33 +6,27 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Writes YAML as kubectl does, with unindented lists.
- *
- * @param plain the values that need no quotes
- */
-record Yaml(Pattern plain) {
+/** Writes YAML as kubectl does, with unindented lists. */
+final class Yaml {
 
   private static final String WORDS =
       "(?i)(?!(?:true|false|yes|no|on|off|null|y|n)$)[a-z](?:[\\w./ -]|:(?=\\S))*+(?<! )";
   private static final String NUMBERS = "|\\d+(?:\\.\\d+){3}|\\d+(?:ki|ms|s|%)";
 
-  /** For machines that appear as pods. */
-  static final Yaml CAUTIOUS = new Yaml(Pattern.compile(WORDS + NUMBERS));
-
-  /** Also leaves quantities, paths, base64 and UIDs without quotes. */
-  static final Yaml STANDARD =
-      new Yaml(
-          Pattern.compile(
-              WORDS
-                  + NUMBERS
-                  + "|[a-z][\\w+/]{5,}+={0,2}|[\\w+/]++==?|\\d+[kmgtp]i?|/[\\w./-]*|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"));
+  /** The values that need no quotes: also quantities, paths, base64 and UIDs. */
+  private static final Pattern PLAIN =
+      Pattern.compile(
+          WORDS
+              + NUMBERS
+              + "|[a-z][\\w+/]{5,}+={0,2}|[\\w+/]++==?|\\d+[kmgtp]i?|/[\\w./-]*|\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
   /** Lines that a literal block keeps exactly, and that can be indented. */
   private static final Pattern BLOCK =
       Pattern.compile("(?=\\S)(?:[^\\p{C}\\p{Zl}\\p{Zp}\\x{FFFD}]|\\n(?!\\n*+\\z))*+\\n?");
 
-  String write(Object value) {
+  private Yaml() {}
+
+  static String write(Object value) {
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {
       return map.entrySet().stream()
           .map(each -> scalar(each.getKey()) + ":" + nested(each.getValue()))
@@ -46,7 +40,7 @@ record Yaml(Pattern plain) {
     return scalar(value) + "\n";
   }
 
-  private String nested(Object value) {
+  private static String nested(Object value) {
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {
       return "\n" + write(value).indent(2);
     }
@@ -56,8 +50,8 @@ record Yaml(Pattern plain) {
     return (value instanceof List<?> list && !list.isEmpty() ? "\n" : " ") + write(value);
   }
 
-  private String scalar(Object value) {
-    return value instanceof String text && plain.matcher(text).matches()
+  private static String scalar(Object value) {
+    return value instanceof String text && PLAIN.matcher(text).matches()
         ? text
         : YamlText.json(value);
   }
