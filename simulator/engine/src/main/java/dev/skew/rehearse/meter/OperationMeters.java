@@ -109,7 +109,7 @@ public final class OperationMeters {
   private static boolean isFailedComparison(Invocation invocation, Completion completion) {
     return invocation.operation() instanceof Operation.CompareAndSet
         && completion.outcome() == Outcome.FAILED
-        && completion.error().startsWith("compare");
+        && completion.error().startsWith(Completion.COMPARISON);
   }
 
   /**

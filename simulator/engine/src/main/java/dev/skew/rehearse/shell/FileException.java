@@ -5,13 +5,28 @@ public final class FileException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
+  private static final String ENOTSUP = "Operation not supported";
+
+  private final boolean isUnsupported;
+
+  /** For extensions, a reason that starts with the strerror of ENOTSUP counts as unsupported. */
   public FileException(String reason) {
+    this(reason, String.valueOf(reason).startsWith(ENOTSUP));
+  }
+
+  private FileException(String reason, boolean isUnsupported) {
     super(reason);
+    this.isUnsupported = isUnsupported;
+  }
+
+  /** An operation that a real host would allow, and Skew does not simulate. */
+  public static FileException unsupported(String explanation) {
+    return new FileException(ENOTSUP + " (" + explanation + ")", true);
   }
 
   /** Whether a real host would have allowed the operation. */
   public boolean isUnsupported() {
-    return String.valueOf(getMessage()).startsWith("Operation not supported");
+    return isUnsupported;
   }
 
   public static FileException notFound() {

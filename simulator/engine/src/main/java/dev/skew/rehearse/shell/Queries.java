@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -233,6 +234,12 @@ public final class Queries {
    * only as recent as the last check.
    */
   public Turn ask(String query, UnaryOperator<SqlAnswer> transform) {
+    return ask(query, transform, failure -> {});
+  }
+
+  /** The same, and passes an error of the SQL engine to a listener before it is printed. */
+  public Turn ask(
+      String query, UnaryOperator<SqlAnswer> transform, Consumer<SqlQueryException> onFailure) {
     Matcher placeholder = PLACEHOLDER.matcher(query);
     if (placeholder.find()) {
       return Turn.fail(
@@ -253,7 +260,10 @@ public final class Queries {
             return charging(
                 database.loadedRows(),
                 database.cpuTime(),
-                () -> Turn.fail(1, "ERROR: " + e.getMessage()));
+                () -> {
+                  onFailure.accept(e);
+                  return Turn.fail(1, "ERROR: " + e.getMessage());
+                });
           }
         };
     return isOffloaded ? new Turn.Offload(work) : work.get().get();

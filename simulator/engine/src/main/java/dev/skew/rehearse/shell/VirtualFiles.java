@@ -318,7 +318,7 @@ public final class VirtualFiles {
   }
 
   private static FileException readOnly() {
-    return new FileException("Operation not supported (Skew does not simulate changing this file)");
+    return FileException.unsupported("Skew does not simulate changing this file");
   }
 
   private NavigableMap<String, VirtualFile> own(@Nullable NodeId host) {

@@ -1,6 +1,7 @@
 package dev.skew.observe.lint;
 
 import dev.skew.kernel.text.Problem;
+import java.util.regex.Pattern;
 
 /**
  * A problem that the linter found.
@@ -14,6 +15,8 @@ import dev.skew.kernel.text.Problem;
 public record Finding(
     String check, Problem problem, String suggestion, boolean isNote, Effect effect) {
 
+  static final String CANNOT_FIRE_PREFIX = "cannot fire: ";
+
   /** What a problem does to an alert. */
   public enum Effect {
     CANNOT_FIRE,
@@ -23,6 +26,11 @@ public record Finding(
     /** It fires for much less than its threshold suggests. */
     NOISY,
     NONE
+  }
+
+  /** The explanation, for output that shows the effect separately. */
+  public String reason() {
+    return problem.message().replaceFirst("^" + Pattern.quote(CANNOT_FIRE_PREFIX), "");
   }
 
   Finding with(Effect other) {

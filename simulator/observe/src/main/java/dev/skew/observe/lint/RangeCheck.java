@@ -65,7 +65,7 @@ final class RangeCheck implements RuleLint.Check {
 
   private static String never(Rule rule, FindingCollector findings) {
     return rule instanceof Rule.Alerting && findings.cannotFire()
-        ? "cannot fire: "
+        ? Finding.CANNOT_FIRE_PREFIX
         : "is never true: ";
   }
 

@@ -29,6 +29,20 @@ class PatroniApiTest {
   }
 
   @Test
+  void aRefusedHandoverGets412AndAFailedOne503() {
+    try (OnCall shell = new OnCall("")) {
+      String request = "postgres-1:8008/failover -d '{\"candidate\": \"%s\"}'";
+      assertThat(shell.http(request.formatted("postgres-0")))
+          .isEqualTo("412 Failover target and source are the same.");
+
+      shell.out("chaos node crash --nodes etcd-0,etcd-1,etcd-2");
+
+      assertThat(shell.http(request.formatted("postgres-2")))
+          .isEqualTo("503 DCS is not accessible");
+    }
+  }
+
+  @Test
   void requestsChangeTheClusterOrSayWhyNot() {
     try (OnCall shell = new OnCall("")) {
       assertThat(shell.http("-X PATCH postgres-1:8008/config -d '{\"loop_wait\": 5}'"))

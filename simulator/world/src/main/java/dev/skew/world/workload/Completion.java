@@ -20,6 +20,9 @@ public record Completion(
   /** The client's error for a request whose connection broke. */
   public static final String CONNECTION_LOST = "connection lost";
 
+  /** Starts the error of a compare-and-set that found another value. */
+  public static final String COMPARISON = "compare";
+
   /** The error for a request that was in flight when its client's process exited. */
   static final String CLIENT_EXITED = "client exited";
 

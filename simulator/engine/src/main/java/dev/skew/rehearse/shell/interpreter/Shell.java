@@ -239,7 +239,7 @@ public final class Shell {
           .findFirst()
           .map(name -> "unknown command \"" + name + "\"" + Suggestions.hint(name, known));
     } catch (SyntaxException e) {
-      return Optional.of(String.valueOf(e.getMessage()).replaceFirst("^(bash|skew): ", ""));
+      return Optional.of(e.reason());
     }
   }
 

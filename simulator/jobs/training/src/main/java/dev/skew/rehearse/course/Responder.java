@@ -64,8 +64,7 @@ public record Responder(String script, Duration pace) {
     try {
       Parser.parse(script);
     } catch (SyntaxException e) {
-      throw new IllegalArgumentException(
-          file + ": " + String.valueOf(e.getMessage()).replaceFirst("^(bash|skew): ", ""), e);
+      throw new IllegalArgumentException(file + ": " + e.reason(), e);
     }
     return new Responder(script, HUMAN_PACE);
   }

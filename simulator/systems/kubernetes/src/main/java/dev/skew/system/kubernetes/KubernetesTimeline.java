@@ -38,12 +38,13 @@ final class KubernetesTimeline {
   }
 
   Optional<String> of(Event event) {
-    boolean isRestart = event.reason().equals("Killing") && event.message().contains("probe");
+    boolean isRestart =
+        event.reason().equals("Killing") && event.message().endsWith(Event.WILL_RESTART);
     boolean isProblem =
         event.isWarning() || isRestart || event.reason().equals("TaintManagerEviction");
     // A new pod fails its probes until it listens.
     boolean isRoutine =
-        event.reason().equals("Unhealthy") && event.message().endsWith("connection refused");
+        event.reason().equals("Unhealthy") && event.message().endsWith(Event.REFUSED);
     boolean isShown =
         isProblem
             ? !isRoutine && isFirst(event.object(), event.reason())

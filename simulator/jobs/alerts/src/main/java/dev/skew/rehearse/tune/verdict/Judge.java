@@ -59,7 +59,7 @@ public final class Judge {
   }
 
   private Verdict proven(Finding proof) {
-    String reason = proof.problem().message().replaceFirst("^cannot fire: ", "");
+    String reason = proof.reason();
     String missed = faults.missedFault().map(each -> "; it missed " + each).orElse("");
     return switch (proof.effect()) {
       case CANNOT_FIRE ->

@@ -197,7 +197,7 @@ final class DayResolver {
     } else if (day == null) {
       if (defaults.date() == null) {
         throw new MissingContextException(
-            "has no date; add one to the row or a heading, or use --date YYYY-MM-DD");
+            "date", "has no date; add one to the row or a heading, or use --date YYYY-MM-DD");
       }
       day = dayOf(defaults.date());
       if (!defaults.isDateCertain()) {
@@ -210,12 +210,13 @@ final class DayResolver {
   private LocalDate dayOf(WrittenDate written) {
     if (written.year() == 0 && defaults.year() == 0) {
       throw new MissingContextException(
-          "has no year; add one, or give the date of the incident with --date YYYY-MM-DD");
+          "year", "has no year; add one, or give the date of the incident with --date YYYY-MM-DD");
     }
     WrittenDate date = written.year() == 0 ? written.inYear(defaults.year()) : written;
     lastWritten = date;
     if (date.isAmbiguous() && defaults.isDayFirst() == null) {
       throw new MissingContextException(
+          "day",
           "could be on %s or %s; give the right date with --date"
               .formatted(
                   date.resolve(false).map(LocalDate::toString).orElse("?"),

@@ -48,8 +48,12 @@ final class TimeResolver {
   static final class MissingContextException extends DateTimeException {
     private static final long serialVersionUID = 1L;
 
-    MissingContextException(String message) {
+    /** What is missing. Problems with the same subject have the same fix. */
+    private final String subject;
+
+    MissingContextException(String subject, String message) {
       super(message);
+      this.subject = subject;
     }
   }
 
@@ -289,7 +293,8 @@ final class TimeResolver {
                 "row is left out: "
                     + (message.startsWith("must ") || isShared ? "its time " : "")
                     + message);
-          } else if (!isShared || reported.add(message.split(" ", 4)[2])) {
+          } else if (!(failure instanceof MissingContextException missing)
+              || reported.add(missing.subject)) {
             Field field = Objects.requireNonNull(fields.get(DATETIME));
             records.error(field.line(), field.column(), DATETIME, message);
           }

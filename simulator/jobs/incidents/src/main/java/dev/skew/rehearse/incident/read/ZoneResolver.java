@@ -47,6 +47,7 @@ final class ZoneResolver {
     String name = entry.zone().isEmpty() ? missing(entry, local) : entry.zone();
     if (TimeZones.isAmbiguous(name)) {
       throw new MissingContextException(
+          "zone " + name,
           "is in %s, which several time zones are called; name the zone with --zone, such as --zone Asia/Kolkata"
               .formatted(name));
     }
@@ -94,6 +95,7 @@ final class ZoneResolver {
     }
     if (options.isCombined() || !records.isHandwritten()) {
       throw new MissingContextException(
+          "zone",
           "has no time zone; use %s for UTC, or name the zone with --zone, such as --zone UTC or --zone America/New_York"
               .formatted(local.toInstant(ZoneOffset.UTC)));
     }

@@ -162,6 +162,7 @@ public final class Inputs {
 
   private boolean addDocuments(SourceFile file) throws BadFileException {
     Set<String> kinds = new TreeSet<>();
+    boolean isRuleFile = false;
     for (YamlValue document : documents.of(file)) {
       for (YamlValue dashboard : Dashboards.in(document)) {
         queries.add(Dashboards.read(file.name(), dashboard, notes));
@@ -169,6 +170,7 @@ public final class Inputs {
       }
       boolean hasRules = !RuleDocument.in(document).isEmpty();
       if (hasRules) {
+        isRuleFile = true;
         kinds.add("rule file");
       }
       for (Platform each : platforms) {
@@ -178,7 +180,7 @@ public final class Inputs {
         }
       }
     }
-    if (kinds.contains("rule file")) {
+    if (isRuleFile) {
       groups.addAll(
           RuleFile.read(file.name(), file.text(), MonitoringProfile.DEFAULT.dialect()).groups());
     }

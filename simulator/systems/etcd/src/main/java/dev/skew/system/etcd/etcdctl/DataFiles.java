@@ -59,8 +59,7 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
   public Optional<Turn> write(Call call, String path, String text, boolean isAppend)
       throws FileException {
     if (isMember(call) && path.startsWith(MEMBER + "/")) {
-      throw new FileException(
-          "Operation not supported (in Skew, restore with --data-dir=" + DIRECTORY + ")");
+      throw FileException.unsupported("in Skew, restore with --data-dir=" + DIRECTORY);
     }
     return Optional.empty();
   }
@@ -99,7 +98,7 @@ record DataFiles(EtcdCluster cluster) implements FileSource {
       return Optional.empty();
     }
     if (path.startsWith(DIRECTORY + "/")) {
-      throw new FileException("Operation not supported (in Skew, create " + DIRECTORY + " first)");
+      throw FileException.unsupported("in Skew, create " + DIRECTORY + " first");
     }
     if (!path.equals(DIRECTORY)) {
       return Optional.empty();

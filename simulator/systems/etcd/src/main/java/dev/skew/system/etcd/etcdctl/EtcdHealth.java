@@ -94,15 +94,16 @@ final class EtcdHealth {
         client.minor() >= 5 && client.format() == EtcdctlText.Format.SIMPLE;
     return client.afterTimeouts(
         warnings.isEmpty() ? 0 : 1,
-        usesStandardOutput ? withHealthyOnStandardOutput(answer) : answer);
+        usesStandardOutput ? withHealthyOnStandardOutput(answer, all) : answer);
   }
 
-  private static ShellAnswer withHealthyOnStandardOutput(ShellAnswer answer) {
+  private static ShellAnswer withHealthyOnStandardOutput(ShellAnswer answer, List<Health> all) {
+    List<String> healthy = all.stream().filter(Health::isHealthy).map(Health::line).toList();
     return new ShellAnswer(
         answer
             .err()
             .lines()
-            .map(line -> new ShellAnswer.Chunk(!line.contains(" is healthy: "), line + "\n"))
+            .map(line -> new ShellAnswer.Chunk(!healthy.contains(line + "\n"), line + "\n"))
             .toList(),
         answer.exitCode());
   }

@@ -4,6 +4,7 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
+import dev.skew.world.workload.Completion;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +27,8 @@ public final class KvStore {
   public static final String FUTURE_REVISION =
       "etcdserver: mvcc: required revision is a future revision";
 
-  static final String COMPARE_FAILED = "compare failed: the key holds another value";
+  static final String COMPARE_FAILED =
+      Completion.COMPARISON + " failed: the key holds another value";
   static final String NO_LEASE = "etcdserver: requested lease not found";
   static final String LEASE_EXISTS = "etcdserver: lease already exists";
   static final long PAGE_BYTES = 4_096;

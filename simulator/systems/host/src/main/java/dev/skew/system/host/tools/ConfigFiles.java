@@ -47,7 +47,7 @@ public record ConfigFiles(Hosts hosts) implements FileSource {
     }
     Optional<String> unsupported = file.unsupported(content);
     if (unsupported.isPresent()) {
-      throw new FileException("Operation not supported (" + unsupported.get() + ")");
+      throw FileException.unsupported(unsupported.get());
     }
 
     return Optional.of(

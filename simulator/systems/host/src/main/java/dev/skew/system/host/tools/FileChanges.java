@@ -93,8 +93,7 @@ final class FileChanges {
       if (path.contains("*")
           && rm.files().find(rm.call(), parent).filter(rm::hidesFiles).isPresent()) {
         if (!path.matches("(.*/)?\\*") && rm.belongsToFault(parent)) {
-          throw new FileException(
-              "Operation not supported (Skew can delete these files only all at once)");
+          throw FileException.unsupported("Skew can delete these files only all at once");
         }
         return parent;
       }
@@ -176,7 +175,7 @@ final class FileChanges {
       throw new FileException("the target is the source, or inside it");
     }
     if (tool.belongsToFault(source.path())) {
-      throw new FileException("Operation not supported (this file can only be emptied or deleted)");
+      throw FileException.unsupported("this file can only be emptied or deleted");
     }
     return copy(tool, source, destination);
   }

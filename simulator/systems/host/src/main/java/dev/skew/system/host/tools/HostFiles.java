@@ -90,7 +90,7 @@ record HostFiles(Hosts hosts) implements FileSource {
       return Optional.of(freeSpace(node, path, new HostAction.Truncate(path)));
     }
     if (path.matches(UNREAD_SETTINGS)) {
-      throw new FileException("Operation not supported (no simulated program reads this file)");
+      throw FileException.unsupported("no simulated program reads this file");
     }
     Filesystem filesystem = DiskTools.filesystemOf(node.os(), path);
     if (!text.isEmpty()

@@ -45,7 +45,7 @@ record JournalEntry(Origin source, String unit, String identifier, int pid, Stri
     for (int i = records.size() - 1; i >= 0; i--) {
       LogLine line = records.get(i).line();
       of(records.get(i), system, os.unit(), pid).ifPresent(entries::add);
-      pid -= line.component().equals("server") && line.message().equals("starting") ? 1 : 0;
+      pid -= line.kind().equals("process-starting") ? 1 : 0;
     }
     Collections.reverse(entries);
     entries.addAll(hungTasks(hosts, node));

@@ -70,8 +70,8 @@ record KernelFiles(Hosts hosts) implements FileSource {
   /** Changes a kernel parameter. */
   static Turn set(Node node, String key, String value) throws FileException {
     if (!key.matches("fs\\.file-max|net(\\.netfilter)?\\.nf_conntrack_max")) {
-      throw new FileException(
-          "Operation not supported (Skew can set only net.netfilter.nf_conntrack_max and fs.file-max)");
+      throw FileException.unsupported(
+          "Skew can set only net.netfilter.nf_conntrack_max and fs.file-max");
     }
     if (!value.matches("[1-9]\\d{0,8}")) {
       throw new FileException("Invalid argument (expected a number from 1 to 999999999)");

@@ -49,12 +49,12 @@ record TimeConfig(Hosts hosts) implements FileSource {
       if (server.matches() && servers.size() < MAX_SERVERS) {
         servers.add(server.group(1));
       } else if (!directive.isEmpty()) {
-        throw new FileException(
-            "Operation not supported (Skew simulates up to "
+        throw FileException.unsupported(
+            "Skew simulates up to "
                 + MAX_SERVERS
                 + " lines of the form \"server NAME iburst\", not \""
                 + directive
-                + "\")");
+                + "\"");
       }
     }
     return Optional.of(

@@ -12,6 +12,12 @@ import dev.skew.observe.log.LogLine;
 public record Event(
     ObjectKey object, boolean isWarning, String reason, String source, String message)
     implements TraceEvent, LogLine.Origin {
+  /** Ends the message of a container that is killed because of a probe. */
+  public static final String WILL_RESTART = "will be restarted";
+
+  /** Ends the message of a probe that found no listener. */
+  public static final String REFUSED = "connection refused";
+
   public String type() {
     return isWarning ? "Warning" : "Normal";
   }

@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes.node;
 import dev.skew.kernel.SimTime;
 import dev.skew.system.kubernetes.api.Container;
 import dev.skew.system.kubernetes.api.ContainerStatus;
+import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.PodSpec;
 import dev.skew.system.kubernetes.api.Probe;
 import java.util.Map;
@@ -133,8 +134,8 @@ public final class ContainerWorker {
         terminate(
             running,
             pod.pod().spec().graceNanos(),
-            "Container %s failed %s probe, will be restarted"
-                .formatted(spec.name(), isStarting ? "startup" : "liveness"));
+            "Container %s failed %s probe, %s"
+                .formatted(spec.name(), isStarting ? "startup" : "liveness", Event.WILL_RESTART));
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.node;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.Probe;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ final class ProbeWorker {
       record(
           probe.port().isEmpty()
               ? "the command exited with 1"
-              : request() + "dial tcp " + address() + ": connect: connection refused");
+              : request() + "dial tcp " + address() + ": connect: " + Event.REFUSED);
     } else if (probe.path().isEmpty()) {
       record("");
     } else {

@@ -64,8 +64,8 @@ public record ServerFiles(Hosts hosts) implements FileSource {
     }
     List<LogPosition> logs = server.report().view().logFiles();
     if (logs.size() < 2 || !path.endsWith(logs.get(0).fileName())) {
-      throw new FileException(
-          "Operation not supported (Skew can delete only the oldest binary log, and never the current one)");
+      throw FileException.unsupported(
+          "Skew can delete only the oldest binary log, and never the current one");
     }
     return Optional.of(
         MysqlActions.runChaos(MysqlActions.purgeCommand(logs.get(1).fileName()), server.report()));

@@ -5,6 +5,7 @@ import static dev.skew.system.mysql.status.SystemTable.row;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.sql.SqlAnswer;
+import dev.skew.observe.sql.SqlQueryException;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Queries;
 import dev.skew.rehearse.shell.ShellAnswer;
@@ -281,19 +282,22 @@ record ShowStatements(
       throw StatementException.unsupported("select variables in a statement without tables");
     }
     List<SqlAnswer> result = new ArrayList<>();
+    List<SqlQueryException> failure = new ArrayList<>();
     return queries
         .ask(
             query,
             answer -> {
               result.add(answer);
               return answer;
-            })
+            },
+            failure::add)
         .andThen(
             printed ->
                 Turn.done(
                     printed.exitCode() == 0
                         ? new ShellAnswer(text(result.get(0), originalQuery), printed.err(), 0)
-                        : printed.then(ShellAnswer.failure(1, note(printed.err())))));
+                        : printed.then(
+                            ShellAnswer.failure(1, note(failure.stream().findFirst())))));
   }
 
   private String text(SqlAnswer answer, String query) {
@@ -303,14 +307,17 @@ record ShowStatements(
   }
 
   /** A hint for an engine error, because the query may be valid in MySQL. */
-  private static String note(String error) {
-    if (error.contains("unknown column")) {
+  private static String note(Optional<SqlQueryException> failure) {
+    String missing = failure.map(each -> each.detail("type")).orElse("");
+    if (failure
+        .filter(each -> each.detail("error_subtype").equals("COLUMN_NOT_FOUND"))
+        .isPresent()) {
       return "note: Skew simulates only some columns; SELECT * shows them";
     }
-    if (error.contains("unknown table")) {
+    if (missing.equals("Table")) {
       return "note: man mysql lists the tables of a server";
     }
-    return error.contains("Function with name")
+    return missing.endsWith("Function")
         ? "note: most of MySQL's own functions are not supported in Skew"
         : "note: some of MySQL's own syntax is not supported in Skew";
   }

@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 
 /** One run of the HA loop. Every path ends in {@link Patroni#finish} or in a DCS error. */
 final class HaCycle {
+  /** Starts the result of a cycle that changed nothing, which is logged without the lock owner. */
+  static final String NO_ACTION = "no action. ";
 
   private final Patroni patroni;
   private final Program program;
@@ -47,8 +49,9 @@ final class HaCycle {
     } else if (patroni.leaderName().isPresent()) {
       follow(
           "demoting self because I do not have the lock and I was a leader",
-          "no action. I am (%s), a secondary, and following a leader (%s)"
-              .formatted(self, patroni.leaderName().get()));
+          NO_ACTION
+              + "I am (%s), a secondary, and following a leader (%s)"
+                  .formatted(self, patroni.leaderName().get()));
     } else {
       patroni.election().isHealthiest(this::race);
     }
@@ -173,7 +176,7 @@ final class HaCycle {
             done.run();
           });
     } else if (isPaused && patroni.leaderToFollow().isEmpty()) {
-      patroni.finish("no action. I am (" + self + ")");
+      patroni.finish(NO_ACTION + "I am (" + self + ")");
     } else {
       unlessDiverged(
           () -> {

@@ -70,7 +70,7 @@ final class Leadership {
     Runnable lead =
         () ->
             lead(
-                "no action. I am (" + self + "), the leader with the lock",
+                HaCycle.NO_ACTION + "I am (" + self + "), the leader with the lock",
                 "promoted self to leader because I had the session lock");
     patroni.updateLock(
         () -> patroni.cluster().handover().ifPresentOrElse(each -> onHandover(each, lead), lead));

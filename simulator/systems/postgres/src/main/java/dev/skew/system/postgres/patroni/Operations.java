@@ -83,14 +83,18 @@ public final class Operations {
                       response.send(
                           false, action + " is not possible: no good candidates have been found");
                     } else {
-                      request(new Pending(action, leader, request, response));
+                      request(new Pending(isSwitchover, leader, request, response));
                     }
                   });
         });
   }
 
   private record Pending(
-      String action, String formerLeader, ClusterState.Handover request, Response response) {}
+      boolean isSwitchover, String formerLeader, ClusterState.Handover request, Response response) {
+    void fail(HandoverFailure failure) {
+      response.send(false, failure.body(isSwitchover));
+    }
+  }
 
   private List<String> candidates(String leader, String candidate) {
     ClusterState cluster = dcs.known();
@@ -145,14 +149,13 @@ public final class Operations {
             patroni.wakeUp();
             poll(pending, program.nowNanos() + seconds * SimTime.SECOND);
           } else {
-            pending.response().send(false, "failed to write " + pending.action() + " key into DCS");
+            pending.fail(HandoverFailure.NOT_WRITTEN);
           }
         });
   }
 
   private void poll(Pending pending, long deadlineNanos) {
-    String verb = pending.action().replace("over", "ed over");
-    String title = pending.action().equals("failover") ? "Failover" : "Switchover";
+    String verb = pending.isSwitchover() ? "switched over" : "failed over";
     Consumer<ClusterState> check =
         cluster -> {
           String leader = cluster.leader().orElse(pending.formerLeader());
@@ -166,9 +169,9 @@ public final class Operations {
                 .response()
                 .send(true, "Successfully " + verb + " to \"" + leader + "\"" + instead);
           } else if (cluster.handover().isEmpty()) {
-            pending.response().send(false, title + " failed");
+            pending.fail(HandoverFailure.ABANDONED);
           } else if (program.nowNanos() >= deadlineNanos) {
-            pending.response().send(false, title + " status unknown");
+            pending.fail(HandoverFailure.TIMED_OUT);
           } else {
             poll(pending, deadlineNanos);
           }

@@ -335,7 +335,7 @@ public final class Patroni {
   }
 
   private void log(String message) {
-    if (!message.startsWith("no action")) {
+    if (!message.startsWith(HaCycle.NO_ACTION)) {
       program.log(
           Level.INFO,
           "Lock owner: %s; I am %s".formatted(leaderName().orElse("None"), program.self().name()));

@@ -40,6 +40,8 @@ record MetaCommands(Psql psql, Session session) {
   /** The listing for {@code \d} with a name. */
   private static final String DESCRIPTION = "\\d-table";
 
+  private static final List<String> OF_RELATIONS = List.of(DESCRIPTION, "\\dt", "\\dt+", "\\di");
+
   private static final Map<String, String> SYNONYMS =
       Map.of(
           "\\list", "\\l",
@@ -292,7 +294,8 @@ record MetaCommands(Psql psql, Session session) {
   private Turn list(String typed, @Nullable String pattern) {
     String name = withoutSemicolon(typed);
     boolean isDescription = pattern != null && (name.equals("\\d") || name.equals("\\d+"));
-    Listing listing = LISTINGS.get(isDescription ? DESCRIPTION : SYNONYMS.getOrDefault(name, name));
+    String command = isDescription ? DESCRIPTION : SYNONYMS.getOrDefault(name, name);
+    Listing listing = LISTINGS.get(command);
     if (listing == null) {
       throw new Failure(
           "invalid or not simulated command " + name + "; man psql lists the commands");
@@ -304,14 +307,14 @@ record MetaCommands(Psql psql, Session session) {
     return session.execute(
         Script.interpolate(listing.query(), Map.of("pattern", glob)),
         result -> {
-          if (result.rows().isEmpty() && (isDescription || listing.title().endsWith("relations"))) {
+          if (result.rows().isEmpty() && OF_RELATIONS.contains(command)) {
             String what = pattern == null ? "relations" : "relation named \"" + pattern + "\"";
             return Turn.fail(isDescription ? 1 : 0, "Did not find any " + what + ".");
           }
           String footer =
               isDescription ? "Indexes:\n    \"orders_pkey\" PRIMARY KEY, btree (id)" : "";
           boolean hadFooter = session.printer.hasFooter;
-          session.printer.hasFooter &= !listing.title().endsWith("roles");
+          session.printer.hasFooter &= !command.equals("\\du");
           Turn shown =
               session.show(
                   result.titled(listing.title()),

@@ -137,8 +137,8 @@ record DatabaseFiles(Site site) implements FileSource {
     if (isOnMember(call)
         && VirtualFiles.isWithin(path, DataDirectory.PATH)
         && !isFiller(call, path)) {
-      throw new FileException(
-          "Operation not supported (Skew does not simulate writing to the data directory; use ALTER SYSTEM or patronictl)");
+      throw FileException.unsupported(
+          "Skew does not simulate writing to the data directory; use ALTER SYSTEM or patronictl");
     }
     return Optional.empty();
   }

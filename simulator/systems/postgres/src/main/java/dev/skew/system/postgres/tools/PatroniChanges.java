@@ -9,6 +9,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.postgres.fault.PostgresAction;
 import dev.skew.system.postgres.patroni.ClusterState;
 import dev.skew.system.postgres.patroni.DynamicConfig;
+import dev.skew.system.postgres.patroni.HandoverFailure;
 import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,7 @@ record PatroniChanges(MemberStatus member, Function<Optional<Response>, Turn> th
     return Acts.of(
         line(action),
         outcome -> {
-          boolean hasFailed = outcome.said().matches(".*(failed|unknown|DCS).*");
+          boolean hasFailed = HandoverFailure.includes(outcome.said());
           return send(outcome.isDone() ? 200 : hasFailed ? 503 : refusedStatus, outcome.said());
         });
   }

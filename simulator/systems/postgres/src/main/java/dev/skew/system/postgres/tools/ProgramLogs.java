@@ -51,7 +51,7 @@ final class ProgramLogs {
         lines.addFirst(
             Dates.format(records.get(i).writtenNanos(), "%F %T.%3N UTC [") + text + "\n");
       }
-      unitPid -= logged.component().equals("server") && logged.message().equals("starting") ? 1 : 0;
+      unitPid -= logged.kind().equals("process-starting") ? 1 : 0;
     }
     return String.join("", lines);
   }
