@@ -46,6 +46,7 @@ class KubeActionsTest {
           chaos kube delete --object deploymnet/web | did you mean deployment?
           chaos kube evict --object deployment/web | expected a pod, got deployment/web
           chaos kube patch --object deployment/web --patch '{spec: {replica: 1}}' | spec.replica: unknown field; did you mean replicas?
+          chaos kube patch --object deployment/web --patch '{spec: {replicas: 1001}}' | spec.replicas: must be an integer from 0 to 1000
           chaos kube patch --object deployment/web --patch '[]' | a patch must be a map
           chaos kube apply --manifest '{apiVersion: v1, kind: Secret}' | metadata.name: is required
           kubectl -n shop scale deploy web --replicas=3 --dry-run | use chaos kube scale --object deployment/web --namespace shop --replicas 3

@@ -44,6 +44,13 @@ class MysqlClientTest {
   }
 
   @Test
+  void anErrorOfTheEngineGetsANoteForItsKind() {
+    assertThat(primary("SELECT nosuch FROM sys.innodb_lock_waits")).contains("only some columns");
+    assertThat(primary("SELECT 1 FROM nosuch")).contains("man mysql lists the tables");
+    assertThat(primary("SELECT nosuch(1) FROM sys.innodb_lock_waits")).contains("own functions");
+  }
+
+  @Test
   void theBlockingThreadCanBeFoundAndKilled() {
     assertThat(primary("SHOW FULL PROCESSLIST"))
         .contains("Binlog Dump GTID", "batch.internal")
