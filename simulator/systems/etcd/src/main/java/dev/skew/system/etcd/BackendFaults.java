@@ -45,17 +45,6 @@ import java.util.function.LongFunction;
 /** The commands that load and maintain the database. */
 final class BackendFaults {
 
-  private static final FaultClass QUOTA =
-      new FaultClass(
-              141,
-              "etcd-quota",
-              "compare the database size with the quota (etcdctl endpoint status, etcdctl alarm list)",
-              List.of("EtcdDatabaseNearQuota", "EtcdWritesRejected"),
-              "nospace",
-              "quota",
-              "runaway-writer")
-          .describedAs("the database of etcd has reached its quota");
-
   private static final String WRITER = "bulk-import";
   private static final String WATCHER = "cache-sync";
   private static final Operation BLOB = new Operation.Put("/" + WRITER + "/checkpoint", "blob");
@@ -96,7 +85,7 @@ final class BackendFaults {
               .apply(BackendFaults::startWriter)
               .locatedAt(fault -> EtcdSystem.ROLE)
               .byApplication()
-              .drill(QUOTA, FaultClass.OVERLOAD),
+              .drill(EtcdClasses.named("etcd-quota"), FaultClass.OVERLOAD),
           FaultType.of(GROUP, "watchers", Watchers.class)
               .onAllNodes()
               .with(COUNT, Watchers::count)
@@ -153,8 +142,7 @@ final class BackendFaults {
               .causeIf(
                   change -> change.quotaBytes().isPresent(),
                   FaultClass.SETTING,
-                  QUOTA.refinedAs(
-                      "low-quota", "the quota of an etcd member is too low for its data")));
+                  EtcdClasses.named("low-quota")));
 
   private BackendFaults() {}
 

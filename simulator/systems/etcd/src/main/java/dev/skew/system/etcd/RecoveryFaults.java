@@ -35,19 +35,6 @@ import java.util.Optional;
 /** The commands for lost data, backups and certificates. */
 final class RecoveryFaults {
 
-  private static final FaultClass LOST_DATA =
-      new FaultClass(
-              142,
-              "lost-data",
-              "read the log of the member that does not start (kubectl logs)",
-              List.of("MemberWithoutLeader"),
-              "data-loss",
-              "data-directory")
-          .describedAs("a member has lost its data directory");
-
-  private static final FaultClass PERMISSIONS =
-      FaultClass.CRASH.refinedAs("permissions", "a server may not open its own files");
-
   private static final Flag<String> FILE =
       new Flag<>(
           "file",
@@ -81,7 +68,7 @@ final class RecoveryFaults {
                   "erase data directories; a member fails to start while its peers remember it",
                   args -> new LoseData())
               .apply(RecoveryFaults::erase)
-              .drill(LOST_DATA, FaultClass.CRASH),
+              .drill(EtcdClasses.named("lost-data"), FaultClass.CRASH),
           action("wipe", EtcdAction.Wipe.class)
               .make(
                   "delete data directories on purpose (rm -rf /var/lib/etcd)",
@@ -94,7 +81,7 @@ final class RecoveryFaults {
                   args -> new EtcdAction.Chown(args.get(OWNER)))
               .apply(RecoveryFaults::chown)
               .drill(FaultClass.CRASH)
-              .cause(PERMISSIONS),
+              .cause(EtcdClasses.named("permissions")),
           action("snapshot-save", SaveSnapshot.class)
               .onNodes(NodeSelector.ALL, "members to try; the first one that serves is used")
               .with(FILE, SaveSnapshot::file)

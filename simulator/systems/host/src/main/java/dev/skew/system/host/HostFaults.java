@@ -28,33 +28,6 @@ import java.util.function.BiFunction;
 /** The {@code chaos host} faults: processes that exhaust a resource. */
 final class HostFaults {
 
-  private static final FaultClass MEMORY =
-      new FaultClass(
-              132,
-              "memory",
-              "compare available memory and OOM kills across nodes (ssh NODE free -h)",
-              List.of("HostMemoryLow", "HostOomKill"),
-              "memory-leak",
-              "oom")
-          .describedAs("a host is short of memory");
-  private static final FaultClass DESCRIPTORS =
-      new FaultClass(
-              134,
-              "file-descriptors",
-              "compare open files with their limits (promql process_open_fds)",
-              List.of("HostFileDescriptorsHigh", "ProcessFileDescriptorsHigh"),
-              "fd-leak",
-              "fds")
-          .describedAs("a process or host has run out of file descriptors");
-  private static final FaultClass CONNTRACK =
-      new FaultClass(
-              136,
-              "conntrack",
-              "compare tracked connections with their limit (promql node_nf_conntrack_entries)",
-              List.of("HostConntrackHigh"),
-              "connection-flood")
-          .describedAs("a host's connection tracking table is full");
-
   private static final String IN_SERVER = "; \"server\" puts the leak in the server";
 
   private static final Flag<Integer> THREADS = Flag.count("threads", 16, "number of busy threads");
@@ -95,21 +68,21 @@ final class HostFaults {
                   "start a process that keeps the CPUs busy",
                   (process, args) -> new CpuHog(process, args.get(THREADS)))
               .drill(FaultClass.SLOW_NODE)
-              .cause(HostCauses.CPU_HOG),
+              .cause(HostClasses.named("cpu-hog")),
           startsProcess(
                   FaultType.of("host", "io-hog", IoHog.class).with(DEPTH, IoHog::depth),
                   process("backup", ""),
                   "start a process that saturates the disk",
                   (process, args) -> new IoHog(process, args.get(DEPTH)))
               .drill(FaultClass.DISK)
-              .cause(HostCauses.IO_HOG),
+              .cause(HostClasses.named("io-hog")),
           startsProcess(
                   inBytes("memory-leak", MemoryLeak.class),
                   process("metrics-agent", IN_SERVER),
                   "leak memory until the OOM killer acts",
                   (process, args) ->
                       new MemoryLeak(process, args.get(BYTE_RATE), args.get(BYTE_LIMIT)))
-              .drill(MEMORY),
+              .drill(HostClasses.named("memory")),
           startsProcess(
                   inBytes("log-growth", LogGrowth.class),
                   process("audit-agent", ""),
@@ -125,21 +98,21 @@ final class HostFaults {
                   (process, args) ->
                       new InodeLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT)))
               .drill(FaultClass.DISK)
-              .cause(HostCauses.INODES),
+              .cause(HostClasses.named("inodes")),
           startsProcess(
                   counted("fd-leak", DescriptorLeak.class),
                   process("log-shipper", IN_SERVER),
                   "leak file descriptors",
                   (process, args) ->
                       new DescriptorLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT)))
-              .drill(DESCRIPTORS),
+              .drill(HostClasses.named("file-descriptors")),
           startsProcess(
                   FaultType.of("host", "connection-flood", ConnectionFlood.class)
                       .with(COUNT_RATE, ConnectionFlood::perSecond),
                   process("prober", ""),
                   "fill the connection tracking table",
                   (process, args) -> new ConnectionFlood(process, args.get(COUNT_RATE)))
-              .drill(CONNTRACK));
+              .drill(HostClasses.named("conntrack")));
 
   private HostFaults() {}
 

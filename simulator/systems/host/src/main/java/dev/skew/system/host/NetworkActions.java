@@ -67,7 +67,7 @@ final class NetworkActions {
               .refuse(NetworkActions::refuseFullChain)
               .apply(NetworkActions::add)
               .drill(FaultClass.PARTITION)
-              .cause(HostCauses.FIREWALL)
+              .cause(HostClasses.named("firewall"))
               .drillIf(rule -> rule.probability() < 1, FaultClass.LOSS),
           FaultType.of("firewall", "delete", DeleteRule.class)
               .atOnce()

@@ -76,8 +76,8 @@ final class NetworkFaults {
                       .with(CLIENTS, fault -> fault.reach().clients())
                       .make("partition nodes from their peers", args -> new Partition(reach(args))))
               .drill(FaultClass.PARTITION)
-              .causeIf(fault -> fault.cause() == Cause.FIREWALL, HostCauses.FIREWALL)
-              .causeIf(fault -> fault.cause() == Cause.QDISC, HostCauses.QDISC)
+              .causeIf(fault -> fault.cause() == Cause.FIREWALL, HostClasses.named("firewall"))
+              .causeIf(fault -> fault.cause() == Cause.QDISC, HostClasses.named("qdisc"))
               .drillIf(fault -> fault.cause() == Cause.QDISC, FaultClass.PARTITION, FaultClass.LOSS)
               .search(
                   SearchEntry.perRole("partition", "", "--clients").exceptAll(),
@@ -119,10 +119,10 @@ final class NetworkFaults {
                           args.get(BURST),
                           reach(args)))
               .drill(FaultClass.LOSS)
-              .causeIf(fault -> fault.cause() == Cause.FIREWALL, HostCauses.FIREWALL)
+              .causeIf(fault -> fault.cause() == Cause.FIREWALL, HostClasses.named("firewall"))
               .causeIf(
                   fault -> fault.cause() == Cause.QDISC && fault.probability() == 1,
-                  HostCauses.QDISC)
+                  HostClasses.named("qdisc"))
               .drillIf(fault -> fault.probability() == 1, FaultClass.PARTITION, FaultClass.LOSS)
               .search(
                   SearchEntry.perRole(

@@ -59,7 +59,9 @@ final class NodeFaults {
               .apply(NodeFaults::crash)
               .undo(NodeFaults::restartAfterFault)
               .drill(FaultClass.CRASH)
-              .causeIf(crash -> crash.kind() != NodeFault.CrashKind.KILL, HostCauses.MACHINE)
+              .causeIf(
+                  crash -> crash.kind() != NodeFault.CrashKind.KILL,
+                  HostClasses.named("machine-down"))
               .search(SearchEntry.perRole("crash", "--kind kill", "--kind power", "--kind torn")),
           FaultType.of("node", "restart", Restart.class)
               .atOnce()

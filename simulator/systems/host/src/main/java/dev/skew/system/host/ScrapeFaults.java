@@ -5,7 +5,6 @@ import dev.skew.rehearse.monitor.LostTelemetry;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Refusal;
-import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import java.util.List;
@@ -13,15 +12,6 @@ import java.util.Optional;
 
 /** The fault that takes series away from the monitoring system. */
 final class ScrapeFaults {
-
-  private static final FaultClass LOST_TELEMETRY =
-      new FaultClass(
-              139,
-              "lost-telemetry",
-              "compare the number of targets and series with an earlier time (promql 'count by (job) (up)')",
-              List.of(),
-              "missing-metrics")
-          .describedAs("the monitoring system has lost targets or their metrics");
 
   private static final Flag<String> JOB =
       Flag.name("job", "default name of the scrape job, such as node or service (default: all)");
@@ -40,7 +30,7 @@ final class ScrapeFaults {
               "remove targets from service discovery, so that their series disappear",
               args -> new LostTelemetry(args.get(JOB), args.get(NODE), args.get(KEEP_TARGETS)))
           .validate(ScrapeFaults::validate)
-          .drill(LOST_TELEMETRY);
+          .drill(HostClasses.named("lost-telemetry"));
 
   private ScrapeFaults() {}
 

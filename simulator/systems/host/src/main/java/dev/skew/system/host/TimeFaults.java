@@ -53,7 +53,7 @@ final class TimeFaults {
               .make("make clocks run fast or slow", args -> new Drift(args.get(DRIFT)))
               .reconcile(TimeFaults::drift)
               .drill(FaultClass.CLOCK)
-              .cause(HostCauses.DRIFT)
+              .cause(HostClasses.named("clock-drift"))
               .search(
                   SearchEntry.perRole(
                       "clock drift",
@@ -89,8 +89,8 @@ final class TimeFaults {
               .apply(TimeFaults::ntp)
               .undo(TimeFaults::reconcileNtp)
               .drill(FaultClass.CLOCK)
-              .causeIf(fault -> fault.state() == NtpState.OFF, HostCauses.NTP_STOPPED)
-              .causeIf(fault -> fault.state() == NtpState.WRONG, HostCauses.TIME_SOURCE)
+              .causeIf(fault -> fault.state() == NtpState.OFF, HostClasses.named("ntp-stopped"))
+              .causeIf(fault -> fault.state() == NtpState.WRONG, HostClasses.named("time-source"))
               .drillIf(fault -> fault.state() == NtpState.ON || fault.state() == NtpState.SYNC),
           TimeSourceFaults.FAIL,
           TimeSourceFaults.ADD,

@@ -54,7 +54,7 @@ final class TimeSourceFaults {
           .validate((fault, scope) -> Refusal.ifUnknown("time source", fault.name(), names(scope)))
           .reconcile(TimeSourceFaults::reconcile)
           .drill(FaultClass.CLOCK)
-          .cause(HostCauses.TIME_SOURCE);
+          .cause(HostClasses.named("time-source"));
 
   static final FaultType<AddSource> ADD =
       FaultType.of("time", "add-source", AddSource.class)

@@ -140,8 +140,8 @@ final class ComponentFaults {
         .locatedAt(PoolLeak::service)
         .apply(ComponentFaults::leak)
         .byApplication()
-        .drill(ServiceFaultClasses.POOL, FaultClass.FAILING_SERVICE)
-        .cause(ServiceFaultClasses.POOL, ServiceFaultClasses.CONNECTION_LEAK)
+        .drill(ServiceClasses.named("pool-exhaustion"), FaultClass.FAILING_SERVICE)
+        .cause(ServiceClasses.named("pool-exhaustion"), ServiceClasses.named("connection-leak"))
         .search(
             SearchEntry.at(
                 "connection leak",
@@ -160,7 +160,7 @@ final class ComponentFaults {
                 .atOnce()
                 .make("empty a shared cache", args -> new Flush(args.get(SERVICE))))
         .apply(active -> intervene(active, ServiceInput.Action.FLUSH_CACHE))
-        .drill(ServiceFaultClasses.COLD_CACHE, FaultClass.OVERLOAD);
+        .drill(ServiceClasses.named("cold-cache"), FaultClass.OVERLOAD);
   }
 
   private static FaultType<Poison> poison() {
@@ -173,7 +173,7 @@ final class ComponentFaults {
                     args -> new Poison(args.get(SERVICE))))
         .apply(active -> active.get(ServiceDeployment.class).poison().publish(active))
         .byApplication()
-        .drill(ServiceFaultClasses.POISON);
+        .drill(ServiceClasses.named("poison-message"));
   }
 
   private static FaultType<Skip> skip() {
@@ -210,7 +210,7 @@ final class ComponentFaults {
                     scope, each -> each.checkStore(stale.service(), stale.store())))
         .locatedAt(StaleAddress::service)
         .apply(ComponentFaults::pinPrimary)
-        .drill(ServiceFaultClasses.STALE_ADDRESS, FaultClass.FAILING_SERVICE);
+        .drill(ServiceClasses.named("stale-address"), FaultClass.FAILING_SERVICE);
   }
 
   private static FaultType<Dns> dns() {
@@ -262,7 +262,7 @@ final class ComponentFaults {
                                 active.fault().service(), active.fault().perSecond()))
                     .start())
         .byApplication()
-        .drill(ServiceFaultClasses.RATE_LIMIT, FaultClass.FAILING_SERVICE)
+        .drill(ServiceClasses.named("rate-limit"), FaultClass.FAILING_SERVICE)
         .search(
             SearchEntry.at(
                 "rate limit",

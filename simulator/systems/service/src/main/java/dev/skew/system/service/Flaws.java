@@ -174,7 +174,7 @@ record Flaws(
   List<FaultClass> symptoms() {
     List<FaultClass> classes = new ArrayList<>();
     if (connectionLeak > 0) {
-      classes.add(ServiceFaultClasses.POOL);
+      classes.add(ServiceClasses.named("pool-exhaustion"));
     }
     if (leakedBytes > 0) {
       classes.add(FaultClass.CRASH);

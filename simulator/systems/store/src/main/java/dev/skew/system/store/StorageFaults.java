@@ -16,6 +16,7 @@ import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultClassTable;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.quorum.StoreOrder;
@@ -27,14 +28,7 @@ import java.util.Optional;
 final class StorageFaults {
 
   private static final FaultClass BACKLOG =
-      new FaultClass(
-              145,
-              "compaction-backlog",
-              "compare SSTable counts across nodes (promql cassandra_table_livesstablecount)",
-              List.of("StoreCompactionBacklog", "StoreReadAmplification", "LatencyHigh"),
-              "compaction",
-              "sstables")
-          .describedAs("compaction cannot keep up with writes");
+      FaultClassTable.beside(StorageFaults.class).named("compaction-backlog");
 
   private static final Flag<Long> THROUGHPUT =
       new Flag<>(

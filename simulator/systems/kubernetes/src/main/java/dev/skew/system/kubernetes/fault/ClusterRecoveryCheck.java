@@ -127,7 +127,7 @@ public final class ClusterRecoveryCheck implements RecoveryCheck {
           RecoveryProblem.state(
                   "%s has less than 10%% of its %s free"
                       .formatted(claim, lacksSpace ? "space" : "inodes"))
-              .causedBy(KubeFaultClasses.VOLUME));
+              .causedBy(KubeClasses.named("full-volume")));
     }
   }
 

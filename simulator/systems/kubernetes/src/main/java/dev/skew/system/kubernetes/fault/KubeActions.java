@@ -131,7 +131,7 @@ public final class KubeActions {
                 .make(
                     "delete an object and those that it owns",
                     args -> new Delete(object(args), args.get(GRACE)))
-                .drill(KubeFaultClasses.DELETED)
+                .drill(KubeClasses.named("deleted-workload"))
                 .withEffect(FaultType.Effect.RESTART)),
         declare(
             on("evict", Evict.class)

@@ -58,7 +58,9 @@ public final class KubeFaults {
 
     List<FaultClass> classes() {
       Stream<FaultClass> more =
-          object.kind() == ObjectKind.CRON_JOB ? Stream.of(KubeFaultClasses.JOB) : Stream.empty();
+          object.kind() == ObjectKind.CRON_JOB
+              ? Stream.of(KubeClasses.named("stopped-job"))
+              : Stream.empty();
       return Stream.concat(mistake.classes().stream(), more).distinct().toList();
     }
   }
@@ -130,12 +132,12 @@ public final class KubeFaults {
                 .toArray(FaultClass[]::new))
         .drillBy(Break::classes)
         .causeIf(
-            fault -> fault.classes().contains(KubeFaultClasses.WRONG_IMAGE),
-            KubeFaultClasses.WRONG_IMAGE,
+            fault -> fault.classes().contains(KubeClasses.named("wrong-image")),
+            KubeClasses.named("wrong-image"),
             FaultClass.RELEASE)
         .causeIf(
-            fault -> fault.classes().contains(KubeFaultClasses.FAULTY_IMAGE),
-            KubeFaultClasses.FAULTY_IMAGE,
+            fault -> fault.classes().contains(KubeClasses.named("faulty-image")),
+            KubeClasses.named("faulty-image"),
             FaultClass.RELEASE)
         .search(
             search("crashing image", Mistake.CRASHING_IMAGE),
@@ -157,8 +159,8 @@ public final class KubeFaults {
         .refuse(VolumeFilling::refusal)
         .apply(VolumeFilling::start)
         .locatedAt(fault -> fault.object().name())
-        .drill(KubeFaultClasses.VOLUME, FaultClass.DISK)
-        .cause(KubeFaultClasses.VOLUME, FaultClass.DISK_FULL);
+        .drill(KubeClasses.named("full-volume"), FaultClass.DISK)
+        .cause(KubeClasses.named("full-volume"), FaultClass.DISK_FULL);
   }
 
   private static FaultType<Drain> drain() {

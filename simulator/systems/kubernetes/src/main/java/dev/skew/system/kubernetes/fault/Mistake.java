@@ -9,25 +9,25 @@ import java.util.List;
 
 /** The mistakes that {@code chaos kube break} makes. {@link MistakePlanner} has their edits. */
 public enum Mistake implements Keyword {
-  WRONG_IMAGE(Scope.ANY, Unit.NONE, KubeFaultClasses.WRONG_IMAGE, FaultClass.RELEASE),
-  CRASHING_IMAGE(Scope.ANY, Unit.NONE, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
-  LEAKING_IMAGE(Scope.SERVERS, Unit.BYTES, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
-  BUSY_IMAGE(Scope.SERVERS, Unit.CPU, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
-  HEAVY_IMAGE(Scope.SERVERS, Unit.BYTES, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
-  HANGING_IMAGE(Scope.CRON_JOBS, Unit.NONE, KubeFaultClasses.FAULTY_IMAGE, FaultClass.RELEASE),
-  MISSING_KEY(Scope.ANY, Unit.NONE, KubeFaultClasses.MISSING_KEY, FaultClass.SETTING),
-  READINESS_PROBE(Scope.SERVERS, Unit.NONE, KubeFaultClasses.PROBE, FaultClass.SETTING),
-  LIVENESS_PROBE(Scope.SERVERS, Unit.NONE, KubeFaultClasses.PROBE, FaultClass.SETTING),
-  MEMORY_LIMIT(Scope.ANY, Unit.BYTES, KubeFaultClasses.LIMIT, FaultClass.SETTING),
-  CPU_LIMIT(Scope.SERVERS, Unit.CPU, KubeFaultClasses.LIMIT, FaultClass.SETTING),
-  MEMORY_REQUEST(Scope.ANY, Unit.BYTES, KubeFaultClasses.REQUEST, FaultClass.SETTING),
-  CPU_REQUEST(Scope.ANY, Unit.CPU, KubeFaultClasses.REQUEST, FaultClass.SETTING),
-  QUOTA(Scope.ANY, Unit.PODS, KubeFaultClasses.QUOTA),
-  STRAY_COPY(Scope.SERVERS, Unit.PODS, KubeFaultClasses.QUOTA),
-  WRONG_SELECTOR(Scope.SERVERS, Unit.NONE, KubeFaultClasses.SELECTOR, FaultClass.SETTING),
-  STALE_SECRET(Scope.SERVERS, Unit.NONE, KubeFaultClasses.STALE_SECRET),
-  SUSPENSION(Scope.CRON_JOBS, Unit.NONE, KubeFaultClasses.JOB),
-  DELETION(Scope.ANY, Unit.NONE, KubeFaultClasses.DELETED);
+  WRONG_IMAGE(Scope.ANY, Unit.NONE, KubeClasses.named("wrong-image"), FaultClass.RELEASE),
+  CRASHING_IMAGE(Scope.ANY, Unit.NONE, KubeClasses.named("faulty-image"), FaultClass.RELEASE),
+  LEAKING_IMAGE(Scope.SERVERS, Unit.BYTES, KubeClasses.named("faulty-image"), FaultClass.RELEASE),
+  BUSY_IMAGE(Scope.SERVERS, Unit.CPU, KubeClasses.named("faulty-image"), FaultClass.RELEASE),
+  HEAVY_IMAGE(Scope.SERVERS, Unit.BYTES, KubeClasses.named("faulty-image"), FaultClass.RELEASE),
+  HANGING_IMAGE(Scope.CRON_JOBS, Unit.NONE, KubeClasses.named("faulty-image"), FaultClass.RELEASE),
+  MISSING_KEY(Scope.ANY, Unit.NONE, KubeClasses.named("missing-key"), FaultClass.SETTING),
+  READINESS_PROBE(Scope.SERVERS, Unit.NONE, KubeClasses.named("bad-probe"), FaultClass.SETTING),
+  LIVENESS_PROBE(Scope.SERVERS, Unit.NONE, KubeClasses.named("bad-probe"), FaultClass.SETTING),
+  MEMORY_LIMIT(Scope.ANY, Unit.BYTES, KubeClasses.named("low-limit"), FaultClass.SETTING),
+  CPU_LIMIT(Scope.SERVERS, Unit.CPU, KubeClasses.named("low-limit"), FaultClass.SETTING),
+  MEMORY_REQUEST(Scope.ANY, Unit.BYTES, KubeClasses.named("high-request"), FaultClass.SETTING),
+  CPU_REQUEST(Scope.ANY, Unit.CPU, KubeClasses.named("high-request"), FaultClass.SETTING),
+  QUOTA(Scope.ANY, Unit.PODS, KubeClasses.named("resource-quota")),
+  STRAY_COPY(Scope.SERVERS, Unit.PODS, KubeClasses.named("resource-quota")),
+  WRONG_SELECTOR(Scope.SERVERS, Unit.NONE, KubeClasses.named("wrong-selector"), FaultClass.SETTING),
+  STALE_SECRET(Scope.SERVERS, Unit.NONE, KubeClasses.named("stale-secret")),
+  SUSPENSION(Scope.CRON_JOBS, Unit.NONE, KubeClasses.named("stopped-job")),
+  DELETION(Scope.ANY, Unit.NONE, KubeClasses.named("deleted-workload"));
 
   /** The workloads that a mistake applies to. */
   enum Scope {

@@ -21,7 +21,6 @@ import dev.skew.system.mysql.server.ReplicationObservation;
 import dev.skew.system.mysql.server.ServerConfig;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.spi.ActiveFault;
-import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.SearchEntry;
@@ -61,26 +60,6 @@ public final class DataFaults {
           Duration.ZERO,
           "lock_wait_timeout of the session; 0s for the global one");
 
-  private static final FaultClass METADATA_LOCK =
-      new FaultClass(
-              106,
-              "metadata-lock",
-              "look for threads that wait for a table metadata lock (SHOW PROCESSLIST)",
-              List.of("MysqlConnectionsNearLimit", "MysqlUnreachable"),
-              "alter-table",
-              "blocked-ddl")
-          .describedAs("statements wait behind a blocked schema change");
-  static final FaultClass ERRANT_WRITE =
-      new FaultClass(
-              95,
-              "errant-write",
-              "compare gtid_executed and the last SQL error of each replica (SHOW REPLICA STATUS)",
-              List.of("ReplicationStopped"),
-              "errant-transaction",
-              "duplicate-key",
-              "divergence")
-          .describedAs("a replica has a write that its primary lacks");
-
   public static final List<FaultType<?>> ALL =
       List.of(
           command("metadata-lock", MetadataLock.class)
@@ -92,7 +71,7 @@ public final class DataFaults {
               .apply(DataFaults::blockTable)
               .undo(active -> sendCommand(active, new ServerOrder.EndTransaction()))
               .byApplication()
-              .drill(METADATA_LOCK)
+              .drill(MysqlClasses.named("metadata-lock"))
               .search(SearchEntry.onEachNode("metadata lock", ServerConfig.ROLE, "")),
           action("errant-write", ErrantWrite.class)
               .with(ERRANT_OPERATION, ErrantWrite::verb)
@@ -111,7 +90,7 @@ public final class DataFaults {
               .refuse(
                   active -> MysqlFaults.refuse(active, node -> refuseErrant(active.fault(), node)))
               .apply(DataFaults::writeErrant)
-              .drill(ERRANT_WRITE),
+              .drill(MysqlClasses.named("errant-write")),
           action("write", Write.class)
               .with(OPERATION, Write::verb)
               .with(KEY, Write::key)

@@ -23,7 +23,6 @@ import dev.skew.world.fault.ReplicationFault.Threads;
 import dev.skew.world.fault.ReplicationFault.Throttle;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.Choices;
-import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.SearchEntry;
@@ -80,34 +79,6 @@ public final class MysqlFaults {
       Flag.name("source", "server to replicate from").withDefault(null);
   private static final Flag<Boolean> OFF = Flag.toggle("off", "make the servers writable again");
 
-  private static final List<String> ALERTS = List.of("ConsistencyLagHigh", "ReplicationStopped");
-  private static final FaultClass LAG =
-      new FaultClass(
-              90,
-              "replica-lag",
-              "check replication lag on each replica (SHOW REPLICA STATUS)",
-              ALERTS,
-              "lag",
-              "replication-lag",
-              "replication-stopped")
-          .describedAs("replicas are behind");
-  private static final FaultClass SOURCE_DELAY =
-      LAG.refinedAs("source-delay", "a replica is configured to stay behind");
-  private static final FaultClass RECEIVER =
-      LAG.refinedAs("stopped-receiver", "the receiver thread of a replica has stopped");
-  private static final FaultClass APPLIER =
-      LAG.refinedAs(
-          "stopped-applier", "the applier thread of a replica has stopped without an error");
-  private static final FaultClass FAILOVER =
-      new FaultClass(
-              100,
-              "failover",
-              "check which MySQL server accepts writes, and the source of each replica",
-              ALERTS,
-              "promotion",
-              "switchover")
-          .describedAs("a replica was promoted");
-
   public static final List<FaultType<?>> ALL =
       List.of(
           FaultType.of("throttle", "replication", Throttle.class)
@@ -117,8 +88,8 @@ public final class MysqlFaults {
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .reconcile(MysqlFaults::throttle)
-              .drill(LAG)
-              .cause(SOURCE_DELAY)
+              .drill(MysqlClasses.named("replica-lag"))
+              .cause(MysqlClasses.named("source-delay"))
               .search(
                   SearchEntry.at(
                       "replication lag",
@@ -138,10 +109,10 @@ public final class MysqlFaults {
               .undo(
                   active ->
                       sendToThreads(active, active.fault().threads(), ReplicaOrder.Start::new))
-              .drill(LAG)
-              .causeIf(stop -> stop.threads() == Threads.IO, RECEIVER)
-              .causeIf(stop -> stop.threads() == Threads.SQL, APPLIER)
-              .cause(RECEIVER, APPLIER)
+              .drill(MysqlClasses.named("replica-lag"))
+              .causeIf(stop -> stop.threads() == Threads.IO, MysqlClasses.named("stopped-receiver"))
+              .causeIf(stop -> stop.threads() == Threads.SQL, MysqlClasses.named("stopped-applier"))
+              .cause(MysqlClasses.named("stopped-receiver"), MysqlClasses.named("stopped-applier"))
               .search(
                   SearchEntry.at(
                       "stopped replication",
@@ -166,7 +137,7 @@ public final class MysqlFaults {
                           node -> admin(active).refusePromotion(node, active.fault().force())))
               .apply(
                   active -> sendCommand(active, new ReplicaOrder.Promote(active.fault().force())))
-              .drill(FAILOVER),
+              .drill(MysqlClasses.named("failover")),
           action("follow", Follow.class, SERVERS)
               .with(SOURCE, Follow::source)
               .with(FOLLOW_FORCE, Follow::force)

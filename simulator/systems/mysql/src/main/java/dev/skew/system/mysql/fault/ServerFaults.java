@@ -19,7 +19,6 @@ import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.Choices;
-import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.SearchEntry;
@@ -68,25 +67,6 @@ public final class ServerFaults {
   private static final Flag<Duration> OLDER_THAN =
       Flag.duration("older-than", Duration.ZERO, "keep files written within this time");
 
-  private static final FaultClass CONNECTIONS =
-      new FaultClass(
-              102,
-              "connection-leak",
-              "count the connections of each MySQL user (SHOW PROCESSLIST)",
-              List.of("MysqlConnectionsNearLimit", "MysqlUnreachable"),
-              "too-many-connections",
-              "max-connections")
-          .describedAs("a client uses up the database's connections");
-  private static final FaultClass LOCKS =
-      new FaultClass(
-              104,
-              "long-transaction",
-              "find the MySQL thread that blocks others (SELECT * FROM sys.innodb_lock_waits)",
-              List.of("MysqlRowLockWaits", "MysqlSlowQueries"),
-              "lock-wait",
-              "lock-contention")
-          .describedAs("an open transaction blocks others");
-
   public static final List<FaultType<?>> ALL =
       List.of(
           command("connection-leak", ConnectionLeak.class)
@@ -98,7 +78,7 @@ public final class ServerFaults {
               .refuse(active -> refuse(active, ServerFaults::refuseLeak))
               .reconcile(ServerFaults::updateLeak)
               .byApplication()
-              .drill(CONNECTIONS),
+              .drill(MysqlClasses.named("connection-leak")),
           command("long-transaction", LongTransaction.class)
               .with(ROWS, LongTransaction::rowRatio)
               .make(
@@ -110,7 +90,7 @@ public final class ServerFaults {
               .apply(ServerFaults::beginTransaction)
               .undo(active -> sendCommand(active, new ServerOrder.EndTransaction()))
               .byApplication()
-              .drill(LOCKS)
+              .drill(MysqlClasses.named("long-transaction"))
               .search(
                   SearchEntry.onEachNode(
                       "long transaction", ServerConfig.ROLE, "--rows 10%", "--rows 100%")),

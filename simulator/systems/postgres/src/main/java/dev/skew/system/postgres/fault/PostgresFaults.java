@@ -85,7 +85,7 @@ final class PostgresFaults {
               .select(PostgresCommands::select)
               .refuse(PatroniActions::refuse)
               .reconcile(PostgresFaults::updateFrozen)
-              .drill(PostgresClasses.FROZEN_PATRONI, FaultClass.PAUSE)
+              .drill(PostgresClasses.named("frozen-patroni"), FaultClass.PAUSE)
               .search(onPrimary("frozen Patroni", "")),
           fault("kill-postmaster", KillPostmaster.class)
               .atOnce()
@@ -105,7 +105,7 @@ final class PostgresFaults {
                           args -> new ConnectionLeak(args.get(RATE))),
                   false,
                   (fault, client) -> new Jobs.Leak(client, fault.perSecond()))
-              .drill(PostgresClasses.CONNECTIONS),
+              .drill(PostgresClasses.named("connection-leak")),
           job(
                   fault("idle-transaction", IdleTransaction.class)
                       .with(ROWS, IdleTransaction::rowShare)
@@ -114,7 +114,7 @@ final class PostgresFaults {
                           args -> new IdleTransaction(args.get(ROWS))),
                   false,
                   (fault, client) -> new Jobs.IdleTransaction(client, fault.rowShare()))
-              .drill(PostgresClasses.TRANSACTION)
+              .drill(PostgresClasses.named("long-transaction"))
               .search(onPrimary("idle transaction", "--rows 10%", "--rows 100%")),
           job(
                   fault("migration", Migration.class)
@@ -124,10 +124,8 @@ final class PostgresFaults {
                           args -> new Migration(args.get(LOCK_TIME))),
                   true,
                   (fault, client) -> new Jobs.Migration(client, fault.takes().toNanos(), false))
-              .drill(PostgresClasses.LOCK_QUEUE)
-              .cause(
-                  PostgresClasses.LOCK_QUEUE.refinedAs(
-                      "table-rewrite", "a running schema change holds the lock of a table")),
+              .drill(PostgresClasses.named("lock-queue"))
+              .cause(PostgresClasses.named("table-rewrite")),
           job(
                   fault("lock-queue", LockQueue.class)
                       .make(
@@ -135,14 +133,15 @@ final class PostgresFaults {
                           args -> new LockQueue()),
                   true,
                   (fault, client) -> new Jobs.Migration(client, 10 * SimTime.MILLISECOND, true))
-              .drill(PostgresClasses.LOCK_QUEUE, PostgresClasses.TRANSACTION),
+              .drill(
+                  PostgresClasses.named("lock-queue"), PostgresClasses.named("long-transaction")),
           job(
                   fault("slow-query", SlowQuery.class)
                       .with(COUNT, SlowQuery::count)
                       .make("run reports that do not end", args -> new SlowQuery(args.get(COUNT))),
                   false,
                   (fault, client) -> new Jobs.SlowQuery(client, fault.count()))
-              .drill(PostgresClasses.SLOW_QUERY),
+              .drill(PostgresClasses.named("slow-query")),
           job(
                   fault("deadlocks", Deadlocks.class)
                       .with(DEADLOCK_RATE, Deadlocks::perSecond)
@@ -151,7 +150,7 @@ final class PostgresFaults {
                           args -> new Deadlocks(args.get(DEADLOCK_RATE))),
                   true,
                   (fault, client) -> new Jobs.Deadlocks(client, fault.perSecond()))
-              .drill(PostgresClasses.FAILING_STATEMENTS),
+              .drill(PostgresClasses.named("failing-statements")),
           job(
                   fault("bulk-load", BulkLoad.class)
                       .with(WAL, BulkLoad::walBytes)
@@ -174,7 +173,7 @@ final class PostgresFaults {
               .validate(PostgresCommands::needsHosts)
               .locatedAt(fault -> PostgresSettings.ROLE)
               .reconcile(PostgresFaults::updatePlan)
-              .drill(PostgresClasses.SLOW_QUERY),
+              .drill(PostgresClasses.named("slow-query")),
           FaultType.of(PostgresSettings.ROLE, "failing-statements", FailingStatements.class)
               .withoutNodes()
               .with(SHARE, FailingStatements::share)
@@ -189,7 +188,7 @@ final class PostgresFaults {
                           .setFailingShare(
                               largest(active, FailingStatements.class, FailingStatements::share)))
               .byApplication()
-              .drill(PostgresClasses.FAILING_STATEMENTS),
+              .drill(PostgresClasses.named("failing-statements")),
           FaultType.of(PostgresSettings.ROLE, "archive-failure", ArchiveFailure.class)
               .withoutNodes()
               .make("make archive_command fail on every server", args -> new ArchiveFailure())
@@ -200,7 +199,7 @@ final class PostgresFaults {
                       environment(active)
                           .setArchiveDown(!active.active(ArchiveFailure.class).isEmpty()))
               .byApplication()
-              .drill(PostgresClasses.ARCHIVE),
+              .drill(PostgresClasses.named("archive-failure")),
           fault("abandoned-slot", AbandonedSlot.class)
               .with(SLOT, AbandonedSlot::name)
               .make(
@@ -217,7 +216,7 @@ final class PostgresFaults {
                       onServers(
                           active,
                           server -> server.administration().dropSlot(active.fault().name())))
-              .drill(PostgresClasses.SLOT),
+              .drill(PostgresClasses.named("inactive-slot")),
           fault("prepared-transaction", PreparedTransaction.class)
               .with(AGE, PreparedTransaction::age)
               .make(
@@ -227,7 +226,7 @@ final class PostgresFaults {
               .refuse(active -> PostgresCommands.refuse(active, PostgresFaults::refusePrepare))
               .apply(PostgresFaults::prepare)
               .undo(PostgresFaults::finishPrepared)
-              .drill(PostgresClasses.TRANSACTION));
+              .drill(PostgresClasses.named("long-transaction")));
 
   static final List<FaultType<?>> ALL =
       Stream.of(OF_PROCESSES, OF_CLIENTS, OF_STATE).flatMap(List::stream).toList();
