@@ -2,7 +2,6 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.RecoveryProblem;
-import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
@@ -37,11 +36,11 @@ final class ActionRelevance {
    */
   boolean isRelevant(FaultEvent.Injected action, List<RecoveryProblem> problems) {
     Predicate<NodeId> isJustified =
-        switch (FaultTypes.of(action.command().fault()).verb().group()) {
-          case "network", "firewall", "qdisc" -> node -> isAffected(node, NETWORK::contains);
-          case "time" -> node -> isAffected(node, FaultClass.CLOCK::equals);
-          case "host" -> node -> isAffected(node, faultClass -> true);
-          default -> this::isInAffectedSystem;
+        switch (FaultTypes.of(action.command().fault()).layer()) {
+          case NETWORK -> node -> isAffected(node, NETWORK::contains);
+          case CLOCK -> node -> isAffected(node, FaultClass.CLOCK::equals);
+          case MACHINE -> node -> isAffected(node, faultClass -> true);
+          case SERVER -> this::isInAffectedSystem;
         };
     return action.nodes().isEmpty()
         || action.nodes().stream()
@@ -74,12 +73,6 @@ final class ActionRelevance {
   /** Whether a rollout, which restarts healthy servers, is justified. */
   boolean hasBadRelease() {
     return incidents.all().stream().anyMatch(each -> each.faultClass().equals(FaultClass.VERSIONS));
-  }
-
-  /** Whether an action applies to a host, its network or its clock, rather than to a server. */
-  static boolean isOnHost(Fault action) {
-    return List.of("network", "firewall", "qdisc", "time", "host")
-        .contains(FaultTypes.of(action).verb().group());
   }
 
   static boolean hasProblem(

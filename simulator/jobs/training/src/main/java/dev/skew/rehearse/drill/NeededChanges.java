@@ -34,7 +34,7 @@ final class NeededChanges {
     if (type.isSpecificRepair()) {
       return action.nodes().stream().anyMatch(node -> repairs(fault, node, problems));
     }
-    if (type.verb().name().equals("write-file")) {
+    if (type.isServerSetup()) {
       // Replacing a member or forcing a new cluster changes the settings of healthy servers.
       return action.nodes().stream().anyMatch(relevance::isInAffectedSystem);
     }
@@ -45,7 +45,7 @@ final class NeededChanges {
           .orElse(true);
     }
     return relevance.isRelevant(action, problems)
-        || (!ActionRelevance.isOnHost(fault)
+        || (type.layer() == FaultType.Layer.SERVER
             && action.nodes().stream()
                 .anyMatch(node -> isUnhealthy(node.name(), problems) || isDependency(role(node))));
   }

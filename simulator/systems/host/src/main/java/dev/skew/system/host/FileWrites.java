@@ -27,6 +27,8 @@ final class FileWrites {
           .make(
               "replace a configuration file, which the server reads at its next start",
               args -> new WriteFile(args.get(PATH), args.get(TEXT)))
+          .onLayer(FaultType.Layer.MACHINE)
+          .asServerSetup()
           .refuse(FileWrites::refuse)
           .apply(
               active ->

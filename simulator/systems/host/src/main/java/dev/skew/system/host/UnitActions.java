@@ -65,6 +65,7 @@ final class UnitActions {
               .atOnce()
               .make("reboot a running machine, which takes 45s", args -> new UnitAct.Reboot())
               .refuse(UnitActions::refuse)
+              .onLayer(FaultType.Layer.MACHINE)
               .apply(UnitActions::reboot)
               .undo(NodeFaults::restartAfterFault));
 

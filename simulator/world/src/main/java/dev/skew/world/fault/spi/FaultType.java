@@ -43,6 +43,8 @@ public final class FaultType<F extends Fault> {
   private final List<CauseRule<F>> causeRules = new ArrayList<>();
   private @Nullable BiPredicate<F, Fault> repaired;
   private Effect effect = Effect.CHANGE;
+  private Layer layer;
+  private boolean isServerSetup;
   private boolean isAnswered;
   private boolean isByApplication;
 
@@ -53,6 +55,14 @@ public final class FaultType<F extends Fault> {
     CHANGE,
     RESTART,
     ROLLBACK
+  }
+
+  /** The part of a node that a command changes. A drill expects repairs at the faulty layer. */
+  public enum Layer {
+    NETWORK,
+    CLOCK,
+    MACHINE,
+    SERVER
   }
 
   /** Chooses the nodes of a command, or throws {@link SelectionRefusedException}. */
@@ -69,6 +79,15 @@ public final class FaultType<F extends Fault> {
 
   FaultType(Verb<F> verb) {
     this.verb = verb;
+    // The Java API cannot declare these two, so commands from other jars get them from their names.
+    this.layer =
+        switch (verb.group()) {
+          case "network", "firewall", "qdisc" -> Layer.NETWORK;
+          case "time" -> Layer.CLOCK;
+          case "host" -> Layer.MACHINE;
+          default -> Layer.SERVER;
+        };
+    this.isServerSetup = verb.name().equals("write-file");
     this.selection =
         (fault, selector, choices) ->
             verb.nodes() == Verb.Nodes.NONE ? List.of() : choices.of(selector);
@@ -172,6 +191,18 @@ public final class FaultType<F extends Fault> {
     return this;
   }
 
+  /** Declares the layer of a command that does not act on the server process. */
+  public FaultType<F> onLayer(Layer value) {
+    layer = value;
+    return this;
+  }
+
+  /** Marks a change of start-up settings, which a repair may also make on healthy servers. */
+  public FaultType<F> asServerSetup() {
+    isServerSetup = true;
+    return this;
+  }
+
   /** The group of nodes that a drill attributes it to, for a fault that selects none. */
   public FaultType<F> locatedAt(Function<F, String> group) {
     location = group;
@@ -222,6 +253,14 @@ public final class FaultType<F extends Fault> {
 
   public List<Fault> rolloutsOf(F fault, FaultScope scope) {
     return rollout.apply(fault, scope);
+  }
+
+  public Layer layer() {
+    return layer;
+  }
+
+  public boolean isServerSetup() {
+    return isServerSetup;
   }
 
   public Effect effect() {
