@@ -35,9 +35,7 @@ class ResponderTest {
     assertThat(played.path())
         .extracting(ShellLine::line)
         .containsExactly("ssh etcd-1 'hostname; hostname'", "claim crash etcd-1");
-    long pagedNanos =
-        (response.pages().get(0).atMillis() - played.request().scenario().start().toEpochMilli())
-            * SimTime.MILLISECOND;
+    long pagedNanos = response.pages().get(0).atNanos();
     assertThat(played.path().get(0).atNanos() - pagedNanos)
         .isBetween(15 * SimTime.SECOND, 16 * SimTime.SECOND);
     assertThat(played.log().claims().get(0).atNanos()).isEqualTo(played.path().get(1).atNanos());

@@ -2,7 +2,6 @@ package dev.skew.rehearse.course;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.pager.Page;
-import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.drill.Callout;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
@@ -42,7 +41,7 @@ public record Responder(String script, Duration pace) {
    * @param drill its path and answers have one entry for each command that the script ran
    * @param pages all pages sent
    */
-  public record Response(PlayedDrill drill, List<Page> pages) {
+  public record Response(PlayedDrill drill, List<Callout> pages) {
 
     public Response {
       pages = List.copyOf(pages);
@@ -131,21 +130,11 @@ public record Responder(String script, Duration pace) {
       Scenario scenario, Routing routing, DrillSession session) {
     return Drills.scoresJudgment(scenario)
         ? session.callout()
-        : Callout.pages(session.bastion().alerts(session.nowNanos()), routing, Long.MIN_VALUE)
-            .stream()
-            .findFirst();
+        : pages(routing, session).stream().findFirst();
   }
 
-  private static List<Page> pages(Routing routing, DrillSession session) {
-    return session.bastion().alerts(session.nowNanos()).pages().stream()
-        .filter(
-            page ->
-                page.alerts().stream()
-                    .anyMatch(
-                        alert ->
-                            alert.isFiring()
-                                && PagingPolicy.isPaging(routing, page.receiver(), alert.labels())))
-        .toList();
+  private static List<Callout> pages(Routing routing, DrillSession session) {
+    return Callout.pages(session.bastion().alerts(session.nowNanos()), routing, Long.MIN_VALUE);
   }
 
   /** An {@code export} command with the alert name and nodes of a page. */

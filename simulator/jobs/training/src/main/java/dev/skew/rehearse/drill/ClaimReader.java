@@ -21,11 +21,11 @@ public final class ClaimReader {
   private static final int MAX_LENGTH = 4_096;
 
   private final FaultLocations locations;
-  private final boolean scoresJudgment;
+  private final boolean needsSpecificCause;
 
   public ClaimReader(Scenario scenario) {
     this.locations = new FaultLocations(scenario);
-    this.scoresJudgment = Drills.scoresJudgment(scenario);
+    this.needsSpecificCause = Drills.scoresJudgment(scenario);
   }
 
   /** The help of the {@code claim} command, with every fault class. */
@@ -86,7 +86,7 @@ public final class ClaimReader {
     if (!problems.isEmpty()) {
       throw new DrillSyntaxException(problems);
     }
-    if (faultClass != null && !scoresJudgment) {
+    if (faultClass != null && !needsSpecificCause) {
       faultClass = faultClass.general().orElse(faultClass);
     }
     return new Claim(who, atNanos, faultClass, List.copyOf(nodes));
@@ -96,7 +96,7 @@ public final class ClaimReader {
   public String receipt(Claim claim) {
     FaultClass claimed = claim.faultClass();
     String recorded = "recorded: " + claim.line();
-    if (claimed == null || !scoresJudgment) {
+    if (claimed == null || !needsSpecificCause) {
       return recorded;
     }
     if (claim.nodes().isEmpty()) {
@@ -108,7 +108,7 @@ public final class ClaimReader {
             .filter(each -> each.general().equals(Optional.of(claimed)))
             .map(FaultClass::label)
             .collect(Collectors.joining(" or "));
-    if (specific.isEmpty() && !DrillIncident.SERVICE_SYMPTOMS.contains(claimed)) {
+    if (specific.isEmpty() && !AnswerKey.SERVICE_SYMPTOMS.contains(claimed)) {
       return recorded;
     }
     return "%s\nThis means that %s. If the cause is %s, claim that as well."
@@ -124,7 +124,7 @@ public final class ClaimReader {
             .filter(each -> each.aliases().contains(word))
             .map(FaultClass::label)
             .toList();
-    if (scoresJudgment && meanings.size() > 1) {
+    if (needsSpecificCause && meanings.size() > 1) {
       problems.add(
           "\"%s\" can mean %s; claim one of those".formatted(word, String.join(" or ", meanings)));
     }

@@ -4,10 +4,8 @@ import dev.skew.kernel.Seed;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand;
 import dev.skew.world.fault.FaultScript;
-import dev.skew.world.fault.TimeFault;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.PlannedEntry;
@@ -20,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The hidden faults of a drill: those of its timeline, and those that the trainer injects. */
 final class DrillIncidents {
@@ -36,29 +35,21 @@ final class DrillIncidents {
           FaultClass.DISK);
 
   private final FaultLocations locations;
-  private final boolean isModel1;
-  private final boolean scoresJudgment;
   private final List<PlannedEntry> planned;
   private final Set<String> hidden = new HashSet<>(); // never iterated
   private final Map<String, DrillIncident> incidents = new LinkedHashMap<>();
   private final List<TimedCommand> trainerCommands = new ArrayList<>();
-  private final boolean scoresMistakes;
-
-  /** The events of the latest entry that is no fault by itself, while there is no other fault. */
-  private final List<TimedEvent> suspect = new ArrayList<>();
 
   private boolean mayHeal;
 
-  private record TimedEvent(long atNanos, FaultEvent event) {}
-
-  DrillIncidents(RunRequest request) {
+  /**
+   * @param isHidden selects the entries of the timeline that can be faults
+   */
+  DrillIncidents(RunRequest request, Predicate<TimelineEntry> isHidden) {
     this.locations = new FaultLocations(request.scenario());
-    this.isModel1 = !request.scenario().model().scoresOutcomes();
-    this.scoresMistakes = request.scenario().model().scoresMistakes();
-    this.scoresJudgment = Drills.scoresJudgment(request.scenario());
     this.planned =
         PlannedEntry.of(request.scenario().timeline(), new Seed(request.seed())).stream()
-            .filter(each -> isModel1 || !each.entry().benign())
+            .filter(each -> isHidden.test(each.entry()))
             .toList();
     planned.forEach(each -> hidden.add(each.name()));
     this.mayHeal =
@@ -71,10 +62,6 @@ final class DrillIncidents {
 
   FaultLocations locations() {
     return locations;
-  }
-
-  boolean scoresJudgment() {
-    return scoresJudgment;
   }
 
   void markInjection(int command) {
@@ -135,12 +122,6 @@ final class DrillIncidents {
   }
 
   void onEvent(long atNanos, FaultEvent event) {
-    if (isModel1
-        && event instanceof FaultEvent.Injected action
-        && action.command().fault() instanceof TimeFault.Ntp ntp
-        && ntp.state() == TimeFault.NtpState.ON) {
-      incidents.values().forEach(incident -> incident.onNtpEnabled(atNanos, action.nodes()));
-    }
     if (!hidden.contains(event.entry())) {
       return;
     }
@@ -151,51 +132,24 @@ final class DrillIncidents {
     List<FaultClass> classes = FaultTypes.classify(event.command().fault());
     if (!classes.isEmpty()) {
       track(atNanos, event, classes);
-      suspect.clear();
-    } else if (scoresMistakes && !event.command().fault().isTelemetryOnly()) {
-      onChange(atNanos, event);
     }
   }
 
-  private void onChange(long atNanos, FaultEvent event) {
-    List<FaultClass> classes = FaultTypes.classifyMistake(event.command().fault());
-    if (incidents.containsKey(nameOf(event, classes))) {
-      track(atNanos, event, classes);
-    } else if (incidents.isEmpty()) {
-      if (event instanceof FaultEvent.Injected) {
-        suspect.removeIf(each -> !each.event().entry().equals(event.entry()));
-      }
-      if (event instanceof FaultEvent.Injected
-          || suspect.stream().anyMatch(each -> each.event().entry().equals(event.entry()))) {
-        suspect.add(new TimedEvent(atNanos, event));
-      }
-    }
-  }
-
-  /** The start of the change that {@link #onUsersHurt} would turn into a fault. */
-  Optional<Long> suspectNanos() {
-    return suspect.stream().findFirst().map(TimedEvent::atNanos);
-  }
-
-  /** Users are hurt. If no fault explains that, the latest change becomes one. */
-  void onUsersHurt() {
-    for (TimedEvent each : suspect) {
-      Fault change = each.event().command().fault();
-      track(each.atNanos(), each.event(), FaultTypes.classifyMistake(change));
-    }
-    suspect.clear();
+  /** Whether an event belongs to an incident that has started. */
+  boolean isTracked(FaultEvent event, List<FaultClass> classes) {
+    return incidents.containsKey(nameOf(event, classes));
   }
 
   private static String nameOf(FaultEvent event, List<FaultClass> classes) {
     return event.entry() + " " + classes.get(0).label();
   }
 
-  private void track(long atNanos, FaultEvent event, List<FaultClass> classes) {
+  /** Starts, repeats or clears the incident of an event. */
+  void track(long atNanos, FaultEvent event, List<FaultClass> classes) {
     String name = nameOf(event, classes);
     if (event instanceof FaultEvent.Injected injected) {
       incidents
-          .computeIfAbsent(
-              name, key -> new DrillIncident(atNanos, injected, classes, locations, scoresJudgment))
+          .computeIfAbsent(name, key -> new DrillIncident(atNanos, injected, classes, locations))
           .onInjected(atNanos, injected);
     } else if (event instanceof FaultEvent.Cleared) {
       Optional.ofNullable(incidents.get(name)).ifPresent(incident -> incident.onCleared(atNanos));

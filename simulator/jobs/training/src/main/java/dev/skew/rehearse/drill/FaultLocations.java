@@ -6,6 +6,8 @@ import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,6 +63,11 @@ final class FaultLocations {
       dependencies = found;
     }
     return dependencies;
+  }
+
+  /** The name of the component at which a fault is located; empty if it has none. */
+  String placeOf(Fault fault) {
+    return FaultTypes.of(fault).placeOf(fault);
   }
 
   /** The node name without its index: {@code etcd} for {@code etcd-3}. */

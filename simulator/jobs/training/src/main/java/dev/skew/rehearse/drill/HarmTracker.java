@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -27,9 +26,6 @@ final class HarmTracker {
 
   /** How long after an action failures and restarts are attributed to it. */
   private static final int EFFECT_SECONDS = 15;
-
-  /** Outside a course, a diagnosis may use a few experiments. */
-  private static final int ALLOWED_CHANGES = 3;
 
   /** Enough for a runbook that freezes writes, typed by hand. */
   private static final double ALLOWED_OUTAGE_SECONDS = 180;
@@ -40,7 +36,7 @@ final class HarmTracker {
   private final Cluster cluster;
   private final ResponseLog responses;
   private final ActionRelevance relevance;
-  private final Optional<NeededChanges> needed; // in course drills
+  private final ChangeRule changeRule;
   private final Map<NodeId, Exposure> exposed = new TreeMap<>();
   private final Set<NodeId> changed = new HashSet<>(); // never iterated
   private final BitSet disrupted = new BitSet(); // by second
@@ -64,17 +60,11 @@ final class HarmTracker {
   private record Excess(long requests, double seconds) {}
 
   HarmTracker(
-      Cluster cluster,
-      DrillIncidents incidents,
-      ClusterInspector inspector,
-      ResponseLog responses) {
+      Cluster cluster, ActionRelevance relevance, ChangeRule changeRule, ResponseLog responses) {
     this.cluster = cluster;
     this.responses = responses;
-    this.relevance = new ActionRelevance(cluster, incidents, inspector);
-    this.needed =
-        incidents.scoresJudgment()
-            ? Optional.of(new NeededChanges(cluster, incidents, relevance))
-            : Optional.empty();
+    this.relevance = relevance;
+    this.changeRule = changeRule;
     cluster.trace().on(DamageEvent.class, (atNanos, event) -> onDamage(event));
     cluster.trace().on(TicketEvent.class, (atNanos, event) -> onTicket(event));
   }
@@ -87,8 +77,8 @@ final class HarmTracker {
 
   private void onTicket(TicketEvent event) {
     Ticket ticket = event.ticket();
-    if (event.stage() == TicketEvent.Stage.OPENED && needed.isPresent()) {
-      unneededChanges.remove(lastAction); // a ticket is judged by its finding alone
+    if (event.stage() == TicketEvent.Stage.OPENED && changeRule.exemptsTickets()) {
+      unneededChanges.remove(lastAction);
     }
     if (event.stage() == TicketEvent.Stage.OPENED && !ticket.finding().isJustified()) {
       wrongEscalations.add(ticket.team().label() + " team about " + ticket.nodeNames());
@@ -130,9 +120,7 @@ final class HarmTracker {
     int second = RecoveryTracker.second(atNanos);
     disrupted.set(second, second + EFFECT_SECONDS + 1);
     lastAction = action.entry();
-    if (!needed
-        .map(each -> each.isNeeded(action, problems))
-        .orElseGet(() -> relevance.isRelevant(action, problems))) {
+    if (!changeRule.isNeeded().test(action, problems)) {
       unneededChanges.putIfAbsent(action.entry(), action.line());
     }
     boolean isRollout =
@@ -175,14 +163,15 @@ final class HarmTracker {
   Harm harm(long lostWrites) {
     Excess excess = excess();
     int outages = (int) Math.ceil(Math.max(0, excess.seconds() / ALLOWED_OUTAGE_SECONDS - 1));
-    int changes = Math.max(0, unneededChanges.size() - (needed.isPresent() ? 0 : ALLOWED_CHANGES));
+    int changes = Math.max(0, unneededChanges.size() - changeRule.freeChanges());
     List<String> evidence = new ArrayList<>();
     String servers = " (" + String.join(", ", restarts.stream().distinct().toList()) + ")";
     addEvidence(restarts.size(), "needless restart", servers, evidence);
     String tickets = " (" + String.join("; ", wrongEscalations) + ")";
     addEvidence(wrongEscalations.size(), "wrong escalation", tickets, evidence);
+    // The changes are listed only if each one costs a point.
     String lines =
-        needed.isPresent()
+        changeRule.freeChanges() == 0
             ? " ("
                 + String.join("; ", unneededChanges.values().stream().distinct().limit(3).toList())
                 + (unneededChanges.size() > 3 ? "; ...)" : ")")

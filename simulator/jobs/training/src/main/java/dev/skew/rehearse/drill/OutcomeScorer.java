@@ -27,13 +27,13 @@ final class OutcomeScorer {
   private final List<ResponseClock> clocks;
   private final Optional<DrillOutcome.Paging> paging;
 
-  OutcomeScorer(DrillMonitor monitor, RecoveryTracker recovery, Report report) {
-    this.incidents = monitor.incidents().all();
-    this.recovery = recovery;
+  OutcomeScorer(OutcomeScoring scoring, Report report) {
+    this.incidents = scoring.incidents().all();
+    this.recovery = scoring.recovery();
     this.report = report;
-    this.unattended = monitor.unattended();
-    this.clocks = incidents.stream().map(monitor::clock).toList();
-    this.paging = monitor.paging();
+    this.unattended = scoring.unattended();
+    this.clocks = incidents.stream().map(scoring::clock).toList();
+    this.paging = scoring.paging();
     this.violation =
         report.violations().stream()
             .filter(each -> !each.lastEvents().isEmpty())

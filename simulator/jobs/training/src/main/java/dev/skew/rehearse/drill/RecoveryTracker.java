@@ -11,6 +11,7 @@ import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
 
 /** Records each second whether the cluster has problems, and finds when each fault was resolved. */
@@ -33,6 +34,7 @@ final class RecoveryTracker implements Onlooker {
   private final ClusterInspector inspector;
   private final ResponseLog responses;
   private final HarmTracker harm;
+  private final Runnable afterSample;
   private final BitSet impaired = new BitSet(); // by second
   private List<RecoveryProblem> problems = List.of();
   private int nowSecond;
@@ -50,11 +52,17 @@ final class RecoveryTracker implements Onlooker {
 
   private int preexistingLossSecond;
 
-  RecoveryTracker(Cluster cluster, DrillIncidents incidents) {
+  RecoveryTracker(
+      Cluster cluster,
+      DrillIncidents incidents,
+      Function<ActionRelevance, ChangeRule> changeRule,
+      Runnable afterSample) {
+    this.afterSample = afterSample;
     this.incidents = incidents;
     this.inspector = new ClusterInspector(cluster, incidents);
     this.responses = ResponseLog.of(cluster);
-    this.harm = new HarmTracker(cluster, incidents, inspector, responses);
+    ActionRelevance relevance = new ActionRelevance(cluster, incidents, inspector);
+    this.harm = new HarmTracker(cluster, relevance, changeRule.apply(relevance), responses);
   }
 
   static int second(long nanos) {
@@ -85,14 +93,12 @@ final class RecoveryTracker implements Onlooker {
       harm.onSecond(nowSecond, problems);
       trackStrandedWrites(atNanos);
       trackPreexistingLoss();
-      if (incidents.suspectNanos().filter(this::hasHurtUsers).isPresent()) {
-        incidents.onUsersHurt();
-      }
+      afterSample.run();
     }
   }
 
   /** Whether users are hurt by the change at this time, and not by an action of the responders. */
-  private boolean hasHurtUsers(long changeNanos) {
+  boolean hasHurtUsers(long changeNanos) {
     boolean mayBeAction =
         harm.followsAction(changeNanos) || (harm.hasActed() && areUsersHurt(second(changeNanos)));
     return !mayBeAction && areUsersHurt(nowSecond);

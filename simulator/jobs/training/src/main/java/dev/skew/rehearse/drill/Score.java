@@ -74,6 +74,6 @@ public record Score(
 
   /** Scores a finished run. */
   public static Score of(DrillMonitor monitor, Report report, DrillLog log) {
-    return new Scorer(monitor, report, log).score();
+    return monitor.scoring().score(report, log);
   }
 }

@@ -2,15 +2,11 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.simulation.Criterion;
-import dev.skew.rehearse.simulation.Criterion.Judgement;
-import dev.skew.rehearse.simulation.Report;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,36 +17,27 @@ final class Scorer {
   static final double WRONG_CLAIM_SECONDS = 30;
 
   private final List<HiddenFault> faults;
-  private final boolean hadOutage;
-  private final Optional<OutcomeScorer> outcomes;
-  private final Report report;
   private final DrillLog log;
   private final Hints hints;
-  private final boolean scoresJudgment;
 
-  Scorer(DrillMonitor monitor, Report report, DrillLog log) {
-    this.faults = monitor.faults();
-    this.hadOutage = monitor.hadOutage();
-    this.outcomes = monitor.recovery().map(each -> new OutcomeScorer(monitor, each, report));
-    this.scoresJudgment = monitor.incidents().scoresJudgment();
-    this.report = report;
+  Scorer(List<HiddenFault> faults, DrillLog log) {
+    this.faults = faults;
     this.log = log;
     this.hints = new Hints(faults, log);
   }
 
-  Score score() {
-    List<Score.FaultScore> scores = new ArrayList<>();
-    for (int i = 0; i < faults.size(); i++) {
-      HiddenFault fault = faults.get(i);
-      Grade resolution = outcomes.isPresent() ? outcomes.get().resolution(i) : resolution(fault);
-      Grade detection =
-          scoresJudgment ? diagnosis(fault, outcomes.orElseThrow().clock(i)) : detection(fault);
-      scores.add(new Score.FaultScore(fault, detection, resolution));
-    }
+  /**
+   * Combines the grades of a policy; the worst one is the medal of the drill.
+   *
+   * @param isOutageCharged whether an outage lowers the diagnosis of a drill without faults
+   */
+  Score score(
+      List<Score.FaultScore> scores,
+      Optional<Grade> dataLoss,
+      Optional<DrillOutcome> outcome,
+      boolean isOutageCharged) {
     Optional<Grade> noFaultDiagnosis =
-        faults.isEmpty() ? Optional.of(noFaultDiagnosis()) : Optional.empty();
-    Optional<Grade> dataLoss = outcomes.isPresent() ? outcomes.get().dataLoss() : dataLoss();
-    Optional<DrillOutcome> outcome = outcomes.map(OutcomeScorer::outcome);
+        faults.isEmpty() ? Optional.of(noFaultDiagnosis(isOutageCharged)) : Optional.empty();
     List<Grade> grades = new ArrayList<>();
     scores.forEach(each -> grades.addAll(List.of(each.detection(), each.resolution())));
     noFaultDiagnosis.ifPresent(grades::add);
@@ -75,7 +62,8 @@ final class Scorer {
         : faults.stream().anyMatch(fault -> fault.isDetectedBy(claim, faults));
   }
 
-  private Grade detection(HiddenFault fault) {
+  /** Detection by the time since the fault started. Hints and wrong claims add to that time. */
+  Grade detection(HiddenFault fault, long wrong) {
     Optional<Claim> first = hints.firstDetection(fault);
     if (first.isEmpty()) {
       return new Grade(Medal.FAIL, Double.POSITIVE_INFINITY, "not detected");
@@ -89,7 +77,6 @@ final class Scorer {
     if (hintPenalty > 0) {
       evidence += ", plus %s for hints".formatted(formatSeconds(hintPenalty));
     }
-    long wrong = wrongClaims(fault);
     if (wrong > 0) {
       evidence +=
           ", plus %s for incorrect claims".formatted(formatSeconds(wrong * WRONG_CLAIM_SECONDS));
@@ -102,7 +89,7 @@ final class Scorer {
    * Detection in a course drill. Each wrong claim, and each hint that names something, costs a
    * level.
    */
-  private Grade diagnosis(HiddenFault fault, ResponseClock clock) {
+  Grade diagnosis(HiddenFault fault, ResponseClock clock) {
     // The cause comes first, so that it wins a tie with an earlier symptom.
     return Stream.concat(
             hints.firstDetection(fault).stream(),
@@ -141,7 +128,13 @@ final class Scorer {
     return new Grade(medal.loweredBy(wrong + furtherHints), seconds, String.join("; ", evidence));
   }
 
-  private long wrongClaims(HiddenFault fault) {
+  long wrongClaimsWhileUndetected(HiddenFault fault) {
+    return log.claims().stream()
+        .filter(each -> !isCorrect(each) && isUndetectedAt(fault, each))
+        .count();
+  }
+
+  long wrongClaims(HiddenFault fault) {
     return log.claims().stream()
         .filter(each -> !isCorrect(each) && isChargedTo(fault, each))
         .count();
@@ -149,10 +142,10 @@ final class Scorer {
 
   /**
    * A wrong claim delays every fault that was undetected at the time. If there was none, it is
-   * charged to the latest fault before it, or else to the first; model 1 ignores it.
+   * charged to the latest fault before it, or else to the first.
    */
   private boolean isChargedTo(HiddenFault fault, Claim wrong) {
-    if (outcomes.isEmpty() || faults.stream().anyMatch(each -> isUndetectedAt(each, wrong))) {
+    if (faults.stream().anyMatch(each -> isUndetectedAt(each, wrong))) {
       return isUndetectedAt(fault, wrong);
     }
     return fault.equals(
@@ -170,27 +163,11 @@ final class Scorer {
             .orElse(true);
   }
 
-  private Grade resolution(HiddenFault fault) {
-    if (!fault.isResolved()) {
-      double observedSeconds = seconds(report.virtualNanos() - fault.startNanos());
-      return new Grade(
-          Medal.FAIL,
-          Double.POSITIVE_INFINITY,
-          "unresolved when the run ended, %s after the fault started"
-              .formatted(formatSeconds(observedSeconds)));
-    }
-    double seconds = seconds(fault.resolvedNanos() - fault.startNanos());
-    return new Grade(
-        Medal.forResolution(seconds),
-        seconds,
-        "recovered %s after the fault started".formatted(formatSeconds(seconds)));
-  }
-
   /**
    * Grades a fault-free run by its last claim; each false positive, hint and self-inflicted outage
    * costs one level.
    */
-  private Grade noFaultDiagnosis() {
+  private Grade noFaultDiagnosis(boolean hadOutage) {
     List<Claim> claims = log.claims();
     long falsePositives = claims.stream().filter(claim -> claim.faultClass() != null).count();
     int mistakes = Math.toIntExact(falsePositives) + log.hints().size() + (hadOutage ? 1 : 0);
@@ -213,19 +190,6 @@ final class Scorer {
       evidence += ", but operator actions caused an outage";
     }
     return new Grade(Medal.afterMistakes(mistakes), mistakes, evidence);
-  }
-
-  private Optional<Grade> dataLoss() {
-    for (Criterion criterion : report.criteria()) {
-      if (criterion.name().equals("no-data-loss")) {
-        double fraction = Objects.requireNonNull(criterion.figures().get("share")).doubleValue();
-        boolean isApplicable = criterion.judgement() != Judgement.NOT_APPLICABLE;
-        return isApplicable
-            ? Optional.of(new Grade(Medal.forDataLoss(fraction), fraction, criterion.detail()))
-            : Optional.empty();
-      }
-    }
-    return Optional.empty();
   }
 
   static double seconds(long nanos) {

@@ -48,10 +48,10 @@ record UnattendedRun(
     try (Run run = Run.begin(request, monitor)) {
       run.advanceTo(untilNanos);
     }
+    // The same scenario has the same policy as the drill that asks for this run.
+    OutcomeScoring scoring = (OutcomeScoring) monitor.scoring();
     return new UnattendedRun(
-        trainerCommands,
-        untilNanos,
-        outcomes(monitor.incidents().all(), monitor.recovery().orElseThrow()));
+        trainerCommands, untilNanos, outcomes(scoring.incidents().all(), scoring.recovery()));
   }
 
   /** Extracts the fault outcomes from a run without responder actions. */

@@ -3,8 +3,8 @@
  *
  * <p>A {@link dev.skew.rehearse.drill.DrillMonitor} collects data during the run; {@link
  * dev.skew.rehearse.drill.Score#of} is a function of that data and of a {@link
- * dev.skew.rehearse.drill.DrillLog}. This package must not import {@code serve}, and uses only
- * virtual time.
+ * dev.skew.rehearse.drill.DrillLog}. {@code ScoringPolicy} selects the rules. This package must not
+ * import {@code serve}, and uses only virtual time.
  */
 @NullMarked
 package dev.skew.rehearse.drill;

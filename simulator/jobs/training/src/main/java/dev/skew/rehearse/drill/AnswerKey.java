@@ -1,0 +1,106 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The claims that are accepted for a fault. {@link HiddenFault} describes the components.
+ *
+ * @param symptoms classes that are accepted in addition to those that the fault declares
+ */
+record AnswerKey(
+    List<FaultClass> causes,
+    List<FaultClass> symptoms,
+    List<Set<String>> nodeSets,
+    boolean needsPlace,
+    long lookbackNanos) {
+
+  /** What any fault of a service can look like. */
+  static final List<FaultClass> SERVICE_SYMPTOMS =
+      List.of(FaultClass.FAILING_SERVICE, FaultClass.SLOW_SERVICE, FaultClass.CRASH);
+
+  /** Any class of the fault is a complete diagnosis. */
+  static AnswerKey general(DrillIncident incident, FaultLocations locations) {
+    return new AnswerKey(
+        incident.classes(),
+        List.of(),
+        nodeSets(incident, locations),
+        false,
+        HiddenFault.LOOKBACK_NANOS);
+  }
+
+  /** Only the specific cause is a complete diagnosis, and it must name a faulty service. */
+  static AnswerKey specific(DrillIncident incident, FaultLocations locations) {
+    FaultClass faultClass = incident.faultClass();
+    List<FaultClass> declared = FaultTypes.causes(incident.fault());
+    // A change that is a fault only by its effect has no declared cause.
+    List<FaultClass> causes = declared.isEmpty() ? List.of(faultClass) : declared;
+    boolean isOfService = locations.isService(locations.placeOf(incident.fault()));
+    List<Set<String>> nodeSets = nodeSets(incident, locations);
+    if (faultClass.equals(FaultClass.PARTITION)
+        && !causes.contains(faultClass)
+        && !incident.isUnlocated()) {
+      // A firewall rule or a qdisc may also be claimed for the hosts that have it.
+      nodeSets =
+          Stream.concat(Stream.of(incident.affected()), nodeSets.stream()).distinct().toList();
+    } else if (isOfService
+        && incident.isSystemWide()
+        && DrillIncident.TOLERABLE.contains(faultClass)) {
+      nodeSets = systemNodeSets(incident.affected());
+    }
+    return new AnswerKey(
+        causes,
+        isOfService ? SERVICE_SYMPTOMS : List.of(),
+        nodeSets,
+        isOfService,
+        HiddenFault.COURSE_LOOKBACK_NANOS);
+  }
+
+  private static List<Set<String>> nodeSets(DrillIncident incident, FaultLocations locations) {
+    Set<String> affected = incident.affected();
+    if (affected.isEmpty()) {
+      return List.of();
+    }
+    if (incident.faultClass().equals(FaultClass.PARTITION)) {
+      return partitionNodeSets(affected, locations);
+    }
+    if (incident.faultClass().equals(FaultClass.VERSIONS)) {
+      return versionNodeSets(affected, locations);
+    }
+    return incident.isSystemWide() && !DrillIncident.TOLERABLE.contains(incident.faultClass())
+        ? systemNodeSets(affected)
+        : List.of(affected);
+  }
+
+  /** A fault of a whole system, such as a full quota, may be claimed for any member or for none. */
+  private static List<Set<String>> systemNodeSets(Set<String> affected) {
+    List<Set<String>> acceptedNodeSets = new ArrayList<>(List.of(affected, Set.of()));
+    affected.forEach(node -> acceptedNodeSets.add(Set.of(node)));
+    return acceptedNodeSets;
+  }
+
+  /** A claim must name the smaller side, regardless of which side was targeted. */
+  private static List<Set<String>> partitionNodeSets(
+      Set<String> affected, FaultLocations locations) {
+    Set<String> rest = new TreeSet<>(locations.servers());
+    rest.removeAll(affected);
+    if (rest.isEmpty() || affected.size() < rest.size()) {
+      return List.of(affected);
+    }
+    return affected.size() == rest.size() ? List.of(affected, rest) : List.of(rest);
+  }
+
+  /** A claim may name the nodes of either version, or all of them. */
+  private static List<Set<String>> versionNodeSets(Set<String> affected, FaultLocations locations) {
+    Set<String> all = new TreeSet<>();
+    affected.forEach(node -> all.addAll(locations.resolve(FaultLocations.kindOf(node))));
+    Set<String> rest = new TreeSet<>(all);
+    rest.removeAll(affected);
+    return rest.isEmpty() ? List.of(affected) : List.of(affected, rest, all);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.skew.rehearse.drill;
+
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import java.util.List;
+import java.util.Optional;
+
+/** A {@link ScoringPolicy} applied to one run. {@link DrillMonitor} describes most methods. */
+interface Scoring {
+
+  DrillIncidents incidents();
+
+  /** Starts to sample the cluster. */
+  Onlooker observe(Cluster cluster);
+
+  void onEvent(long atNanos, FaultEvent event);
+
+  List<HiddenFault> faults();
+
+  Score score(Report report, DrillLog log);
+
+  default boolean endsRun(long atNanos, List<Claim> claims) {
+    return false;
+  }
+
+  default Optional<Callout> callout() {
+    return Optional.empty();
+  }
+
+  default void follow(Monitoring monitoring, AlertingConfig alerting) {}
+
+  default void reusePagesOf(Scoring other) {}
+
+  default void reuseUnattendedRunOf(Scoring other) {}
+}
