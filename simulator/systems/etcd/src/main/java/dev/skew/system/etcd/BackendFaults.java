@@ -96,9 +96,7 @@ final class BackendFaults {
               .apply(BackendFaults::startWatchers)
               .byApplication()
               .drill(FaultClass.OVERLOAD)
-              .cause(
-                  FaultClass.OVERLOAD.refinedAs(
-                      "watchers", "a client opens too many watches on an etcd member")),
+              .cause(EtcdClasses.named("watchers")),
           action("stop-clients", StopClients.class)
               .withoutNodes()
               .with(CLIENT, StopClients::name)

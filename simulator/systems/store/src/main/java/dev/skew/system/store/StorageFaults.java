@@ -15,7 +15,6 @@ import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.ActiveFault;
-import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultClassTable;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
@@ -27,8 +26,7 @@ import java.util.Optional;
 /** The declarations of the {@link StorageFault}s. */
 final class StorageFaults {
 
-  private static final FaultClass BACKLOG =
-      FaultClassTable.beside(StorageFaults.class).named("compaction-backlog");
+  private static final FaultClassTable CLASSES = FaultClassTable.beside(StorageFaults.class);
 
   private static final Flag<Long> THROUGHPUT =
       new Flag<>(
@@ -51,17 +49,14 @@ final class StorageFaults {
                   args -> new ThrottleCompaction(args.get(THROUGHPUT)))
               .validate(StorageFaults::requireEngine)
               .reconcile(StorageFaults::updateCompaction)
-              .drill(BACKLOG)
-              .cause(
-                  BACKLOG.refinedAs(
-                      "compaction-throttled", "the throughput of compaction is set too low")),
+              .drill(CLASSES.named("compaction-backlog"))
+              .cause(CLASSES.named("compaction-throttled")),
           FaultType.of("store", "disable-compaction", DisableCompaction.class)
               .make("turn automatic compaction off", args -> new DisableCompaction())
               .validate(StorageFaults::requireEngine)
               .reconcile(StorageFaults::updateCompaction)
-              .drill(BACKLOG)
-              .cause(
-                  BACKLOG.refinedAs("compaction-disabled", "automatic compaction is turned off")),
+              .drill(CLASSES.named("compaction-backlog"))
+              .cause(CLASSES.named("compaction-disabled")),
           FaultType.of("store", "resume-compaction", ResumeCompaction.class)
               .onAllNodes()
               .atOnce()

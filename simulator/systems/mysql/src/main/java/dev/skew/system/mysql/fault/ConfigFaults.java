@@ -56,10 +56,7 @@ public final class ConfigFaults {
                   fault ->
                       new ServerOrder.SetVariable(fault.variable(), fault.value(), fault.scope())))
           .drillIf(SetGlobal::disablesLogExpiry, FaultClass.DISK)
-          .causeIf(
-              SetGlobal::disablesLogExpiry,
-              FaultClass.DISK_FULL.refinedAs(
-                  "binlog-retention", "binary logs never expire, and fill the disk"));
+          .causeIf(SetGlobal::disablesLogExpiry, MysqlClasses.named("binlog-retention"));
 
   public static final List<FaultType<?>> OTHERS =
       List.of(

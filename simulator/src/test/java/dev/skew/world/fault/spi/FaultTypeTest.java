@@ -1,0 +1,40 @@
+package dev.skew.world.fault.spi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.world.fault.Fault;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FaultTypeTest {
+
+  private record Action() implements Fault {}
+
+  @ParameterizedTest
+  @CsvSource({
+    "network, reroute, NETWORK, false",
+    "firewall, open, NETWORK, false",
+    "qdisc, add, NETWORK, false",
+    "time, sync, CLOCK, false",
+    "host, swap, MACHINE, false",
+    "lock, write-file, SERVER, true"
+  })
+  void anExtensionKeepsThePropertiesThatItsNameImplies(
+      String group, String name, FaultType.Layer layer, boolean isServerSetup) {
+    assertThat(type(group, name).layer()).isEqualTo(layer);
+    assertThat(type(group, name).isServerSetup()).isEqualTo(isServerSetup);
+  }
+
+  @Test
+  void declaredPropertiesDoNotDependOnTheName() {
+    FaultType<Action> type = type("time", "edit").onLayer(FaultType.Layer.MACHINE).asServerSetup();
+
+    assertThat(type.layer()).isEqualTo(FaultType.Layer.MACHINE);
+    assertThat(type.isServerSetup()).isTrue();
+  }
+
+  private static FaultType<Action> type(String group, String name) {
+    return FaultType.of(group, name, Action.class).make("act", args -> new Action());
+  }
+}
