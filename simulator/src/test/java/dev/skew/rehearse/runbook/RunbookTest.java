@@ -72,4 +72,17 @@ class RunbookTest {
                     .as(each.name())
                     .containsAll(each.alerts()));
   }
+
+  @Test
+  void aStepThatDependsOnItsOwnChoiceFailsTheCheckButStillOpens() throws BadFileException {
+    String text =
+        "{runbook: own, symptom: Down, steps: [{do: Decide, choose: [left, right], if: left}]}";
+
+    BadFileException failure =
+        catchThrowableOfType(
+            BadFileException.class, () -> Runbook.check("own.yml", text, Shell::validate));
+
+    assertThat(failure).hasMessageContainingAll("steps[0].if", "left is a choice of this one");
+    assertThat(Runbook.read("own.yml", text, Shell::validate).steps()).hasSize(1);
+  }
 }

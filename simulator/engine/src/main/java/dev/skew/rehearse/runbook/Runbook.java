@@ -41,7 +41,17 @@ public record Runbook(
   public static Runbook read(
       String file, String text, Function<String, Optional<String>> commandValidator)
       throws BadFileException {
-    return new RunbookReader(file, commandValidator).read(text);
+    return new RunbookReader(file, commandValidator, /* isStrict= */ false).read(text);
+  }
+
+  /**
+   * Also reports a step that depends on its own choice. {@link #read} accepts that, because stored
+   * runbooks may have one.
+   */
+  public static void check(
+      String file, String text, Function<String, Optional<String>> commandValidator)
+      throws BadFileException {
+    new RunbookReader(file, commandValidator, /* isStrict= */ true).read(text);
   }
 
   /** Whether it is Markdown text instead of a checklist. */

@@ -25,11 +25,14 @@ final class RunbookReader {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
 
   private final Problems problems;
+  private final boolean isStrict;
   private final Function<String, Optional<String>> commandValidator;
   private final ConditionReader conditions = new ConditionReader();
   private final Set<String> answers = new LinkedHashSet<>();
 
-  RunbookReader(String file, Function<String, Optional<String>> commandValidator) {
+  RunbookReader(
+      String file, Function<String, Optional<String>> commandValidator, boolean isStrict) {
+    this.isStrict = isStrict;
     this.problems = new Problems(file);
     this.commandValidator = commandValidator;
   }
@@ -116,6 +119,11 @@ final class RunbookReader {
           "must be a choice from an earlier step, got "
               + condition.text()
               + (answers.isEmpty() ? "" : Suggestions.hint(condition.text(), answers)));
+    } else if (isStrict && condition != null && choices.contains(condition.text())) {
+      condition.reject(
+          "must be a choice from an earlier step, but "
+              + condition.text()
+              + " is a choice of this one");
     }
     return new Step(
         required(step, fields, "do", "a short instruction"),

@@ -71,7 +71,7 @@ record CheckedFile(
                     ReferenceSeries.scenario().withMonitoring(MonitoringProfile.read(name, text)))
                 .forEach(warning -> notes.add(name + ": " + warning));
         case DECISION -> Decision.read(name, text);
-        case RUNBOOK -> Runbook.read(name, text, Shell::validate);
+        case RUNBOOK -> Runbook.check(name, text, Shell::validate);
         case SCENARIO ->
             ProfileWarnings.of(ScenarioFile.parse(name, text, model))
                 .forEach(warning -> notes.add(name + ": " + warning));
