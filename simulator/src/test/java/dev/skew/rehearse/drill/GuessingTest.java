@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,24 +19,18 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A script with a fixed list of commands for each alert must rarely win gold. {@code
  * -Dskew.seeds=N} sets the number of seeds, and {@code -Dskew.drill=REGEX} selects drills.
  */
-@Tag("soak")
 class GuessingTest {
 
   /** These scripts make their claims with their first five commands. */
   private static final Duration CLAIMING = Responder.HUMAN_PACE.multipliedBy(5);
 
+  @Tag("soak")
   @ParameterizedTest
   @ValueSource(strings = {"best-guess.sh", "no-diagnosis.sh"})
   void aScriptThatDiagnosesNothingWinsGoldInAtMostATenthOfItsPlays(String file) {
     Responder responder = Responder.read(file, BundledText.read(Course.class, file));
-    List<RunRequest> plays =
-        Course.standard().drills().stream()
-            .filter(drill -> drill.name().matches(System.getProperty("skew.drill", ".*")))
-            .flatMap(
-                drill ->
-                    LongStream.rangeClosed(1, Long.getLong("skew.seeds", 10))
-                        .mapToObj(seed -> RunRequest.of(drill.scenario(), seed)))
-            .toList();
+    List<RunRequest> plays = plays(System.getProperty("skew.drill", ".*"));
+    assertThat(plays).as("plays that skew.drill selects").isNotEmpty();
 
     List<String> won =
         plays.parallelStream()
@@ -45,7 +40,28 @@ class GuessingTest {
             .toList();
 
     System.out.printf("%s: gold in %d of %d plays: %s%n", file, won.size(), plays.size(), won);
-    assertThat(won).hasSizeLessThanOrEqualTo(plays.size() / 10);
+    assertThat(won).hasSizeLessThanOrEqualTo(allowedWins());
+  }
+
+  @Test
+  void theLimitAllowsOneGuessableDrillButNotAGuessableCourse() {
+    assertThat(plays("member-down")).isNotEmpty().hasSizeLessThanOrEqualTo(allowedWins());
+    assertThat(plays(".*")).hasSizeGreaterThanOrEqualTo(10 * allowedWins());
+  }
+
+  /** The limit is for the whole course. A selection fails only if it alone exceeds that limit. */
+  private static int allowedWins() {
+    return plays(".*").size() / 10;
+  }
+
+  private static List<RunRequest> plays(String drills) {
+    return Course.standard().drills().stream()
+        .filter(drill -> drill.name().matches(drills))
+        .flatMap(
+            drill ->
+                LongStream.rangeClosed(1, Long.getLong("skew.seeds", 10))
+                    .mapToObj(seed -> RunRequest.of(drill.scenario(), seed)))
+        .toList();
   }
 
   /** A wrong or missing diagnosis is final, so most plays need not run to their end. */
