@@ -14,6 +14,7 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.system.service.SmallShop;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.fault.grammar.FaultGrammar;
@@ -174,6 +175,41 @@ class JudgmentTest {
             .fault();
 
     assertThat(FaultTypes.causes(leak)).contains(FaultTypes.classNamed(name).orElseThrow());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4, service dns --name orders, dns orders, gold",
+    "4, service dns --name orders, dns, bronze",
+    "4, service dns --name orders, dns search, fail",
+    "3, service dns --name orders, dns search, gold",
+    "4, scrape drop --node web-0, lost-telemetry web, gold",
+    "4, scrape drop --node web-0, lost-telemetry search, fail",
+    "3, scrape drop --node web-0, lost-telemetry search, gold"
+  })
+  void aClaimMustMatchTheComponentThatTheFaultNames(
+      int model, String fault, String claim, String medal) throws Exception {
+    String system = "model: " + model + "\n" + SERVICES;
+
+    Score score = play(system, "chaos " + fault, "0s", "12s claim " + claim, 0.25).score();
+
+    assertThat(detection(score).medal().label()).isEqualTo(medal);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "service dns --name shop.example.com, ingress",
+    "service reset --setting timeout --edge web:orders, web",
+    "writes freeze --of replicas, mysql",
+    "scrape drop --job mysql, mysql",
+    "scrape drop --job node, ''"
+  })
+  void aNameStandsForTheComponentBehindIt(String command, String place) throws Exception {
+    FaultLocations locations =
+        new FaultLocations(ScenarioReader.read("shop.yaml", SmallShop.SCENARIO));
+    Fault fault = FaultGrammar.parse("chaos " + command).steps().get(0).command().fault();
+
+    assertThat(locations.placeOf(fault)).isEqualTo(place);
   }
 
   @Test

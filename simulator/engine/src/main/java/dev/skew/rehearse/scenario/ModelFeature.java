@@ -53,7 +53,11 @@ public enum ModelFeature {
   /** Some scrape jobs keep the targets of removed servers. */
   STATIC_TARGETS(Model.V3),
   /** Responders answer for lost commits only after a promotion of theirs that was not refused. */
-  REFUSED_PROMOTIONS_EXCUSED(Model.V4);
+  REFUSED_PROMOTIONS_EXCUSED(Model.V4),
+  /** A drill locates a fault at the component that it names, such as the service of a DNS name. */
+  NAMED_PLACES(Model.V4),
+  /** {@code skew drill} uses the rules and other files of a course beside any drill file. */
+  FILES_BESIDE_DRILLS(Model.V4);
 
   private final Model first;
 

@@ -2,11 +2,13 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.DrillPart.Clue;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
@@ -33,6 +35,7 @@ final class FaultLocations {
   private final List<Clue> hints;
 
   private final Names names;
+  private final boolean hasNamedPlaces;
   private @Nullable Map<String, List<String>> dependencies;
 
   FaultLocations(Scenario scenario) {
@@ -42,6 +45,7 @@ final class FaultLocations {
       nodesByKind.computeIfAbsent(kindOf(name), kind -> new ArrayList<>()).add(name);
     }
     this.names = Names.of(scenario);
+    this.hasNamedPlaces = ModelFeature.NAMED_PLACES.isIn(scenario.model());
     Placed.in(names).forEach(each -> workloads.put(each.program(), each.workload()));
     Placed.workloads(names).forEach(each -> workloads.put(each, each));
   }
@@ -67,7 +71,8 @@ final class FaultLocations {
 
   /** The name of the component at which a fault is located; empty if it has none. */
   String placeOf(Fault fault) {
-    return FaultTypes.of(fault).placeOf(fault);
+    FaultType<Fault> type = FaultTypes.of(fault);
+    return hasNamedPlaces ? type.namedPlaceOf(fault, names) : type.placeOf(fault);
   }
 
   /** The node name without its index: {@code etcd} for {@code etcd-3}. */

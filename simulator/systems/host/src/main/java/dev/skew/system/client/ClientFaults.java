@@ -79,6 +79,7 @@ final class ClientFaults {
               .make(
                   "reject client writes before they reach a server",
                   args -> new FreezeWrites(args.get(OF), args.get(SCOPE)))
+              .naming((freeze, scope) -> freeze.of().role())
               .refuse(active -> refuse(active, active.fault().of(), active.fault().scope()))
               .apply(active -> setGate(active, active.fault().of(), active.fault().scope())),
           FaultType.of("writes", "resume", ResumeWrites.class)

@@ -30,6 +30,7 @@ final class ScrapeFaults {
               "remove targets from service discovery, so that their series disappear",
               args -> new LostTelemetry(args.get(JOB), args.get(NODE), args.get(KEEP_TARGETS)))
           .validate(ScrapeFaults::validate)
+          .naming(ScrapeFaults::placeOf)
           .drill(HostClasses.named("lost-telemetry"));
 
   private ScrapeFaults() {}
@@ -39,5 +40,12 @@ final class ScrapeFaults {
     List<String> nodes = scope.members().stream().map(each -> each.id().name()).toList();
     return Refusal.ifUnknown("job", fault.job(), jobs)
         .or(() -> Refusal.ifUnknown("node", fault.node(), nodes));
+  }
+
+  /** A job is a place only if it scrapes the servers of one role. */
+  private static String placeOf(LostTelemetry fault, FaultScope scope) {
+    return fault.node().isEmpty() && !scope.withRole(fault.job()).isEmpty()
+        ? fault.job()
+        : fault.node();
   }
 }

@@ -226,6 +226,9 @@ final class ComponentFaults {
                     services ->
                         Refusal.ifUnknown(
                             "name", dns.name(), List.copyOf(services.hosts().keySet()))))
+        .naming(
+            (dns, scope) ->
+                ServiceScope.of(scope).map(each -> each.hosts().get(dns.name())).orElse(""))
         .apply(ComponentFaults::failLookups)
         .drill(FaultClass.DNS);
   }

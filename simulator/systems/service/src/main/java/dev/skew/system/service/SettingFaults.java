@@ -98,6 +98,7 @@ final class SettingFaults {
                   "restore the configured value of a setting",
                   args -> new Reset(args.get(SETTING), args.get(ANY_SERVICE), args.get(ANY_EDGE)))
               .validate((reset, scope) -> check(reset.service(), reset.edge(), scope))
+              .naming((reset, scope) -> serviceOf(reset.edge() + reset.service()))
               .apply(
                   active ->
                       active
@@ -110,7 +111,12 @@ final class SettingFaults {
 
   /** The service whose setting a command changes; empty for all. */
   static String ownerOf(Fault command) {
-    return ServiceSetting.targetOf(command).replaceFirst(":.*", "");
+    return serviceOf(ServiceSetting.targetOf(command));
+  }
+
+  /** A service, or the caller of an edge. */
+  private static String serviceOf(String target) {
+    return target.replaceFirst(":.*", "");
   }
 
   /** The variables that have the effect of a command; none if they cannot express all of it. */

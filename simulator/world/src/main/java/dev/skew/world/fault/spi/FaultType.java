@@ -39,6 +39,7 @@ public final class FaultType<F extends Fault> {
   private List<FaultClass> classes = List.of();
   private Function<F, List<FaultClass>> classification = fault -> classes;
   private Function<F, String> location = fault -> "";
+  private BiFunction<F, FaultScope, String> named = (fault, scope) -> placeOf(fault);
   private BiFunction<F, FaultScope, List<Fault>> rollout = (fault, scope) -> List.of();
   private final List<CauseRule<F>> causeRules = new ArrayList<>();
   private @Nullable BiPredicate<F, Fault> repaired;
@@ -209,6 +210,12 @@ public final class FaultType<F extends Fault> {
     return this;
   }
 
+  /** Like {@link #locatedAt}, for a command that drills of models 1 to 3 leave without a place. */
+  public FaultType<F> naming(BiFunction<F, FaultScope, String> component) {
+    named = component;
+    return this;
+  }
+
   /**
    * The rollouts that make the same change of a setting, with the history that a deploy leaves. The
    * timeline of a drill runs them instead, if there are any.
@@ -278,6 +285,11 @@ public final class FaultType<F extends Fault> {
 
   public String placeOf(F fault) {
     return location.apply(fault);
+  }
+
+  /** The component that {@link #naming} declares, or else its place. */
+  public String namedPlaceOf(F fault, FaultScope scope) {
+    return named.apply(fault, scope);
   }
 
   /** Whether the fault is listed as active once the command is applied. */
