@@ -184,14 +184,34 @@ class CourseReaderTest {
   }
 
   @Test
-  void withoutAManifestAPlainDrillWarnsOfTheFilesThatItIgnores() throws IOException {
+  void aPlainDrillUsesTheFilesBesideIt() throws IOException {
     Files.delete(files.root().resolve("course.yaml"));
     files.write("plain.yaml", files.text("system.yaml") + "drill: {}");
+    files.write("alone/plain.yaml", files.text("plain.yaml"));
 
-    CourseReader.warnOfUnusedFiles(
-        scenario("plain.yaml"), options("--routing", "a.yml"), console());
+    assertThat(CourseReader.playsInCourse(scenario("plain.yaml"), options(), console())).isTrue();
+    assertThat(single("plain.yaml").files().rules()).isNotEmpty();
+    assertThat(CourseReader.playsInCourse(scenario("alone/plain.yaml"), options(), console()))
+        .isFalse();
+  }
 
-    assertThat(CourseReader.isCourseDrill(scenario("plain.yaml"))).isFalse();
+  @Test
+  void theBuiltInRulesMakeNoCourseOfABuiltInScenario() {
+    ScenarioFile builtIn = ScenarioFile.read(Path.of("truth-crisis"), null);
+
+    assertThat(CourseReader.playsInCourse(builtIn, options(), console())).isFalse();
+  }
+
+  @Test
+  void aPlainDrillOfAFrozenModelWarnsOfTheFilesThatItIgnores() throws IOException {
+    Files.delete(files.root().resolve("course.yaml"));
+    files.write("plain.yaml", files.text("system.yaml") + "model: 3\ndrill: {}");
+
+    boolean isInCourse =
+        CourseReader.playsInCourse(
+            scenario("plain.yaml"), options("--routing", "a.yml"), console());
+
+    assertThat(isInCourse).isFalse();
     assertThat(messages.toString(StandardCharsets.UTF_8))
         .contains("not using", "rules", "level: 1")
         .doesNotContain("alertmanager.yml");

@@ -189,14 +189,9 @@ public final class DrillCommand extends CliCommand {
 
   /** The drill with its team's files; null for a built-in name or another kind of scenario. */
   private @Nullable CourseDrill ownDrill(ScenarioFile file) {
-    if (!file.file().equals(scenario)) {
-      return null;
-    }
-    if (CourseReader.isCourseDrill(file)) {
-      return CourseReader.drill(file, options, console);
-    }
-    CourseReader.warnOfUnusedFiles(file, options, console);
-    return null;
+    return file.file().equals(scenario) && CourseReader.playsInCourse(file, options, console)
+        ? CourseReader.drill(file, options, console)
+        : null;
   }
 
   private static List<DrillScript.ShellLine> reference(

@@ -90,7 +90,7 @@ final class RemoteDrill {
     ScenarioFile file = Files.exists(scenario) ? ScenarioFile.read(scenario, model) : null;
     Map<String, Object> fields = new HashMap<>();
     fields.put("scenario", file == null ? scenario.toString() : file.text());
-    if (file != null && CourseReader.isCourseDrill(file)) {
+    if (file != null && CourseReader.playsInCourse(file, options, console)) {
       options.requireNoHistory();
       CourseDrill drill = CourseReader.drill(file, options, console);
       DrillFiles files = drill.files();
@@ -111,9 +111,6 @@ final class RemoteDrill {
       fields.values().removeAll(List.of("", List.of()));
     } else {
       fields.putAll(options.requestFields(console));
-      if (file != null) {
-        CourseReader.warnOfUnusedFiles(file, options, console);
-      }
     }
     return fields;
   }

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -53,6 +54,20 @@ public final class BuiltIns {
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+    }
+  }
+
+  /** Whether a file is an installed scenario, so that the files beside it are built in too. */
+  static boolean isScenario(Path file) {
+    try {
+      for (Catalog.Entry entry : CATALOG.list(EntryKind.SCENARIO)) {
+        if (Files.isSameFile(file, path(entry))) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.TeamRunbooks;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
@@ -23,6 +24,7 @@ import dev.skew.serve.cli.input.CourseLayout.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -105,7 +107,7 @@ public final class CourseReader {
   }
 
   /** Whether a drill has a level, files, a reference responder or a {@code course.yaml}. */
-  public static boolean isCourseDrill(ScenarioFile file) {
+  static boolean isCourseDrill(ScenarioFile file) {
     DrillPart part = file.scenario().drill().orElse(null);
     return part != null
         && Files.isRegularFile(file.file())
@@ -115,23 +117,37 @@ public final class CourseReader {
             || CourseLayout.hasManifest(CourseLayout.rootOf(file.file())));
   }
 
-  /** Names the files that {@code skew train} would use for a drill that is no course drill. */
-  public static void warnOfUnusedFiles(
+  /**
+   * Whether {@code skew drill} plays a file as {@code skew train} does. Warns if a frozen model
+   * leaves files beside the drill unused.
+   */
+  public static boolean playsInCourse(
       ScenarioFile file, MonitoringOptions options, Console console) {
-    Path root = CourseLayout.rootOf(file.file());
-    if (file.scenario().drill().isEmpty() || !Files.isRegularFile(file.file())) {
-      return;
+    if (isCourseDrill(file)) {
+      return true;
     }
-    List<Path> unused;
-    try {
-      unused = CourseLayout.usualFiles(root, options.partsOfCourse());
-    } catch (BadInputException unreadable) {
-      return;
+    if (ModelFeature.FILES_BESIDE_DRILLS.isIn(file.scenario().model())) {
+      // An option replaces a file, but must not change how the drill is scored.
+      return !filesBeside(file, EnumSet.allOf(Part.class)).isEmpty()
+          && !BuiltIns.isScenario(file.file());
     }
+    List<Path> unused = filesBeside(file, options.partsOfCourse());
     if (!unused.isEmpty()) {
       console.warn(
           "not using %s; to use them as skew train does, add \"level: 1\" to the drill section of %s"
               .formatted(RuleDirectory.listing(unused), file.file()));
+    }
+    return false;
+  }
+
+  private static List<Path> filesBeside(ScenarioFile file, Set<Part> parts) {
+    if (file.scenario().drill().isEmpty() || !Files.isRegularFile(file.file())) {
+      return List.of();
+    }
+    try {
+      return CourseLayout.usualFiles(CourseLayout.rootOf(file.file()), parts);
+    } catch (BadInputException unreadable) {
+      return List.of();
     }
   }
 
