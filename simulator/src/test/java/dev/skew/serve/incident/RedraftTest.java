@@ -118,6 +118,22 @@ class RedraftTest {
     assertThat(parse(drafted.document().scenario()).model()).isEqualTo(Model.DEFAULT);
   }
 
+  @Test
+  void anApplicationKeepsAFrozenModelThatSupportsIt() {
+    Map<String, String> answers =
+        Map.of("affected", "shop", "severity", "40%", "start", "row-1", "end", "row-4");
+
+    IncidentBuilder.Drafted drafted = edit(new Edits(Map.of(), answers, null, null, 3));
+
+    assertThat(drafted.edits().model()).isEqualTo(3);
+    assertThat(parse(drafted.document().scenario()).model()).isEqualTo(Model.V3);
+  }
+
+  @Test
+  void aScenarioKeepsTheModelThatItNames() {
+    assertThat(parse(EDITS.withModel("'model': 3\n" + SCENARIO)).model()).isEqualTo(Model.V3);
+  }
+
   private IncidentBuilder.Drafted edit(Edits edits) {
     Redraft redraft = new Redraft(STORED, content.timeline().rows(), List.of());
     return builder.drafted("id", 4, content, redraft.apply(edits), redraft);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ record Edits(
   static final Edits NONE = new Edits(Map.of(), Map.of(), null, null, Model.DEFAULT.number());
 
   private static final int MAX_LENGTH = 2_000;
+  private static final Pattern MODEL_KEY = Pattern.compile("(?m)^[\"']?model[\"']? *:");
 
   /** The first release with incidents stored neither answers nor a model. */
   Edits {
@@ -41,7 +43,7 @@ record Edits(
 
   /** Names the incident's model in a scenario, unless it is the default or the text names one. */
   String withModel(String yaml) {
-    return model == Model.DEFAULT.number() || yaml.isEmpty() || yaml.contains("\nmodel: ")
+    return model == Model.DEFAULT.number() || yaml.isEmpty() || MODEL_KEY.matcher(yaml).find()
         ? yaml
         : yaml + "\nmodel: " + model + "\n";
   }
@@ -71,8 +73,11 @@ record Edits(
     return new Edits(commands, answers, scenario, result, model);
   }
 
-  Edits withDefaultModel() {
-    return new Edits(commands, answers, scenario, fit, Model.DEFAULT.number());
+  /** Moves to the default model, unless its own has the metrics and rules of applications. */
+  Edits withApplicationModel() {
+    return Model.of(model).hasApplicationMetrics()
+        ? this
+        : new Edits(commands, answers, scenario, fit, Model.DEFAULT.number());
   }
 
   Map<Topic, String> answersByTopic() {

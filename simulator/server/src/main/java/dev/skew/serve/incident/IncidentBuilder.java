@@ -165,7 +165,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
   private static Edits withModelFor(Draft draft, Edits edits) {
     return edits.scenario() != null
             || draft.recorded().filter(impact -> !impact.service().isEmpty()).isPresent()
-        ? edits.withDefaultModel()
+        ? edits.withApplicationModel()
         : edits;
   }
 

@@ -4,7 +4,6 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.compose.ScenarioSections;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -43,8 +42,7 @@ public final class IncidentGenerator {
   public IncidentGenerator(String file, String text, Scenario scenario)
       throws NoIncidentException, BadFileException {
     if (!scenario.model().scoresMistakes()) {
-      throw new NoIncidentException(
-          "incidents need model %d; remove the key model".formatted(Model.DEFAULT.number()));
+      throw new NoIncidentException("incidents need model 3 or later; remove the key model");
     }
     if (scenario.workloads().isEmpty()) {
       throw new NoIncidentException("no fault can hurt users who send no requests; add workloads");
