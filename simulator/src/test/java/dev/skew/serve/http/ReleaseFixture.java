@@ -36,6 +36,15 @@ record ReleaseFixture(String commit) {
     return json("manifest.json").path(key).valueStream().toList();
   }
 
+  /** The command line arguments of an entry in the manifest. */
+  List<String> arguments(JsonNode entry) {
+    return entry
+        .get("arguments")
+        .valueStream()
+        .map(each -> each.asText().replace("{release}", file("").toString()))
+        .toList();
+  }
+
   /** Copies the SQLite journal into a data directory. */
   Path copyJournal(Path directory) throws IOException {
     return Files.copy(file("data/journal.db"), directory.resolve("journal.db"));

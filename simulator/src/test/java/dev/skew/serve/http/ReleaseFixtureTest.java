@@ -8,11 +8,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.skew.rehearse.course.Course;
 import dev.skew.serve.cli.Terminal;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.input.CourseReader;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.testkit.Poll;
 import dev.skew.testkit.Soak;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -37,34 +41,48 @@ class ReleaseFixtureTest {
 
   private static final ReleaseFixture FIRST = new ReleaseFixture("46efa10e");
   private static final ReleaseFixture SECOND = new ReleaseFixture("f93305c2");
+  private static final ReleaseFixture THIRD = new ReleaseFixture("2e5eb61f");
   private static final int MAX_ATTEMPTS = 20;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
-  /** The second release has a half-played drill, which its last requests play to the end. */
+  /** Later releases have half-played drills, which their last requests play to the end. */
   private static final Pattern STABLE_RESPONSES =
-      Pattern.compile("answers/(?!course-half).*-(state|score)");
+      Pattern.compile("answers/(?!(course|attempt)-half).*-(state|score)");
+
+  /** The responses of the third release that are compared outside the soak profile. */
+  private static final Pattern QUICK_RESPONSES =
+      Pattern.compile(
+          "answers/(me-|people|trainee|incident|tuning|own-(state|report|alerts|promql))");
 
   static Stream<Arguments> recordings() {
-    return entries("recordings");
+    return Soak.ENABLED
+        ? entries("recordings", FIRST, SECOND, THIRD)
+        : entries("recordings", FIRST, SECOND);
   }
 
   static Stream<Arguments> progressFiles() {
-    return entries("progress");
+    return entries("progress", SECOND, THIRD);
   }
 
-  private static Stream<Arguments> entries(String key) {
-    return Stream.of(FIRST, SECOND)
+  static Stream<Arguments> commands() {
+    return entries("commands", THIRD);
+  }
+
+  private static Stream<Arguments> entries(String key, ReleaseFixture... releases) {
+    return Stream.of(releases)
         .flatMap(
             release -> release.manifest(key).stream().map(each -> Arguments.of(release, each)));
   }
 
   @Test
   void theCopiesAreComplete() {
-    assertThat(recordings()).hasSize(4 + 7);
-    assertThat(progressFiles()).hasSize(2);
+    assertThat(entries("recordings", FIRST, SECOND, THIRD)).hasSize(4 + 7 + 7);
+    assertThat(progressFiles()).hasSize(2 + 2);
+    assertThat(commands()).hasSize(2);
     assertThat(FIRST.manifest("questions")).hasSize(37);
     assertThat(SECOND.manifest("questions")).hasSize(163);
+    assertThat(THIRD.manifest("questions")).hasSize(145);
   }
 
   @ParameterizedTest
@@ -72,11 +90,14 @@ class ReleaseFixtureTest {
   void recordingReplaysWithItsReleasedResult(ReleaseFixture release, JsonNode entry) {
     String file = release.file(entry.get("file").asText()).toString();
 
-    Terminal.Answer replay = Terminal.real().type("replay", file, "--format", "json");
+    assertReleasedOutput(release, entry, "replay", file, "--format", "json");
+  }
 
-    assertThat(replay.exitCode()).as(replay.err()).isZero();
-    JsonNode released = release.json(entry.get("answer").asText());
-    assertThat(differences(file, released, jsonLines(replay.out().lines()))).isEmpty();
+  @ParameterizedTest
+  @MethodSource("commands")
+  @Tag("soak")
+  void generatedScenarioRunsWithItsReleasedResult(ReleaseFixture release, JsonNode entry) {
+    assertReleasedOutput(release, entry, release.arguments(entry).toArray(String[]::new));
   }
 
   @ParameterizedTest
@@ -85,7 +106,7 @@ class ReleaseFixtureTest {
       throws IOException {
     Path copy = Files.copy(release.file(entry.get("file").asText()), directory.resolve("progress"));
     List<String> arguments = new ArrayList<>(List.of("train", "--progress", copy.toString()));
-    arguments.addAll(texts(entry.get("arguments")));
+    arguments.addAll(release.arguments(entry));
 
     Terminal.Answer train = Terminal.real().type(arguments.toArray(String[]::new));
 
@@ -105,7 +126,9 @@ class ReleaseFixtureTest {
     FIRST.copyJournal(data);
 
     assertCompatible(FIRST, data, "");
-    assertCompatibleAfterRestart(FIRST, data, "");
+    if (Soak.ENABLED) {
+      assertCompatibleAfterRestart(FIRST, data, "");
+    }
   }
 
   @Test
@@ -115,6 +138,38 @@ class ReleaseFixtureTest {
     assertCompatible(SECOND, data, "");
     if (Soak.ENABLED) {
       assertCompatibleAfterRestart(SECOND, data, "");
+    }
+  }
+
+  @Test
+  void sqliteJournalOfTheThirdReleaseGivesItsResponses(@TempDir Path data) throws Exception {
+    THIRD.copyJournal(data);
+
+    if (Soak.ENABLED) {
+      assertCompatible(THIRD, data, thirdSettings());
+      assertCompatibleAfterRestart(THIRD, data, thirdSettings());
+    } else {
+      assertCompatible(THIRD, data, thirdSettings(), requests(THIRD, QUICK_RESPONSES));
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void backupOfTheThirdReleaseIsRestored(@TempDir Path directory) throws Exception {
+    JsonNode backup = THIRD.manifest("backups").get(0);
+    Path copy = Files.copy(THIRD.file(backup.get("file").asText()), directory.resolve("backup.db"));
+    Path data = directory.resolve("data");
+    Console console =
+        new Console(InputStream.nullInputStream(), System.out, System.err, false, false, false, 0);
+    Course course = CourseReader.course(THIRD.file("course"), null, console);
+
+    Terminal.Answer restore =
+        Terminal.real().type("restore", copy.toString(), "--data", data.toString());
+
+    assertThat(restore.exitCode()).as(restore.err()).isZero();
+    try (RunningServer server = new RunningServer(data, thirdSettings(), course)) {
+      assertThat(incompatibilities(THIRD, server, backup.get("questions").valueStream().toList()))
+          .isEmpty();
     }
   }
 
@@ -153,23 +208,48 @@ class ReleaseFixtureTest {
     }
   }
 
+  /** The long limit keeps the half-played attempts from being recorded as abandoned. */
+  private static String thirdSettings() {
+    return "limits.attempt-time = 36500d, http.token = "
+        + THIRD.json("manifest.json").at("/serve/token");
+  }
+
+  private static void assertReleasedOutput(
+      ReleaseFixture release, JsonNode entry, String... arguments) {
+    Terminal.Answer result = Terminal.real().type(arguments);
+
+    assertThat(result.exitCode()).as(result.err()).isZero();
+    String name = entry.get("answer").asText();
+    assertThat(differences(name, release.json(name), jsonLines(result.out().lines()))).isEmpty();
+  }
+
+  private static List<JsonNode> requests(ReleaseFixture release, Pattern responses) {
+    List<JsonNode> requests =
+        release.manifest("questions").stream()
+            .filter(each -> responses.matcher(each.get("answer").asText()).lookingAt())
+            .toList();
+    assertThat(requests).hasSizeGreaterThanOrEqualTo(8);
+    return requests;
+  }
+
   private static void assertCompatible(ReleaseFixture release, Path data, String settings)
+      throws Exception {
+    assertCompatible(release, data, settings, release.manifest("questions"));
+  }
+
+  private static void assertCompatible(
+      ReleaseFixture release, Path data, String settings, List<JsonNode> requests)
       throws Exception {
     try (RunningServer server = new RunningServer(data, settings)) {
       assertThat(routes(server)).containsAll(Files.readAllLines(release.file("routes.txt")));
-      assertThat(incompatibilities(release, server, release.manifest("questions"))).isEmpty();
+      assertThat(incompatibilities(release, server, requests)).isEmpty();
     }
   }
 
   private static void assertCompatibleAfterRestart(
       ReleaseFixture release, Path data, String settings) throws Exception {
-    List<JsonNode> statesAndScores =
-        release.manifest("questions").stream()
-            .filter(each -> STABLE_RESPONSES.matcher(each.get("answer").asText()).lookingAt())
-            .toList();
-    assertThat(statesAndScores).hasSizeGreaterThanOrEqualTo(8);
     try (RunningServer server = new RunningServer(data, settings)) {
-      assertThat(incompatibilities(release, server, statesAndScores))
+      assertThat(incompatibilities(release, server, requests(release, STABLE_RESPONSES)))
           .as("after a restart")
           .isEmpty();
     }
