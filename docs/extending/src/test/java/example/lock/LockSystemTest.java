@@ -206,6 +206,19 @@ class LockSystemTest {
   }
 
   @Test
+  void itsRulesAndRunbooksJoinThoseOfFrozenModel3() throws Exception {
+    String text =
+        Files.readString(SCENARIO)
+            + "remedies: [{ alert: LocksPilingUp, fault: chaos node restart --nodes lock-0 }]";
+    RunRequest request = RunRequest.of(ScenarioReader.read("remedy.yaml", text, Model.V3), 1);
+
+    // The hash of release 2e5eb61f, in which the alert restarts the server at 108 s.
+    assertThat(new Simulation().run(request, RunListener.NONE).traceHash())
+        .isEqualTo("e5d807281069d0ce");
+    assertThat(RunbookPack.of(Model.V3)).anyMatch(each -> each.name().equals("stuck-locks"));
+  }
+
+  @Test
   void errorsAreReportedWithTheirPosition() throws Exception {
     String text =
         Files.readString(SCENARIO)

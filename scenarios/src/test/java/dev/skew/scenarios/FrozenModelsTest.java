@@ -30,17 +30,18 @@ class FrozenModelsTest {
   /** The pins that run outside the soak profile: short ones that cover every subsystem. */
   private static final List<String> QUICK =
       List.of(
-          ". trace-hashes commands/",
-          ". series ",
-          "1 trace-hashes scenarios/(careless-failover|double-vote).yaml 42",
-          "1 trace-hashes scenarios/honest-but-late.yaml 42",
+          "[12] trace-hashes commands/",
+          ". shared-files ",
+          "1 trace-hashes scenarios/double-vote.yaml 42",
           "1 trace-hashes scenarios/(debt/carts|fidelity/packet-loss-10).yaml 42",
-          "2 trace-hashes scenarios/(double-vote|honest-but-late).yaml",
-          "2 trace-hashes scenarios/(debt/carts|fidelity/packet-loss-10|time/falseticker).yaml",
+          "2 series commands/(etcd-members|mysql-failover)",
+          "2 trace-hashes scenarios/(debt/carts|time/falseticker).yaml",
           "2 trace-hashes scenarios/(hosts/memory-leak|kubernetes/node-lost).yaml",
           "2 trace-hashes scenarios/(mysql/binlog-fills-disk|store/deleted-rows-return).yaml",
-          "2 drill-scores course/(primary-down|member-stays-down).yaml 2 course/",
-          "2 drill-scores course/member-down.yaml 3 plays/");
+          "2 drill-scores course/member-down.yaml 3 plays/",
+          "3 trace-hashes commands/(etcd-recovery|mysql-failover|postgres-failover).yaml 1",
+          "3 series commands/kubernetes-workloads",
+          "3 drill-scores course/member-down.yaml 1 course/");
 
   @Test
   void frozenModelsGiveTheResultsOfTheirRelease(@TempDir Path directory) throws Exception {
@@ -90,7 +91,7 @@ class FrozenModelsTest {
     List<String> pins = new ArrayList<>();
     for (Model model : Stream.of(Model.values()).filter(each -> each != Model.DEFAULT).toList()) {
       assertThat(PinnedRun.fileOf(model)).exists();
-      for (String kind : List.of("trace-hashes", "series", "drill-scores")) {
+      for (String kind : List.of("trace-hashes", "series", "drill-scores", "shared-files")) {
         Path file = PinnedRun.fileOf(model).resolveSibling(kind + ".txt");
         if (Files.exists(file)) {
           Files.readAllLines(file).stream()

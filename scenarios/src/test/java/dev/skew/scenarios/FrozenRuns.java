@@ -1,6 +1,7 @@
 package dev.skew.scenarios;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
@@ -21,6 +22,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TimedCommand;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.StringJoiner;
+import java.util.zip.CRC32;
 
 /**
  * Repeats the pins of frozen models. With a release on the class path in place of the current
@@ -69,6 +72,7 @@ final class FrozenRuns {
       case "trace-hashes" -> run(PinnedRun.parse(pin));
       case "drill-scores" -> play(fields[0], Long.parseLong(fields[1]), fields[2]);
       case "series" -> series(fields[0], fields[1]);
+      case "shared-files" -> sharedFile(fields[0], Integer.parseInt(fields[1]));
       default -> throw new IllegalArgumentException("unknown kind of pin: " + kind);
     };
   }
@@ -136,6 +140,19 @@ final class FrozenRuns {
       digests.merge(series.labels().get(Labels.NAME), digest, (all, next) -> all * 31 + next);
     }
     return digests;
+  }
+
+  /** All models read the same presets and profiles, so these files may only grow at their end. */
+  private static String sharedFile(String file, int lines) {
+    List<String> released =
+        BundledText.read(FrozenRuns.class, "/" + file)
+            .lines()
+            .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
+            .limit(lines)
+            .toList();
+    CRC32 checksum = new CRC32();
+    checksum.update(String.join("\n", released).getBytes(StandardCharsets.UTF_8));
+    return "%s %d %08x".formatted(file, released.size(), checksum.getValue());
   }
 
   private Scenario scenario(String file) throws ScenarioException {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CatalogTest {
@@ -126,5 +127,23 @@ class CatalogTest {
     assertThat(Catalog.onClassPath(Model.V1.trainingDirectory()).list(RUNBOOK))
         .hasSize(30)
         .allSatisfy(entry -> assertThat(entry.location()).startsWith("/models/2/"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RULES, 11", "RUNBOOK, 53", "SCENARIO, 41", "RESPONDER, 41"})
+  void model3ReadsItsOwnCopies(EntryKind kind, int count) {
+    assertThat(Catalog.onClassPath(Model.V3.trainingDirectory()).list(kind))
+        .hasSize(count)
+        .allSatisfy(entry -> assertThat(entry.location()).startsWith("/models/3/"));
+  }
+
+  /** A run finds its model's version of a rule file or runbook through the current one. */
+  @ParameterizedTest
+  @EnumSource(names = {"RULES", "RUNBOOK"})
+  void releasedNamesRemain(EntryKind kind) {
+    for (Model model : Model.values()) {
+      assertThat(Catalog.bundled().names(kind))
+          .containsSubsequence(Catalog.onClassPath(model.trainingDirectory()).names(kind));
+    }
   }
 }
