@@ -44,6 +44,7 @@
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>LICENSE</include>
+        <include>simulator/api.txt</include>
         <include>docs/**</include>
         <include>scenarios/**</include>
         <include>benchmarks/README.md</include>

@@ -5,6 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Compares an {@link ApiListing} with the classes on the class path. */
 final class ApiCheck {
@@ -19,12 +22,45 @@ final class ApiCheck {
   /** Flags whose removal is a breaking change. */
   private static final List<String> PERMISSIONS = List.of("open", "varargs");
 
+  private static final Pattern OWN_TYPE = Pattern.compile("dev\\.skew[.a-z]*[A-Z][\\w$]*");
+
   private final List<String> breaks = new ArrayList<>();
 
   private ApiCheck() {}
 
   /** Describes each change that stops a program from linking or compiling. */
   static List<String> breaks(List<String> listing) {
+    ApiCheck check = new ApiCheck();
+    parse(listing).forEach(check::checkType);
+    return check.breaks;
+  }
+
+  /** The name of each type, and {@code TYPE#ENTRY} for each of its supertypes and members. */
+  static Set<String> names(List<String> listing) {
+    Set<String> names = new TreeSet<>();
+    parse(listing)
+        .forEach(
+            (type, entries) -> {
+              names.add(type.name());
+              entries.forEach(entry -> names.add(type.name() + "#" + entry.name()));
+            });
+    return names;
+  }
+
+  /** The public types of Skew that the signatures of a listing use, but that it does not list. */
+  static List<String> unlistedTypes(List<String> listing) throws ClassNotFoundException {
+    Set<String> seen = names(listing);
+    List<String> unlisted = new ArrayList<>();
+    Matcher used = OWN_TYPE.matcher(String.join("\n", listing).replace('/', '.'));
+    while (used.find()) {
+      if (seen.add(used.group()) && ApiType.isVisible(ApiListing.load(used.group()))) {
+        unlisted.add(used.group());
+      }
+    }
+    return unlisted;
+  }
+
+  private static Map<ApiEntry, List<ApiEntry>> parse(List<String> listing) {
     Map<ApiEntry, List<ApiEntry>> types = new LinkedHashMap<>();
     List<ApiEntry> entries = new ArrayList<>();
     for (String line : listing) {
@@ -35,9 +71,7 @@ final class ApiCheck {
         types.put(ApiEntry.parse(line), entries);
       }
     }
-    ApiCheck check = new ApiCheck();
-    types.forEach(check::checkType);
-    return check.breaks;
+    return types;
   }
 
   private void checkType(ApiEntry released, List<ApiEntry> entries) {

@@ -14,18 +14,23 @@ public class ApiCheckTest {
 
   @Test
   void unchangedTypesPass() {
-    assertThat(ApiCheck.breaks(ApiListing.lines(List.of(Before.class, After.class)))).isEmpty();
+    assertThat(ApiCheck.breaks(ApiListing.lines(List.of(Before.class.getClasses())))).isEmpty();
   }
 
   @Test
-  void theListingFollowsSignaturesToOtherTypes() {
-    assertThat(ApiListing.lines(List.of(Before.Grown.class)))
-        .contains(BEFORE + "Color | enum", "  label()Ljava/lang/String; | method");
+  void aTypeInASignatureMustBeOfferedToo() throws ClassNotFoundException {
+    assertThat(ApiCheck.unlistedTypes(ApiListing.lines(List.of(Before.Grown.class))))
+        .containsExactly(BEFORE + "Color");
+    assertThat(
+            ApiCheck.unlistedTypes(
+                ApiListing.lines(List.of(Before.Grown.class, Before.Color.class))))
+        .isEmpty();
   }
 
   @Test
   void additionsAndInheritedMethodsPass() {
     assertThat(breaks(Before.Grown.class)).isEmpty();
+    assertThat(breaks(Before.Color.class)).isEmpty();
   }
 
   @Test

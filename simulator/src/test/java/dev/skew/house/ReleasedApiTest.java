@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Checks that a program compiled against the Java API of a release keeps working unchanged.
  *
- * <p>To add a release, write {@code releases/COMMIT/api/signatures.txt} with {@link ApiListing}. A
+ * <p>To add a release, copy {@code api.txt} to {@code releases/COMMIT/api/signatures.txt}. A
  * release can also have a {@code UserProgram.java}, compiled against it into {@code program.jar},
  * with the output of {@code java UserProgram scenario.yaml} in {@code output.txt}.
  */
