@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher's first start in a fresh checkout, with stubs for the JDK and Maven. */
 @DisabledOnOs(OS.WINDOWS)
@@ -31,30 +35,102 @@ class LauncherTest {
     Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
     program("java", "echo started");
     program("javac", "exit 0");
+    Files.copy(Path.of("pom.xml"), checkout.resolve("simulator/pom.xml"));
+    Files.createDirectory(checkout.resolve("visualizer"));
+    program("node", "exit 0");
     program(
         "mvn",
-        "echo \"$@\" >asked && mkdir -p simulator/target/lib && : >simulator/target/skew-simulator-1.jar");
+        """
+        echo "$@" >asked
+        mkdir -p simulator/target/lib && cd simulator/target
+        case $* in *visualizer*) mkdir -p resources/web && : >resources/web/index.html ;; esac
+        : >skew-simulator-1.jar
+        """);
   }
 
   @Test
-  void firstStartBuildsTheProgramWithTheWebUi() throws Exception {
-    assertThat(start())
-        .contains("building (the first build takes a minute or two)")
-        .endsWith("started\n");
+  void firstStartBuildsTheProgramWithoutTheWebUi() throws Exception {
+    assertThat(start()).contains("building (the first build").endsWith("started\n");
 
+    assertThat(checkout.resolve("asked")).content().contains("package", "-Dexec.skip");
+  }
+
+  @Test
+  void theServerBuildsTheWebUiOnce() throws Exception {
+    start();
+
+    assertThat(start("", "serve")).contains("building what has changed");
     assertThat(checkout.resolve("asked"))
         .content()
-        .contains("package")
+        .contains("visualizer")
         .doesNotContain("-Dexec.skip");
+    assertThat(start("", "serve")).doesNotContain("building");
+  }
+
+  @Test
+  void aChangeOfTheWebUiConcernsOnlyTheServer() throws Exception {
+    start("", "serve");
+
+    edit("visualizer/src/main.ts");
+
+    assertThat(start("", "run")).doesNotContain("building");
+    assertThat(start("", "serve")).contains("building");
   }
 
   @Test
   void webUiIsSkippedIfNodeIsTooOld() throws Exception {
     program("node", "exit 1");
 
-    assertThat(start()).contains("no Node.js 20 or later on PATH: building without the web UI");
+    assertThat(start("", "serve"))
+        .contains("no Node.js 20 or later on PATH: serving without the web UI");
 
     assertThat(checkout.resolve("asked")).content().contains("-Dexec.skip");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "scenarios/course/a.yaml, true",
+    "scenarios/dashboards/a.json, true",
+    "scenarios/rules/a.yml, true",
+    "docs/operations/a.md, true",
+    "simulator/engine/pom.xml, true",
+    "simulator/systems/postgres/src/main/java/A.java, true",
+    "simulator/systems/postgres/src/test/java/ATest.java, false",
+    "scenarios/a.yaml, false"
+  })
+  void onlyAFileThatTheProgramContainsCausesABuild(String file, boolean builds) throws Exception {
+    start();
+
+    edit(file);
+
+    assertThat(start().contains("building")).isEqualTo(builds);
+  }
+
+  @Test
+  void theCopyOfADeletedResourceIsRemoved() throws Exception {
+    write("simulator/engine/src/main/resources/kept.txt", "");
+    Path kept = write("simulator/engine/target/unchecked/classes/kept.txt", "");
+    Path deleted = write("simulator/engine/target/unchecked/classes/deleted.txt", "");
+
+    start();
+
+    assertThat(kept).exists();
+    assertThat(deleted).doesNotExist();
+  }
+
+  @Test
+  void aModuleThatAFailedBuildDidNotReachIsCompiledAgain() throws Exception {
+    for (String module : List.of("world", "observe")) {
+      write("simulator/" + module + "/pom.xml", Files.readString(Path.of(module, "pom.xml")));
+    }
+    Path upstream = write("simulator/world/target/unchecked/classes/A.class", "");
+    Path downstream = write("simulator/observe/target/unchecked/classes/B.class", "");
+    edit("simulator/world/target/unchecked/skew-world-1.jar");
+
+    start();
+
+    assertThat(upstream).exists();
+    assertThat(downstream).doesNotExist();
   }
 
   @Test
@@ -87,6 +163,17 @@ class LauncherTest {
   @Test
   void aMissingExtensionIsNamed() throws Exception {
     assertThat(start("jdk:nope.jar")).endsWith("no such file or directory: nope.jar\n");
+  }
+
+  /** Writes a file that is newer than any build, however coarse the file system's clock is. */
+  private void edit(String name) throws IOException {
+    Files.setLastModifiedTime(write(name, ""), FileTime.from(Instant.now().plusSeconds(3600)));
+  }
+
+  private Path write(String name, String text) throws IOException {
+    Path file = checkout.resolve(name);
+    Files.createDirectories(file.resolveSibling(""));
+    return Files.writeString(file, text);
   }
 
   private void program(String name, String script) throws IOException {
