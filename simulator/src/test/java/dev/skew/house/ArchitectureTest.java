@@ -15,11 +15,10 @@ import static dev.skew.house.BannedCalls.isMember;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
-import com.tngtech.archunit.core.domain.Dependency;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
@@ -28,191 +27,28 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Enforces the architecture: a package may use only the packages listed before it. */
+/** Enforces the rules of the architecture that the boundaries of modules cannot express. */
 @AnalyzeClasses(
     packages = ArchitectureTest.ROOT,
-    importOptions = ImportOption.DoNotIncludeTests.class)
+    importOptions = ArchitectureTest.MainClasses.class)
 class ArchitectureTest {
 
   static final String ROOT = "dev.skew";
 
-  private static final List<String> ORDER =
-      List.of(
-          "kernel",
-          "kernel.pekko",
-          "kernel.text",
-          "world.plugin",
-          "world.meter",
-          "world.topology",
-          "world.clock",
-          "world.network",
-          "world.kv",
-          "world.version",
-          "world.raft",
-          "world.quorum",
-          "world.replica",
-          "world.application",
-          "world.service",
-          "world.node",
-          "world.workload",
-          "world.fault",
-          "world.fault.spi",
-          "world.fault.grammar",
-          "world.fault.nemesis",
-          "world.host",
-          "world.check",
-          "observe.log",
-          "observe.telemetry",
-          "observe.exporter",
-          "observe.binding",
-          "observe.promql",
-          "observe.relabel",
-          "observe.exposition",
-          "observe.template",
-          "observe.alert",
-          "observe.history",
-          "observe.pager",
-          "observe.table",
-          "observe.lint",
-          "observe.ruletest",
-          "observe.sql",
-          "observe.dashboard",
-          "rehearse.catalog",
-          "rehearse.scenario",
-          "rehearse.compose",
-          "rehearse.meter",
-          "rehearse.cluster",
-          "rehearse.simulation",
-          "rehearse.placement",
-          "rehearse.timeline",
-          "rehearse.monitor",
-          "rehearse.adopt",
-          "rehearse.measure",
-          "rehearse.run",
-          "rehearse.recording",
-          "rehearse.scene",
-          "rehearse.whatif",
-          "rehearse.handbook",
-          "rehearse.runbook",
-          "rehearse.shell.syntax",
-          "rehearse.shell",
-          "rehearse.shell.interpreter",
-          "rehearse.shell.session",
-          "rehearse.shell.text",
-          "rehearse.shell.text.awk",
-          "rehearse.shell.text.jq",
-          "rehearse.shell.text.sed",
-          "rehearse.shell.monitoring",
-          "rehearse.shell.kubectl",
-          "rehearse.drill",
-          "rehearse.review",
-          "rehearse.course",
-          "rehearse.incident",
-          "rehearse.incident.sheet",
-          "rehearse.incident.read",
-          "rehearse.incident.impact",
-          "rehearse.incident.metrics",
-          "rehearse.incident.fit",
-          "rehearse.incident.draft",
-          "rehearse.incident.replay",
-          "rehearse.ledger",
-          "rehearse.backtest",
-          "rehearse.tune.rule",
-          "rehearse.tune",
-          "rehearse.tune.trial",
-          "rehearse.tune.verdict",
-          "rehearse.tune.advice",
-          "rehearse.tune.report",
-          "rehearse.init",
-          "rehearse.init.read",
-          "rehearse.init.metrics",
-          "rehearse.init.draft",
-          "rehearse.search",
-          "rehearse.generate",
-          "rehearse.maturity",
-          "rehearse.system",
-          "system.host.exporter",
-          "system.host.tools",
-          "system.host",
-          "system.client",
-          "system.etcd.server",
-          "system.etcd.etcdctl",
-          "system.etcd.fidelity",
-          "system.etcd.incident",
-          "system.etcd",
-          "system.store.incident",
-          "system.store",
-          "system.mysql.server",
-          "system.mysql.status",
-          "system.mysql.cluster",
-          "system.mysql.fault",
-          "system.mysql.client",
-          "system.mysql.incident",
-          "system.mysql",
-          "system.postgres.engine",
-          "system.postgres.pooler",
-          "system.postgres.patroni",
-          "system.postgres.server",
-          "system.postgres.cluster",
-          "system.postgres.fault",
-          "system.postgres.incident",
-          "system.postgres.psql",
-          "system.postgres.metrics",
-          "system.postgres.tools",
-          "system.postgres",
-          "system.service.incident",
-          "system.service",
-          "system.kubernetes.api",
-          "system.kubernetes.control",
-          "system.kubernetes.node",
-          "system.kubernetes.cluster",
-          "system.kubernetes.fault",
-          "system.kubernetes.metrics",
-          "system.kubernetes.kubectl",
-          "system.kubernetes.init",
-          "system.kubernetes",
-          "serve.result",
-          "serve.report",
-          "serve.training",
-          "serve.agent",
-          "serve.history",
-          "serve.journal",
-          "serve.prometheus",
-          "serve.sandbox",
-          "serve.team",
-          "serve.people",
-          "serve.cluster",
-          "serve.job",
-          "serve.incident",
-          "serve.http.routing",
-          "serve.http.alertmanager",
-          "serve.http.content",
-          "serve.http.scenario",
-          "serve.http.telemetry",
-          "serve.http.sandbox",
-          "serve.http.job",
-          "serve.http.people",
-          "serve.http",
-          "serve.cli.console",
-          "serve.cli.terminal",
-          "serve.cli.input",
-          "serve.cli.server",
-          "serve.cli.scenario",
-          "serve.cli.run",
-          "serve.cli.query",
-          "serve.cli.alert",
-          "serve.cli.drill",
-          "serve.cli.assess",
-          "serve.cli");
+  /** Leaves out the test classes of every module, whether in a directory or in a jar. */
+  static final class MainClasses implements ImportOption {
+    @Override
+    public boolean includes(Location location) {
+      return !location.contains("/test-classes/") && !location.contains("-tests.jar");
+    }
+  }
 
   /** The comparison with real etcd clusters, which {@code skew fidelity} calls. */
   private static final String FIDELITY = ROOT + ".system.etcd.fidelity";
@@ -271,41 +107,28 @@ class ArchitectureTest {
           "rehearse.ledger.ConflictCounter");
 
   @ArchTest
-  static void packagesUseOnlyEarlierPackages(JavaClasses classes) {
-    Map<String, Integer> ranks = new HashMap<>();
-    ORDER.forEach(name -> ranks.put(ROOT + "." + name, ranks.size()));
-    ToIntFunction<JavaClass> rank = type -> ranks.getOrDefault(type.getPackageName(), -1);
-
-    assertThat(
-            classes.stream()
-                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .filter(
-                    use ->
-                        rank.applyAsInt(use.getTargetClass())
-                            > rank.applyAsInt(use.getOriginClass()))
-                .map(Dependency::getDescription))
-        .as("uses of later packages")
-        .isEmpty();
+  static void packagesHaveNoCycles(JavaClasses classes) {
+    slices().matching(ROOT + ".(**)").should().beFreeOfCycles().check(classes);
   }
 
   @ArchTest
-  static void everyPackageIsListedInTheOrder(JavaClasses classes) {
-    Set<String> found = new TreeSet<>();
-    classes.forEach(type -> found.add(type.getPackageName().substring(ROOT.length() + 1)));
-
-    assertThat(ORDER).containsAll(found);
-  }
-
-  @ArchTest
-  static void noSystemUsesAnother(JavaClasses classes) {
-    slices().matching(ROOT + ".system.(*)..").should().notDependOnEachOther().check(classes);
-  }
-
-  @ArchTest
-  static void sharedCodeUsesNoSystem(JavaClasses classes) {
+  static void theWorldDoesNotUseItsCheckers(JavaClasses classes) {
     noClasses()
         .that()
-        .resideOutsideOfPackage(ROOT + ".system..")
+        .resideInAPackage(ROOT + ".world..")
+        .and()
+        .resideOutsideOfPackage(ROOT + ".world.check")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(ROOT + ".world.check")
+        .check(classes);
+  }
+
+  @ArchTest
+  static void theServerUsesASystemOnlyForTheFidelityCommand(JavaClasses classes) {
+    noClasses()
+        .that()
+        .resideInAPackage(ROOT + ".serve..")
         .should()
         .dependOnClassesThat(
             resideInAPackage(ROOT + ".system..").and(not(resideInAPackage(FIDELITY))))

@@ -61,19 +61,4 @@ final class LibraryRules {
         .resideInAnyPackage("io.modelcontextprotocol..", "reactor..")
         .check(classes);
   }
-
-  @ArchTest
-  static void onlyServeUsesPekkoHttpPersistenceAndCluster(JavaClasses classes) {
-    noClasses()
-        .that()
-        .resideOutsideOfPackage(ROOT + ".serve..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "org.apache.pekko.http..",
-            "org.apache.pekko.persistence..",
-            "org.apache.pekko.cluster..",
-            "org.apache.pekko.stream..")
-        .check(classes);
-  }
 }
