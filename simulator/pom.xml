@@ -4,8 +4,9 @@
 
   <parent>
     <groupId>dev.skew</groupId>
-    <artifactId>skew-parent</artifactId>
+    <artifactId>skew-module</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>skew-simulator</artifactId>
@@ -13,7 +14,51 @@
   <description>The whole program: all modules, the built-in files and the web UI. It builds the
     archive, and has the tests that need more than one module.</description>
 
+  <properties>
+    <module.argLine/>
+  </properties>
+
   <dependencies>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-kernel</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-world</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-observe</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-engine</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-training</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-alerts</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-setup</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-incidents</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>dev.skew</groupId>
       <artifactId>skew-server</artifactId>
@@ -54,6 +99,11 @@
       <artifactId>skew-kubernetes</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>runtime</scope>
+    </dependency>
 
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -61,38 +111,17 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.scalatest</groupId>
-      <artifactId>scalatest_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.scalatestplus</groupId>
-      <artifactId>scalacheck-1-18_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>co.helmethair</groupId>
-      <artifactId>scalatest-junit-runner</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
+    <!-- The launcher finds the jar here, whether or not it was built with lint. -->
+    <directory>${project.basedir}/target</directory>
+    <outputDirectory>${project.build.directory}/resources</outputDirectory>
+    <testOutputDirectory>${project.basedir}/${skew.target}/test-classes</testOutputDirectory>
     <resources>
       <resource>
         <!-- The rule packs and runbooks that come with the program. -->
@@ -115,25 +144,21 @@
     </resources>
     <plugins>
       <plugin>
-        <groupId>net.alchim31.maven</groupId>
-        <artifactId>scala-maven-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <goals>
-              <goal>testCompile</goal>
-            </goals>
+            <id>test-fixtures</id>
+            <phase>none</phase>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
         <configuration>
+          <!-- The launcher compares the time of this jar with the sources of all modules. -->
+          <forceCreation>true</forceCreation>
           <archive>
             <manifest>
               <mainClass>dev.skew.serve.cli.Main</mainClass>
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
               <!-- for SQLite; as an option of the command line it would keep JDK 25 from using its archive -->
@@ -181,6 +206,9 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <additionalClasspathElements combine.self="override"/>
+        </configuration>
         <executions>
           <execution>
             <id>unpacked-archive</id>
@@ -249,8 +277,7 @@
               <classpathScope>test</classpathScope>
               <mainClass>dev.skew.house.SpecsRan</mainClass>
               <arguments>
-                <argument>${project.basedir}/src/test/scala</argument>
-                <argument>${project.build.directory}/surefire-reports</argument>
+                <argument>${project.basedir}</argument>
                 <argument>${maven.build.timestamp}</argument>
               </arguments>
             </configuration>
@@ -262,32 +289,94 @@
 
   <profiles>
     <profile>
-      <!-- The same histories, once more, on the other JDK. -->
-      <id>jdk-25</id>
+      <id>tests</id>
       <activation>
         <property>
-          <name>env.JAVA25_HOME</name>
+          <name>!maven.test.skip</name>
         </property>
       </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-kernel</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-world</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-observe</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-engine</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-server</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-etcd</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-kubernetes</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-postgres</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-service</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>soak</id>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>on-jdk-25</id>
-                <phase>test</phase>
+                <id>coverage-of-all-modules</id>
+                <phase>verify</phase>
                 <goals>
-                  <goal>test</goal>
+                  <goal>report-aggregate</goal>
                 </goals>
                 <configuration>
-                  <jvm>${env.JAVA25_HOME}/bin/java</jvm>
-                  <argLine>${jdk25.argLine}</argLine>
-                  <reportsDirectory>${project.build.directory}/surefire-reports-jdk25</reportsDirectory>
-                  <includes>
-                    <include>**/*DeterminismTest.class</include>
-                    <include>**/*GoldenTest.class</include>
-                  </includes>
+                  <outputDirectory>${project.build.directory}/coverage</outputDirectory>
                 </configuration>
               </execution>
             </executions>

@@ -13,7 +13,21 @@
   <packaging>pom</packaging>
   <description>The build settings that the modules of the simulator share.</description>
 
+  <properties>
+    <!-- The tests of one module end before the optimizing compiler pays for itself. -->
+    <module.argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -Xmn256m</module.argLine>
+  </properties>
+
+  <!--
+    A module lists the modules that only its tests need in a profile named "tests", so that a build
+    without tests neither waits for them nor needs their test jars.
+  -->
   <dependencies>
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -38,7 +52,135 @@
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <id>test-fixtures</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>@{argLine} ${jit.argLine} ${heap.argLine} ${module.argLine}</argLine>
+          <reportsDirectory>${project.basedir}/target/surefire-reports</reportsDirectory>
+          <!-- The built-in files. Only skew-simulator packs them, so that an edit recompiles nothing. -->
+          <additionalClasspathElements>
+            <element>${maven.multiModuleProjectDirectory}/scenarios</element>
+            <element>${maven.multiModuleProjectDirectory}/docs</element>
+          </additionalClasspathElements>
+        </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>properties</id>
+      <activation>
+        <file>
+          <exists>src/test/scala</exists>
+        </file>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.scalatest</groupId>
+          <artifactId>scalatest_${scala.binary.version}</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.scalatestplus</groupId>
+          <artifactId>scalacheck-1-18_${scala.binary.version}</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>co.helmethair</groupId>
+          <artifactId>scalatest-junit-runner</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>net.alchim31.maven</groupId>
+            <artifactId>scala-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>soak</id>
+      <properties>
+        <module.argLine/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <destFile>${project.basedir}/target/jacoco.exec</destFile>
+                  <includes>
+                    <include>dev.skew.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The same histories, once more, on the other JDK. -->
+      <id>jdk-25</id>
+      <activation>
+        <property>
+          <name>env.JAVA25_HOME</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>on-jdk-25</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <jvm>${env.JAVA25_HOME}/bin/java</jvm>
+                  <argLine>${jdk25.argLine}</argLine>
+                  <reportsDirectory>${project.build.directory}/surefire-reports-jdk25</reportsDirectory>
+                  <includes>
+                    <include>**/*DeterminismTest.class</include>
+                    <include>**/*GoldenTest.class</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -15,7 +15,7 @@
     skew-simulator, without its other dependencies.</description>
 
   <properties>
-    <!-- The simulator module formats these sources. -->
+    <!-- The kernel module formats these sources. -->
     <spotless.skip>true</spotless.skip>
   </properties>
 
@@ -42,7 +42,7 @@
 
   <build>
     <sourceDirectory>../kernel/src/main/java</sourceDirectory>
-    <testSourceDirectory>../src/test/java</testSourceDirectory>
+    <testSourceDirectory>../kernel/src/test/java</testSourceDirectory>
     <resources>
       <resource>
         <directory>../kernel/src/main/resources</directory>
@@ -63,7 +63,7 @@
             <!-- The documented example must work with these dependencies alone. -->
             <testInclude>**/VirtualTimeExampleTest.java</testInclude>
           </testIncludes>
-          <!-- The simulator module lints these sources. -->
+          <!-- The kernel module lints these sources. -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
         </configuration>
@@ -71,7 +71,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <workingDirectory>${project.basedir}/..</workingDirectory>
+          <workingDirectory>${project.basedir}/../kernel</workingDirectory>
         </configuration>
       </plugin>
     </plugins>

@@ -26,16 +26,24 @@ public final class SpecsRan {
   /**
    * Throws if a spec has no report from this build, or one without tests.
    *
-   * @param arguments the source directory, the report directory, and the build's start time in the
-   *     format of {@link Instant#parse}
+   * @param arguments the simulator's directory, and the build's start time in the format of {@link
+   *     Instant#parse}
    */
   public static void main(String[] arguments) throws IOException {
     if (System.getProperty("test") != null || System.getProperty("skipTests") != null) {
       System.out.println("Not all tests were asked for: specifications are not counted.");
       return;
     }
-    List<String> problems =
-        problems(Path.of(arguments[0]), Path.of(arguments[1]), Instant.parse(arguments[2]));
+    List<String> problems = new ArrayList<>();
+    try (Stream<Path> directories = Files.walk(Path.of(arguments[0]), 2)) {
+      for (Path module : directories.toList()) {
+        problems.addAll(
+            problems(
+                module.resolve("src/test/scala"),
+                module.resolve("target/surefire-reports"),
+                Instant.parse(arguments[1])));
+      }
+    }
     if (!problems.isEmpty()) {
       throw new IllegalStateException(String.join(System.lineSeparator(), problems));
     }

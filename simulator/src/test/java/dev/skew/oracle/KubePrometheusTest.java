@@ -18,11 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the published rules of kube-prometheus under the built-in profile. */
 class KubePrometheusTest {
-  private static final Path RULES =
-      Path.of(
-          System.getenv()
-              .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"),
-          "kube-prometheus");
+  private static final Path RULES = PublicRules.path("kube-prometheus");
 
   @Test
   void thePublishedRulesDetectADeadMachineAndAClockStep() throws Exception {

@@ -7,6 +7,7 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.Routing;
+import dev.skew.oracle.PublicRules;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
@@ -42,11 +43,7 @@ class FreshRestartsTest {
 
   @Test
   void noRecommendationForTheEtcdMixinFires() throws Exception {
-    Path file =
-        Path.of(
-            System.getenv()
-                .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"),
-            "mixins/etcd-alerts.yaml");
+    Path file = PublicRules.path("mixins/etcd-alerts.yaml");
     assumeTrue(Files.exists(file), "set SKEW_MONITORING_FILES to the public monitoring files");
     RuleSet ruleSet = Tunings.read(Files.readString(file), Routing.usual());
     TuningPlan plan =

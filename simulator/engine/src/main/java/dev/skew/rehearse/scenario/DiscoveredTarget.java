@@ -395,7 +395,9 @@ public record DiscoveredTarget(
   }
 
   private static Kind kindOf(Scenario scenario, String service) {
-    return scenario.machinery().services().application().kindOf(service);
+    return service.isEmpty()
+        ? Kind.PLAIN
+        : scenario.machinery().services().application().kindOf(service);
   }
 
   private static String serviceOf(Topology.Node node) {

@@ -10,6 +10,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.ruletest.RuleTestFile;
+import dev.skew.oracle.PublicRules;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Terminal;
@@ -147,10 +148,7 @@ class RuleFilesTest {
 
   @Test
   void publicRulesAndTestsAreRead() throws Exception {
-    Path root =
-        Path.of(
-            System.getenv()
-                .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"));
+    Path root = PublicRules.path("");
     assumeTrue(Files.isDirectory(root), "no public rule files; set SKEW_MONITORING_FILES");
 
     RuleFiles rules = read(root);

@@ -203,10 +203,7 @@ class CheckRulesTest {
 
   @Test
   void publicRulesHaveOnlyTheirTwoRealDefects() {
-    Path reference =
-        Path.of(
-            System.getenv()
-                .getOrDefault("SKEW_MONITORING_FILES", "../../shared/reference/monitoring"));
+    Path reference = PublicRules.path("");
     assumeTrue(Files.isDirectory(reference), "no public monitoring files in " + reference);
 
     assertThat(

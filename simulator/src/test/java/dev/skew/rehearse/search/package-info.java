@@ -1,4 +1,0 @@
-@NullMarked
-package dev.skew.rehearse.search;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.skew.system.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.skew.system.postgres.tools;
-
-import org.jspecify.annotations.NullMarked;
