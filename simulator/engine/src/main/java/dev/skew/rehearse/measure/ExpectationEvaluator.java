@@ -1,5 +1,6 @@
 package dev.skew.rehearse.measure;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Sentences;
@@ -132,6 +133,9 @@ final class ExpectationEvaluator {
   /** Ends the span and fixes its value, except for measures known only at the end of the run. */
   void end(long atNanos) {
     if (!ended) {
+      if (atNanos % SimTime.SECOND != 0) {
+        sample(atNanos); // no whole second follows in the span, and perhaps none came before
+      }
       ended = true;
       value = measured(atNanos);
       undecidedAtEnd = explainUndecided(value, atNanos);
