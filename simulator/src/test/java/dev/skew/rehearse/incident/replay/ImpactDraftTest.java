@@ -235,6 +235,16 @@ class ImpactDraftTest {
   }
 
   @Test
+  void aRowAboutAReplicaIsNotReplayedOnTheOnlyServer() {
+    Draft draft = Timelines.draft("A MySQL replica crashed");
+
+    Draft alone = draft.on("team.yaml", TEAM.replace("nodes: [", "nodes: [{ role: mysql }, "));
+
+    assertThat(draft.steps().get(0).command()).contains("mysql-1");
+    assertThat(alone.steps().get(0).command()).isEmpty();
+  }
+
+  @Test
   void theDrillOfAnApplicationIsTimedFromThePage() throws Exception {
     Scenario drill = TestScenarios.read(read("bad-release.md").drillYaml());
 

@@ -77,6 +77,9 @@ final class TargetResolver {
 
   /** For a clause without hosts, given those elsewhere in its row. */
   private Optional<ClauseTarget> within(String group, Mention mention, List<String> nearHosts) {
+    if (group.equals(replicated) && mention.clause().hasAny(REPLICA) && replicas().isEmpty()) {
+      return Optional.empty();
+    }
     List<String> hosts =
         nearHosts.stream().filter(host -> inventory.groupOfHost(host).equals(group)).toList();
     return described(mention.clause(), mention.rule(), group)
