@@ -16,6 +16,7 @@
 
   <properties>
     <module.argLine/>
+    <assembly.skipAssembly>false</assembly.skipAssembly>
   </properties>
 
   <dependencies>
