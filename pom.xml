@@ -401,6 +401,8 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
+              <!-- Linking each concatenation at run time would slow down every start. -->
+              <arg>-XDstringConcat=inline</arg>
               <arg>-Xlint:all,-processing</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
@@ -541,6 +543,7 @@
               <configuration>
                 <showWarnings>false</showWarnings>
                 <compilerArgs combine.self="override">
+                  <arg>-XDstringConcat=inline</arg>
                   <arg>-nowarn</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.self="override"/>
