@@ -26,6 +26,7 @@ public final class SqlJson {
   }
 
   /** Reads what {@link #write} writes. */
+  @SuppressWarnings("NullAway") // JDK 17 hides the nullable type arguments of other modules
   public static SqlAnswer read(JsonNode json) {
     List<Column> columns =
         json.path("columns")
