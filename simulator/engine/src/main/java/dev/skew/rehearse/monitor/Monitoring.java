@@ -94,11 +94,18 @@ public final class Monitoring implements RunListener {
 
   /** A monitoring system for the run of this request, with these rules. */
   public Monitoring(RunRequest request, List<RuleGroup> groups) {
+    this(request, groups, UnaryOperator.identity());
+  }
+
+  /** Evaluates only a selection of the rules, which is made after they are adapted to the run. */
+  Monitoring(RunRequest request, List<RuleGroup> groups, UnaryOperator<List<RuleGroup>> selection) {
     this.runSeed = request.seed();
     this.scenario = request.scenario();
     List<RuleGroup> all = needsAdapting(groups) ? scenario.builtInRules() : List.copyOf(groups);
-    this.groups = scenario.drill().map(drill -> DrillAlerts.adapt(all, drill)).orElse(all);
-    this.requestedGroups = List.copyOf(groups);
+    List<RuleGroup> adapted =
+        scenario.drill().map(drill -> DrillAlerts.adapt(all, drill)).orElse(all);
+    this.groups = selection.apply(adapted);
+    this.requestedGroups = this.groups.equals(adapted) ? List.copyOf(groups) : this.groups;
     this.dates = new RunDates(request.scenario().start().toEpochMilli());
     Seed seed = new Seed(request.seed()).fork("monitoring", "phases");
     this.scrapes = profile().scrapeSettings().withOffsetSeed(seed.value());

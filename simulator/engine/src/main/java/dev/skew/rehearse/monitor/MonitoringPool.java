@@ -1,5 +1,6 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.observe.alert.AlertSelection;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
@@ -10,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** The monitoring systems of one run. Consumers with the same rules share one. */
 public final class MonitoringPool {
@@ -25,7 +28,12 @@ public final class MonitoringPool {
   }
 
   Monitoring withRules(List<RuleGroup> rules) {
-    return find(request, rules);
+    return find(request, rules, UnaryOperator.identity());
+  }
+
+  /** One that evaluates at least the named alerts of these rules. */
+  Monitoring withAlerts(List<RuleGroup> rules, Set<String> alerts) {
+    return find(request, rules, all -> AlertSelection.of(all, alerts));
   }
 
   /**
@@ -35,17 +43,18 @@ public final class MonitoringPool {
   Monitoring withDefaults() {
     Scenario scenario =
         request.scenario().withMonitoring(MonitoringProfile.DEFAULT).withHistory(Duration.ZERO);
-    return find(request.withScenario(scenario), scenario.model().rules());
+    return find(request.withScenario(scenario), scenario.model().rules(), UnaryOperator.identity());
   }
 
-  private Monitoring find(RunRequest runRequest, List<RuleGroup> rules) {
+  private Monitoring find(
+      RunRequest runRequest, List<RuleGroup> rules, UnaryOperator<List<RuleGroup>> selection) {
     for (Onlooker observer : observers) {
       Optional<Monitoring> existing = Monitoring.drivenBy(observer);
       if (existing.isPresent() && existing.get().isEquivalentTo(runRequest, rules)) {
         return existing.get();
       }
     }
-    Monitoring created = new Monitoring(runRequest, rules);
+    Monitoring created = new Monitoring(runRequest, rules, selection);
     created.restrictTo(List.of());
     observers.addAll(created.onlookers(cluster));
     return created;

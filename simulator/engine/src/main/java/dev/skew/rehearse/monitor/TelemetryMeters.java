@@ -59,7 +59,15 @@ public final class TelemetryMeters {
   /** Attaches to a monitoring system, but only if a meter needs one. */
   public void attach(MonitoringPool pool) {
     if (needsMonitoring || !expected.isEmpty()) {
-      monitoring = pool.withRules(config().rules());
+      AlertingConfig config = config();
+      // Under a routing, any alert can inhibit an expected one. A run that stops early has caveats
+      // only after every rule's first evaluation.
+      boolean needsAllRules =
+          needsMonitoring || config.routing().isPresent() || request.untilNanos().isPresent();
+      monitoring =
+          needsAllRules
+              ? pool.withRules(config.rules())
+              : pool.withAlerts(config.rules(), expected);
       monitoring.subscribe(this::onTransition);
       errors = new RuleErrors(monitoring);
       pool.add(errors);

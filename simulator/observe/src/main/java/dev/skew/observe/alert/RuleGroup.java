@@ -1,6 +1,7 @@
 package dev.skew.observe.alert;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Rules that are evaluated sequentially with the same timestamp.
@@ -28,6 +29,11 @@ public record RuleGroup(
   /** Returns a copy with a different interval. */
   public RuleGroup every(long otherIntervalMillis) {
     return new RuleGroup(file, name, otherIntervalMillis, queryOffsetMillis, limit, rules);
+  }
+
+  /** Returns a copy with the rules that satisfy a condition. */
+  public RuleGroup only(Predicate<Rule> condition) {
+    return with(rules.stream().filter(condition).toList());
   }
 
   /** Returns a copy with different rules. */

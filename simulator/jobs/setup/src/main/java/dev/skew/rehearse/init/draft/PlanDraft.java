@@ -65,15 +65,7 @@ final class PlanDraft {
   }
 
   private static RuleGroup only(RuleGroup group, Set<Rule> alerts) {
-    return new RuleGroup(
-        group.file(),
-        group.name(),
-        group.intervalMillis(),
-        group.queryOffsetMillis(),
-        group.limit(),
-        group.rules().stream()
-            .filter(each -> each instanceof Rule.Recording || alerts.contains(each))
-            .toList());
+    return group.only(each -> each instanceof Rule.Recording || alerts.contains(each));
   }
 
   private static String text(PlannedScenario planned) {
