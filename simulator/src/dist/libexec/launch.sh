@@ -67,10 +67,10 @@ choose_jvm_options() {
 checksum() { cksum | cut -d ' ' -f 1; }
 
 # Sets archive to a class data archive, created on first use, which halves startup time. It is
-# specific to one Java build and one set of jars. Returns 1 if there is none.
+# specific to one Java build and one set of jars, and the server has its own. Returns 1 if there is none.
 find_class_archive() {
   case $cache in '' | off) return 1 ;; esac
-  prefix=$cache/classes-$(printf '%s' "$jar$jdk" | checksum)
+  prefix=$cache/classes-$(printf '%s' "$jar$jdk$server" | checksum)
   archive=$prefix-$({ cat "$jdk/release"; ls -ln "$jar" "${jar%/*}/lib"; } 2>/dev/null | checksum).jsa
   [ ! -f "$archive" ] || return 0
   mkdir -p "$cache" 2>/dev/null || return 1
@@ -79,15 +79,18 @@ find_class_archive() {
   fi
   say "creating a startup cache (first run only)"
   rm -f "$prefix"-*.jsa "$prefix"-*.failed
-  if "$java" ${unsafe:+"$unsafe"} -XX:ArchiveClassesAtExit="$archive.$$" -Xlog:disable \
-    -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -jar "$jar" warm-up "$scenarios/truth-crisis.yaml" \
-    >/dev/null 2>&1 </dev/null && [ -f "$archive.$$" ]; then
+  # Unlike -XX:ArchiveClassesAtExit, a class list also covers libraries that are built for old JVMs.
+  if {
+    "$java" ${unsafe:+"$unsafe"} -XX:DumpLoadedClassList="$archive.$$.list" -XX:+UseParallelGC \
+      -XX:TieredStopAtLevel=1 -jar "$jar" warm-up ${server:+"$server"} "$scenarios/truth-crisis.yaml" \
+      && "$java" -Xshare:dump -XX:SharedClassListFile="$archive.$$.list" -XX:SharedArchiveFile="$archive.$$" -cp "$jar"
+  } >/dev/null 2>&1 </dev/null && [ -f "$archive.$$" ]; then
     mv -f "$archive.$$" "$archive"
   else
-    rm -f "$archive.$$"
     : >"$archive.failed"
-    return 1
   fi
+  rm -f "$archive.$$" "$archive.$$.list"
+  [ -f "$archive" ]
 }
 
 # Arguments: jar, scenario directory, default cache directory, then the arguments of Skew.
@@ -95,6 +98,8 @@ launch() {
   jar=$1 scenarios=$2 cache=${SKEW_CACHE:-$3}
   shift 3
   choose_jvm_options "$@"
+  server=
+  [ "${1:-}" != serve ] || server=--server
   if [ -n "${SKEW_CLASSPATH:-}" ]; then
     rest=$SKEW_CLASSPATH:
     while [ -n "$rest" ]; do

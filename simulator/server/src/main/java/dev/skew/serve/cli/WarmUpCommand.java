@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Loads the commonly used classes, for the launcher's class data sharing archive. */
@@ -32,6 +33,9 @@ final class WarmUpCommand extends CliCommand {
 
   @Parameters(paramLabel = "SCENARIO", description = "A scenario file.")
   private Path scenario = Path.of("");
+
+  @Option(names = "--server", description = "Also load the classes of the server.")
+  private boolean includesServer;
 
   @Override
   public Integer call() {
@@ -48,7 +52,9 @@ final class WarmUpCommand extends CliCommand {
     new Main(services, terminal).run("run", name, "--until", "150s");
     new Main(services, console)
         .run("query", "sum by (job) (up)", "--scenario", name, "--at", "16s");
-    serve(file.text());
+    if (includesServer) {
+      serve(file.text());
+    }
     return ExitCode.MET;
   }
 
