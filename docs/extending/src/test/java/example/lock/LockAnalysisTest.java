@@ -7,12 +7,12 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.fit.Fit;
 import dev.skew.rehearse.incident.fit.Fitter;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.incident.metrics.MetricsDump;
-import dev.skew.rehearse.incident.replay.Draft;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;

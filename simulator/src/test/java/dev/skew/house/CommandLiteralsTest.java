@@ -24,7 +24,7 @@ class CommandLiteralsTest {
           "world.fault.grammar",
           "world.fault.spi.Verb",
           "rehearse.drill.DrillScript",
-          "rehearse.incident.replay.DraftInventory",
+          "rehearse.incident.draft.DraftInventory",
           "rehearse.shell.Acts",
           "serve.cli.run.RunSummary",
           "serve.cli.server.ChaosCommand");

@@ -2,6 +2,7 @@ package dev.skew.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.incident.draft.VocabularySource;
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,10 @@ class ModulesTest {
   @Test
   void noPackageIsSplitAcrossModules() throws IOException {
     Map<String, Path> directories = new TreeMap<>();
-    for (var source : Checkout.mainSources().entrySet()) {
+    Map<String, Path> sources = Checkout.mainSources();
+    // Systems implement it, and the Java API fixes both its package and that of the job's Draft.
+    sources.remove(VocabularySource.class.getName());
+    for (var source : sources.entrySet()) {
       String name = source.getKey().substring(0, source.getKey().lastIndexOf('.'));
       Path directory = source.getValue().resolveSibling("");
 

@@ -48,7 +48,7 @@ class OfferedApiTest {
   @Test
   void theExampleExtensionImportsOnlyOfferedTypes() throws IOException {
     List<String> imported =
-        SourceTree.read(Checkout.path("docs/extending/src/main")).files().stream()
+        SourceTree.read(Checkout.path("docs/extending/src")).files().stream()
             .flatMap(file -> file.lines().stream())
             .flatMap(line -> IMPORT.matcher(line).results())
             .map(match -> match.group(1))

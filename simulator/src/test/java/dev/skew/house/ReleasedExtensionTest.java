@@ -11,26 +11,33 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * An extension compiled against a release keeps loading and running. {@code lock.jar} is the
- * example of docs/extending.md as of f93305c2, and the expected output is that of this release.
+ * example of docs/extending.md as of its release, which also gave the expected output.
  */
 class ReleasedExtensionTest {
 
   private static final Path API = Path.of("src/test/resources/releases/f93305c2/api");
   private static final String SCENARIO = API.resolve("stuck-locks.yaml").toString();
 
-  @Test
-  void itsScenarioGivesTheReleasedHashUnderTheReleasedModel(@TempDir Path directory)
-      throws Exception {
-    assertThat(skew(directory, "run", SCENARIO, "--seed=1", "--model=2", "--format=json"))
+  @ParameterizedTest
+  @CsvSource({"f93305c2, 2", "2e5eb61f, 3"})
+  void itsScenarioGivesTheReleasedHashUnderTheReleasedModel(
+      String release, int model, @TempDir Path directory) throws Exception {
+    Path api = Path.of("src/test/resources/releases", release, "api");
+    String scenario = api.resolve("stuck-locks.yaml").toString();
+
+    assertThat(
+            skew(api, directory, "run", scenario, "--seed=1", "--model=" + model, "--format=json"))
         .contains("\"verdict\":\"passed\"", "\"traceHash\":\"8fc93bf9dfb9ac20\"");
   }
 
   @Test
   void checkRecognizesItsSectionAndItsMetric(@TempDir Path directory) throws Exception {
-    assertThat(skew(directory, "check", SCENARIO, API.resolve("lock-rules.yml").toString()))
+    assertThat(skew(API, directory, "check", SCENARIO, API.resolve("lock-rules.yml").toString()))
         .contains("stuck-locks.yaml: ok", "1 of 1 alert can be exercised");
   }
 
@@ -46,15 +53,16 @@ class ReleasedExtensionTest {
         """;
 
     String output =
-        skew(directory, "shell", "--scenario", SCENARIO, "--seed=1", "--at=100s", "-c", script);
+        skew(
+            API, directory, "shell", "--scenario", SCENARIO, "--seed=1", "--at=100s", "-c", script);
 
     assertThat(output.lines()).containsExactly("20", "lock_leases 20", "3");
   }
 
   /** Runs Skew in a new JVM, because a JVM discovers systems only once. */
-  private static String skew(Path directory, String... arguments) throws Exception {
+  private static String skew(Path api, Path directory, String... arguments) throws Exception {
     String classPath =
-        System.getProperty("java.class.path") + File.pathSeparator + API.resolve("lock.jar");
+        System.getProperty("java.class.path") + File.pathSeparator + api.resolve("lock.jar");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     Collections.addAll(command, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");

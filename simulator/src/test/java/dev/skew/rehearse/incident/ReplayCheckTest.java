@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.incident.ReplayCheck.Result;
-import dev.skew.rehearse.incident.replay.Draft;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;

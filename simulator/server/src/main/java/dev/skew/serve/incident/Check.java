@@ -1,7 +1,7 @@
 package dev.skew.serve.incident;
 
 import dev.skew.rehearse.incident.ReplayCheck;
-import dev.skew.rehearse.incident.replay.ReplayKind;
+import dev.skew.rehearse.incident.draft.ReplayKind;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,8 +1,8 @@
 package dev.skew.serve.incident;
 
 import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.metrics.Finding;
-import dev.skew.rehearse.incident.replay.Draft;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.incident.IncidentDocument.Event;
 import java.time.Duration;

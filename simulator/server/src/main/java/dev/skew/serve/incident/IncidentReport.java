@@ -1,6 +1,6 @@
 package dev.skew.serve.incident;
 
-import dev.skew.rehearse.incident.replay.ReplayKind;
+import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.serve.incident.IncidentDocument.Event;
 import dev.skew.serve.report.TableRow;

@@ -1,11 +1,11 @@
 package dev.skew.serve.incident;
 
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.skew.rehearse.incident.draft.BuiltInIncident;
+import dev.skew.rehearse.incident.draft.BuiltInIncidents;
 import dev.skew.rehearse.incident.fit.Fitter;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
-import dev.skew.rehearse.incident.replay.BuiltInIncident;
-import dev.skew.rehearse.incident.replay.BuiltInIncidents;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.incident.IncidentBuilder.Drafted;

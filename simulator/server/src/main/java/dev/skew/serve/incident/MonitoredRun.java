@@ -1,7 +1,7 @@
 package dev.skew.serve.incident;
 
 import dev.skew.rehearse.incident.ImpactRecorder;
-import dev.skew.rehearse.incident.replay.Draft;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;

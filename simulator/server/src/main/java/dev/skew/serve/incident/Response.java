@@ -1,7 +1,7 @@
 package dev.skew.serve.incident;
 
 import dev.skew.rehearse.incident.Row;
-import dev.skew.rehearse.incident.replay.Draft;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.TimelineEntry;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
-import dev.skew.rehearse.incident.replay.ReplayKind;
+import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Scenario;

@@ -8,7 +8,7 @@ import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.rehearse.incident.replay.ReplayKind;
+import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.meter.Signal;
 import java.util.List;

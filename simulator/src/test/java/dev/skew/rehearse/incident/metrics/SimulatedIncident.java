@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.incident.Timeline;
-import dev.skew.rehearse.incident.replay.Draft;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;

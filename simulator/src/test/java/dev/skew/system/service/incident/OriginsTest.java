@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
 import dev.skew.rehearse.incident.read.TimelineFile;
 import dev.skew.rehearse.incident.read.TimelineReader;
-import dev.skew.rehearse.incident.replay.Draft;
-import dev.skew.rehearse.incident.replay.ReplayKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

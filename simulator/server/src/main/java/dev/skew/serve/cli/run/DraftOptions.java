@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.run;
 
-import dev.skew.rehearse.incident.replay.Draft;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.InputFiles;

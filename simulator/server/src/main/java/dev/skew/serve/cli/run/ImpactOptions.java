@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.Topic;
-import dev.skew.rehearse.incident.replay.Draft;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.InputFiles;

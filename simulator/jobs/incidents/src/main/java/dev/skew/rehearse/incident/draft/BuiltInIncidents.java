@@ -1,0 +1,82 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.catalog.Catalog;
+import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.read.TimelineFile;
+import dev.skew.rehearse.incident.read.TimelineReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+
+/** The incidents in the {@code incidents} directory of the built-in scenarios. */
+public final class BuiltInIncidents {
+
+  private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+  /** For each incident, offsets alternating with their virtual times, in seconds. */
+  private static final SortedMap<String, List<Integer>> ANCHORS = readAnchors();
+
+  private BuiltInIncidents() {}
+
+  /** Sorted by name. An installation without the scenarios has none. */
+  public static List<BuiltInIncident> all() {
+    return ANCHORS.keySet().stream().flatMap(name -> find(name).stream()).toList();
+  }
+
+  public static Optional<BuiltInIncident> find(String name) {
+    Optional<LongUnaryOperator> clock = clock(name);
+    return clock
+        .flatMap(any -> Catalog.installed().find(EntryKind.TIMELINE, name))
+        .map(entry -> new BuiltInIncident(name, timeline(entry), scenario(name), clock.get()));
+  }
+
+  /** Maps the offsets of a built-in incident to the virtual time of its scenario. */
+  public static Optional<LongUnaryOperator> clock(String name) {
+    return Optional.ofNullable(ANCHORS.get(name))
+        .map(anchors -> offset -> interpolate(anchors, offset));
+  }
+
+  private static long interpolate(List<Integer> anchors, long offsetNanos) {
+    int next = 2;
+    while (next + 2 < anchors.size() && anchors.get(next) * SECOND < offsetNanos) {
+      next += 2;
+    }
+    double slope =
+        (double) (anchors.get(next + 1) - anchors.get(next - 1))
+            / (anchors.get(next) - anchors.get(next - 2));
+    long millis = Math.round(slope * (double) (offsetNanos - anchors.get(next - 2) * SECOND) / 1e6);
+    return anchors.get(next - 1) * SECOND + Duration.ofMillis(millis).toNanos();
+  }
+
+  private static Timeline timeline(Catalog.Entry entry) {
+    TimelineReader.Options options =
+        new TimelineReader.Options(null, null, Instant.parse("2100-01-01T00:00:00Z"));
+    try {
+      return TimelineReader.read(List.of(new TimelineFile(entry.fileName(), entry.text())), options)
+          .incidents()
+          .get(0);
+    } catch (BadFileException e) {
+      throw new IllegalStateException("invalid built-in timeline: " + e.getMessage(), e);
+    }
+  }
+
+  private static String scenario(String name) {
+    return Catalog.installed().find(EntryKind.SCENARIO, "incidents/" + name).orElseThrow().text();
+  }
+
+  private static SortedMap<String, List<Integer>> readAnchors() {
+    SortedMap<String, List<Integer>> anchors = new TreeMap<>();
+    for (String line : BundledText.lines(BuiltInIncidents.class, "anchors.txt")) {
+      List<String> words = List.of(line.split("[ =]+"));
+      anchors.put(words.get(0), words.stream().skip(1).map(Integer::valueOf).toList());
+    }
+    return anchors;
+  }
+}

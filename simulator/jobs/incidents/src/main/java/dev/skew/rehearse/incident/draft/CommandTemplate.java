@@ -1,0 +1,182 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Fills the placeholders of a rule's command from a clause, and records its assumptions. */
+final class CommandTemplate {
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z-]+)(?::([^}]+))?}");
+  private static final Pattern LAST_FLAG = Pattern.compile(".*--([a-z-]+) ");
+
+  /** That of {@code chaos host reboot}. */
+  private static final String REBOOT_TIME = "45s";
+
+  private static final Set<String> LASTING = Words.of("for lasting lasts lasted");
+  private static final Set<String> NOT_A_LENGTH =
+      Words.of("after within in every to from than by at ago later earlier");
+  private static final Set<String> BACKWARD = Words.of("behind back backward backwards slow past");
+  private static final Set<String> FORWARD = Words.of("ahead forward forwards fast future");
+
+  private final Clause clause;
+  private final ClauseTarget target;
+  private final TargetResolver targets;
+  private final boolean isPrimaryLost;
+  private final List<String> assumptions = new ArrayList<>();
+
+  /** With a lost primary, a promotion is a failover instead of a switchover. */
+  CommandTemplate(
+      Clause clause, ClauseTarget target, TargetResolver targets, boolean isPrimaryLost) {
+    this.clause = clause;
+    this.target = target;
+    this.targets = targets;
+    this.isPrimaryLost = isPrimaryLost;
+  }
+
+  List<String> assumptions() {
+    return assumptions;
+  }
+
+  /** Empty if the clause lacks a size that has no default, or has one that is out of range. */
+  Optional<String> fill(PhraseRule rule) {
+    String template = rule.template();
+    String command =
+        PLACEHOLDER
+            .matcher(template)
+            .replaceAll(
+                found -> {
+                  Matcher flag = LAST_FLAG.matcher(template.substring(0, found.start()));
+                  String subject = flag.matches() ? flag.group(1) : "";
+                  return Matcher.quoteReplacement(value(found.group(1), subject, found.group(2)));
+                });
+    boolean hasSize = template.matches(".*\\{(duration|signed).*");
+    Optional<String> lasting =
+        lasting(hasSize || !rule.isFault())
+            .map(length -> command + " --duration " + length)
+            .filter(Commands::isValid);
+    if (lasting.isEmpty() && rule.isReboot()) {
+      String length = " --duration " + assume("duration", REBOOT_TIME);
+      lasting = Optional.of(command + length).filter(Commands::isValid);
+    }
+    return lasting.or(() -> Optional.of(command).filter(Commands::isValid));
+  }
+
+  private String value(String name, String flag, @Nullable String fallback) {
+    SystemTerms system = SystemTerms.of(target.group());
+    return switch (name) {
+      case "nodes" -> nodes(target.selector());
+      case "node" -> nodes(target.nodes().get(0));
+      case "successor" ->
+          nodes(
+              !target.isStated() && system.has(Setting.SUCCESSOR)
+                  ? system.text(Setting.SUCCESSOR)
+                  : target.nodes().get(0));
+      case "all" -> target.isStated() ? target.selector() : nodes("role:" + target.group());
+      case "old-primary" -> target.isStated() ? target.selector() : nodes(targets.formerPrimary());
+      case "primary" -> targets.primary();
+      case "edge" ->
+          clause.has(RowToken.SERVICE)
+              ? " --edge " + DraftInventory.ENTRY_SERVICE + ":" + target.group()
+              : "";
+      case "peers" ->
+          target.peers().isEmpty() ? "" : " --peers " + String.join(",", target.peers());
+      case "clients" -> target.peers().isEmpty() && !system.has(Setting.LEADER) ? " --clients" : "";
+      case "force" -> isPrimaryLost || clause.has("forced") ? " --force" : "";
+      default ->
+          size(name)
+              .orElseGet(
+                  () ->
+                      fallback == null
+                          ? ""
+                          : assume(flag.matches("by|error|takes") ? "size" : flag, fallback));
+    };
+  }
+
+  private String nodes(String selector) {
+    return target.isStated() ? selector : assume("target", selector);
+  }
+
+  private String assume(String subject, String value) {
+    assumptions.add(subject + " " + value);
+    return value;
+  }
+
+  private Optional<String> size(String name) {
+    return switch (name) {
+      case "duration" -> last(RowToken.DURATION).map(CommandTemplate::unsigned);
+      case "signed" -> last(RowToken.DURATION).map(this::signed);
+      case "drift" -> last(RowToken.DRIFT).map(this::signed);
+      case "percent" ->
+          last(RowToken.PERCENT)
+              .or(() -> last(RowToken.PERCENT_ALL))
+              .map(CommandTemplate::unsigned);
+      case "factor" -> factor();
+      case "assumed" -> Optional.empty();
+      case "count" -> last(RowToken.NUMBER);
+      case "bandwidth" -> last(RowToken.BANDWIDTH);
+      default -> throw new IllegalStateException("unknown placeholder " + name);
+    };
+  }
+
+  /** The new value in "from 5 ms to 200 ms" and in "to 200 ms from 5 ms". */
+  private Optional<String> last(String tokenClass) {
+    return indexes(tokenClass)
+        .filter(
+            index ->
+                !isLength(index) && !clause.word(index - 1).matches("from|normally|normal|usual"))
+        .mapToObj(index -> clause.tokens().get(index).value())
+        .reduce((first, second) -> second);
+  }
+
+  private IntStream indexes(String tokenClass) {
+    return IntStream.range(0, clause.tokens().size())
+        .filter(index -> clause.word(index).equals(tokenClass));
+  }
+
+  private boolean isLength(int index) {
+    return clause.word(index).equals(RowToken.DURATION)
+        && (LASTING.contains(clause.word(index - 1))
+            || (LASTING.contains(clause.word(index - 2))
+                && clause.word(index - 1).matches("about|around|roughly|nearly|over|almost")));
+  }
+
+  private Optional<String> lasting(boolean needsPreposition) {
+    return indexes(RowToken.DURATION)
+        .filter(
+            index ->
+                isLength(index)
+                    || !(needsPreposition
+                        || NOT_A_LENGTH.contains(clause.word(index - 1))
+                        || NOT_A_LENGTH.contains(clause.word(index + 1))))
+        .mapToObj(index -> unsigned(clause.tokens().get(index).value()))
+        .findFirst();
+  }
+
+  private Optional<String> factor() {
+    return last(RowToken.FACTOR).or(() -> multiple("doubl", "2")).or(() -> multiple("tripl", "3"));
+  }
+
+  private Optional<String> multiple(String stem, String factor) {
+    return Optional.of(factor)
+        .filter(any -> clause.tokens().stream().anyMatch(token -> token.word().startsWith(stem)));
+  }
+
+  private String signed(String size) {
+    if (size.startsWith("-") || clause.hasAny(BACKWARD)) {
+      return "-" + unsigned(size);
+    }
+    String forward = "+" + unsigned(size);
+    return size.startsWith("+") || clause.hasAny(FORWARD) ? forward : assume("direction", forward);
+  }
+
+  private static String unsigned(String size) {
+    return size.replaceFirst("^[+-]", "");
+  }
+}

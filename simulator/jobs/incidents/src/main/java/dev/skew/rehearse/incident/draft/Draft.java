@@ -1,0 +1,317 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.kernel.text.Problem;
+import dev.skew.rehearse.incident.RecordedImpact;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.rehearse.incident.impact.Topic;
+import dev.skew.rehearse.incident.metrics.Analysis;
+import dev.skew.rehearse.incident.metrics.Finding;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongUnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * A scenario drafted from an incident timeline. It is immutable, and its YAML is always valid: a
+ * suggestion that the scenario cannot run becomes an annotation.
+ */
+public final class Draft {
+
+  private static final Pattern ENTRY_PATH = Pattern.compile("timeline\\[(\\d+)].*");
+
+  /** The origin of a row's command. */
+  public enum Origin {
+    /** The row's {@code fault} field. */
+    GIVEN,
+    SUGGESTED,
+    /** Confirmed, changed or removed by the user. */
+    CONFIRMED,
+    /** The metrics confirm the row, and give its time and size. */
+    METRICS
+  }
+
+  /**
+   * The result for one row.
+   *
+   * @param row its index in the timeline
+   * @param command empty for an annotation; {@code end row-3} for a recovery. Several are joined by
+   *     semicolons.
+   * @param reason the assumptions, or why there is no command; can be empty
+   * @param isAction whether it is a responder's action
+   */
+  public record Step(int row, String command, Origin origin, String reason, boolean isAction) {}
+
+  private final DraftInputs inputs;
+  private final DraftPlan plan;
+  private final String yaml;
+  private final Scenario scenario;
+
+  private Draft(DraftInputs inputs, DraftPlan plan, String yaml, Scenario scenario) {
+    this.inputs = inputs;
+    this.plan = plan;
+    this.yaml = yaml;
+    this.scenario = scenario;
+  }
+
+  public static Draft of(Timeline timeline) {
+    return build(DraftInputs.of(timeline));
+  }
+
+  /** The ID of the timeline entry for a row's first command. */
+  public static String entryId(int row) {
+    return Commands.id(row, 0);
+  }
+
+  /** The ID of the timeline entry for a finding that no row describes. */
+  public static String findingId(int index) {
+    return "metrics-" + (index + 1);
+  }
+
+  /**
+   * The virtual time of a timeline's offset 0 in a scenario that was drafted from it; 0 in any
+   * other. A draft is recognized by its description or by the IDs of its entries.
+   */
+  public static long incidentStartNanos(Timeline timeline, Scenario scenario) {
+    Map<String, Long> entries = new HashMap<>();
+    scenario.timeline().forEach(entry -> entries.put(entry.id(), entry.window().from().toNanos()));
+    OptionalLong byEntry =
+        IntStream.range(0, timeline.rows().size())
+            .filter(row -> entries.containsKey(entryId(row)))
+            .mapToLong(
+                row ->
+                    entries.getOrDefault(entryId(row), 0L) - timeline.rows().get(row).offsetNanos())
+            .findFirst();
+    boolean isDraft =
+        byEntry.isPresent() || scenario.description().strip().equals(ScenarioText.DESCRIPTION);
+    return timeline
+        .start()
+        .map(start -> Duration.between(scenario.start(), start))
+        .filter(lead -> isDraft && lead.abs().toDays() <= 366)
+        .map(Duration::toNanos)
+        .orElse(byEntry.orElse(0));
+  }
+
+  /** The entries that are not part of an incident: benign ones, and the setup of a draft. */
+  public static List<TimelineEntry> routineEntries(Scenario scenario) {
+    boolean isDraft =
+        scenario.timeline().stream().anyMatch(each -> each.id().matches("(row|metrics)-\\d+"))
+            || scenario.description().strip().equals(ScenarioText.DESCRIPTION);
+    return scenario.timeline().stream()
+        .filter(entry -> entry.benign() || (isDraft && isSetup(entry)))
+        .toList();
+  }
+
+  /** A transfer of leadership that comes from neither a row nor a finding. */
+  private static boolean isSetup(TimelineEntry entry) {
+    String command = FaultGrammar.render(entry.script());
+    return entry.id().isEmpty()
+        && SystemTerms.all().stream()
+            .filter(system -> system.has(Setting.LEADER))
+            .anyMatch(system -> command.startsWith(system.text(Setting.LEADER)));
+  }
+
+  /** Any text is accepted, and reduced to a scenario name. */
+  public Draft named(String name) {
+    return build(inputs.named(name));
+  }
+
+  /**
+   * Confirms, changes or, with an empty command, removes the commands of rows.
+   *
+   * @throws IllegalArgumentException if a command is invalid or the scenario cannot run it
+   */
+  public Draft withCommands(Map<Integer, String> commands) {
+    return build(inputs.withCommands(commands, plan.decisions()));
+  }
+
+  /**
+   * The same incident with faster responders. No action moves before the fault that precedes it.
+   */
+  public Draft shiftActions(Duration sooner) {
+    if (sooner.isNegative() || sooner.toDays() > 31) {
+      throw new IllegalArgumentException("the shift must be between 0s and 31d");
+    }
+    return build(inputs.shifted(sooner));
+  }
+
+  /**
+   * Takes the cluster and its load from metrics. A finding replaces the suggestion of the row that
+   * describes it; the other findings become entries of their own.
+   *
+   * @param findings those of the analysis, or fitted ones
+   */
+  public Draft withMetrics(Analysis analysis, List<Finding> findings) {
+    return withMetrics(analysis, findings, Map.of());
+  }
+
+  /** Also replaces the commands of findings that no row describes, by index. Empty removes one. */
+  public Draft withMetrics(
+      Analysis analysis, List<Finding> findings, Map<Integer, String> commands) {
+    return build(inputs.with(AlignedMetrics.of(analysis, findings, commands, inputs.timeline())));
+  }
+
+  private static Draft build(DraftInputs inputs) {
+    Planner planner = new Planner(inputs);
+    while (true) {
+      DraftPlan plan = planner.plan();
+      String yaml = ScenarioText.of(plan);
+      try {
+        return new Draft(inputs, plan, yaml, ScenarioReader.read(plan.name() + ".yaml", yaml));
+      } catch (ScenarioException e) {
+        e.problems().forEach(problem -> reject(problem, plan, planner));
+      }
+    }
+  }
+
+  private static void reject(Problem problem, DraftPlan plan, Planner planner) {
+    Matcher path = ENTRY_PATH.matcher(problem.path());
+    int index = path.matches() ? Integer.parseInt(path.group(1)) - plan.setup().size() : -1;
+    int row = index < 0 ? -1 : ScenarioText.inOrder(plan).get(index).row();
+    if (row < 0 || ScenarioText.inOrder(plan).get(index).id().equals(ImpactReplay.ID)) {
+      throw new IllegalArgumentException(
+          index >= 0
+              ? "cannot run `%s`: %s"
+                  .formatted(ScenarioText.inOrder(plan).get(index).command(), problem.message())
+              : "cannot draft a scenario: " + problem.path() + ": " + problem.message());
+    }
+    if (plan.decisions().get(row).origin() == Origin.CONFIRMED) {
+      throw new IllegalArgumentException(problem.message());
+    }
+    planner.reject(row, problem.message());
+  }
+
+  /**
+   * Replaces facts of the impact with the user's answers.
+   *
+   * @throws IllegalArgumentException if an answer is invalid; the message starts with its topic
+   */
+  public Draft withAnswers(Map<Topic, String> answers) {
+    return answers.isEmpty() ? this : build(inputs.answered(answers));
+  }
+
+  /**
+   * Replays the incident on the system and workloads of the user's scenario.
+   *
+   * @param text a scenario without a {@code base}
+   * @throws IllegalArgumentException if the scenario is invalid
+   */
+  public Draft on(String file, String text) {
+    return build(inputs.on(TeamScenario.read(file, text)));
+  }
+
+  /** The scenario that was given to {@link #on}. */
+  public Optional<Scenario> ownScenario() {
+    return Optional.ofNullable(inputs.team()).map(TeamScenario::scenario);
+  }
+
+  /** The impact that the run must reproduce. */
+  public Impact impact() {
+    return plan.impact().impact();
+  }
+
+  /** One for each topic. */
+  public List<FactSummary> facts() {
+    return FactSummary.of(impact(), inputs.timeline());
+  }
+
+  public ReplayKind kind() {
+    return plan.impact().kind();
+  }
+
+  /** The facts to ask for. There are none if rows or metrics give the fault. */
+  public List<FactSummary> questions() {
+    boolean isNeeded = kind() == ReplayKind.NONE || plan.impact().entry().isPresent();
+    return facts().stream().filter(fact -> isNeeded && fact.isOpen()).toList();
+  }
+
+  /** The command that replays the impact; empty if rows or metrics give the fault. */
+  public Optional<String> impactCommand() {
+    return plan.impact().entry().map(DraftEntry::command);
+  }
+
+  /** The rows that contradict the state which earlier rows imply. */
+  public List<String> contradictions() {
+    return DraftAssumptions.contradictions(plan.decisions());
+  }
+
+  /** The impact in virtual time; empty if its start is unknown. */
+  public Optional<RecordedImpact> recorded() {
+    return recorded(plan.window()::virtualNanos);
+  }
+
+  /** The same in another run, which maps the offsets of rows to virtual time in its own way. */
+  public Optional<RecordedImpact> recorded(LongUnaryOperator toVirtualNanos) {
+    return plan.impact().recorded(toVirtualNanos);
+  }
+
+  /** One per row of the timeline. */
+  public List<Step> steps() {
+    return IntStream.range(0, plan.rows().size()).mapToObj(this::step).toList();
+  }
+
+  private Step step(int row) {
+    RowDecision decision = plan.decisions().get(row);
+    return new Step(
+        row, decision.command(), decision.origin(), decision.reason(), decision.isAction());
+  }
+
+  public String yaml() {
+    return yaml;
+  }
+
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  /** The virtual time of a row. It can be outside the run. */
+  public long virtualNanos(int row) {
+    return plan.window().virtualNanos(plan.rows().get(row).offsetNanos());
+  }
+
+  /** The faults and actions that only the metrics show, as commands. */
+  public List<String> commandsWithoutRow() {
+    return plan.entries().stream()
+        .filter(entry -> entry.row() < 0 && !entry.id().equals(ImpactReplay.ID))
+        .map(DraftEntry::command)
+        .toList();
+  }
+
+  /** What the draft rests on and nobody has confirmed. */
+  public List<String> warnings() {
+    return plan.assumptions();
+  }
+
+  public boolean hasFaults() {
+    return !DrillText.faults(plan).isEmpty();
+  }
+
+  /** Whether {@link #shiftActions} has anything to move. */
+  public boolean hasActions() {
+    return plan.entries().stream()
+        .anyMatch(each -> each.part().isAction() || (each.end() != null && each.end().isAction()));
+  }
+
+  /**
+   * A drill with the first five distinct faults, at most two minutes apart. They last until they
+   * are repaired, and the text shown to the trainee does not name them.
+   *
+   * @throws IllegalArgumentException if the draft has no fault
+   */
+  public String drillYaml() {
+    return DrillText.of(plan);
+  }
+}

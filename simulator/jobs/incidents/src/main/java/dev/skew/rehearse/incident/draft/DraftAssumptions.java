@@ -1,0 +1,129 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.world.fault.Quantities;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Lists what a draft rests on and nobody has confirmed. */
+final class DraftAssumptions {
+
+  private static final int MAX_LISTED = 10;
+
+  private final DraftInputs inputs;
+  private final List<String> all = new ArrayList<>();
+
+  DraftAssumptions(DraftInputs inputs) {
+    this.inputs = inputs;
+  }
+
+  DraftAssumptions add(List<String> sentences) {
+    all.addAll(sentences);
+    return this;
+  }
+
+  /** The facts matter only if the draft replays them or checks them. */
+  DraftAssumptions addImpact(ImpactReplay replay) {
+    if (replay.kind() == ReplayKind.NONE) {
+      all.add(
+          "The replay has no fault, so it does not reproduce the incident. Give the start of the impact, or a command for a row.");
+    } else if (replay.concernsUsers()) {
+      List<FactSummary> facts = FactSummary.of(replay.impact(), inputs.timeline());
+      String stated =
+          facts.stream()
+              .filter(each -> each.status() == FactSummary.Status.STATED)
+              .map(each -> each.topic().label() + " " + each.value())
+              .collect(Collectors.joining(", "));
+      if (!stated.isEmpty()) {
+        all.add("Read from the text and not confirmed: " + stated + ".");
+      }
+      facts.forEach(each -> addIfOpen(each, replay));
+    }
+    return add(replay.assumptions());
+  }
+
+  private void addIfOpen(FactSummary fact, ImpactReplay replay) {
+    if (fact.status() == FactSummary.Status.DOUBTFUL) {
+      all.add("Uncertain: %s %s. %s".formatted(fact.topic().label(), fact.value(), fact.doubt()));
+    } else if (fact.isOpen() && replay.entry().isPresent()) {
+      all.add(
+          switch (fact.topic()) {
+            case AFFECTED ->
+                "The affected service is not known; the draft uses " + replay.service() + ".";
+            case SEVERITY -> "The severity is not known; all requests are assumed to fail.";
+            case END -> "The end of the impact is not known; it lasts to the end of the run.";
+            default -> "What ended the impact is not known; it is assumed to be an action.";
+          });
+    }
+  }
+
+  DraftAssumptions addRows(List<RowDecision> decisions, List<DraftEntry> entries) {
+    entries.stream()
+        .filter(entry -> entry.row() >= 0 && !entry.id().equals(ImpactReplay.ID))
+        .map(DraftEntry::row)
+        .distinct()
+        .filter(row -> decisions.get(row).origin() == Origin.SUGGESTED)
+        .limit(MAX_LISTED)
+        .forEach(row -> all.add(suggestion(row, decisions.get(row))));
+    List<String> endless =
+        entries.stream()
+            .filter(entry -> !entry.part().isAction() && !entry.id().equals(ImpactReplay.ID))
+            .filter(entry -> entry.end() == null && Commands.canEnd(entry.command()))
+            .map(DraftEntry::id)
+            .limit(MAX_LISTED)
+            .toList();
+    if (!endless.isEmpty()) {
+      all.add(
+          "These faults last to the end of the run, because no row ends them: %s."
+              .formatted(String.join(", ", endless)));
+    }
+    all.addAll(contradictions(decisions));
+    if (decisions.stream().anyMatch(each -> each.reason().equals(Suggester.LIMIT_REACHED))) {
+      all.add("Later rows are annotations, because " + Suggester.LIMIT_REACHED + ".");
+    }
+    if (!inputs.sooner().isZero()) {
+      all.add(
+          "Operator actions are up to %s earlier than in the rows."
+              .formatted(Quantities.duration(inputs.sooner())));
+    }
+    return this;
+  }
+
+  private static String suggestion(int row, RowDecision decision) {
+    return "Row %d is read as `%s`%s."
+        .formatted(
+            row + 1,
+            decision.command(),
+            decision.reason().isEmpty() ? "" : " (" + decision.reason() + ")");
+  }
+
+  static List<String> contradictions(List<RowDecision> decisions) {
+    return IntStream.range(0, decisions.size())
+        .filter(row -> !decisions.get(row).contradiction().isEmpty())
+        .limit(MAX_LISTED)
+        .mapToObj(row -> "Row %d: %s".formatted(row + 1, decisions.get(row).contradiction()))
+        .toList();
+  }
+
+  /** The rows whose commands the scenario cannot run. */
+  DraftAssumptions addRejected(Collection<Integer> rows, List<RowDecision> decisions) {
+    rows.stream()
+        .limit(MAX_LISTED)
+        .forEach(row -> all.add("Row %d: %s.".formatted(row + 1, decisions.get(row).reason())));
+    return this;
+  }
+
+  /** Within the limits of a scenario. */
+  List<String> list() {
+    return all.stream()
+        .limit(Scenario.MAX_ASSUMPTIONS)
+        .map(each -> YamlWriter.oneLine(each, Scenario.MAX_ASSUMPTION_LENGTH))
+        .toList();
+  }
+}

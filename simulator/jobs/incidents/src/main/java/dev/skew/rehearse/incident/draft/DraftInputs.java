@@ -1,0 +1,201 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.rehearse.incident.impact.ImpactAnswers;
+import dev.skew.rehearse.incident.impact.ImpactReader;
+import dev.skew.rehearse.incident.impact.Topic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The inputs of a draft.
+ *
+ * @param parsedRows one per row
+ * @param inventory the nodes that the document names
+ * @param suggestions one per row
+ * @param overrides the user's decisions, by row
+ * @param impact as read, with the user's answers
+ * @param team null if the draft has its own system
+ * @param sooner how much earlier the responders act
+ */
+record DraftInputs(
+    String name,
+    Timeline timeline,
+    List<ParsedRow> parsedRows,
+    DraftInventory inventory,
+    List<RowDecision> suggestions,
+    SortedMap<Integer, RowDecision> overrides,
+    Impact impact,
+    @Nullable TeamScenario team,
+    Duration sooner,
+    @Nullable AlignedMetrics metrics) {
+
+  static DraftInputs of(Timeline timeline) {
+    InventoryBuilder builder = new InventoryBuilder(timeline);
+    Set<String> people = People.actorsOf(timeline);
+    List<ParsedRow> parsedRows = new ArrayList<>();
+    for (Row row : timeline.rows()) {
+      ParsedRow parsed = row.message().isEmpty() ? ParsedRow.EMPTY : ParsedRow.of(row, people);
+      builder.add(parsed);
+      parsedRows.add(parsed.mentions().isEmpty() ? ParsedRow.EMPTY : parsed);
+    }
+    DraftInventory inventory = builder.inventory();
+    List<RowDecision> suggestions = Suggester.suggest(timeline.rows(), parsedRows, inventory);
+    return new DraftInputs(
+        slug(timeline.incident()),
+        timeline,
+        parsedRows,
+        inventory,
+        suggestions,
+        new TreeMap<>(),
+        ImpactReader.read(timeline),
+        null,
+        Duration.ZERO,
+        null);
+  }
+
+  private static String slug(String text) {
+    String words =
+        text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+    String name = words.matches("[a-z].*") ? words : "incident-" + words;
+    return name.substring(0, Math.min(name.length(), 63)).replaceFirst("-$", "");
+  }
+
+  DraftInputs named(String text) {
+    return new DraftInputs(
+        slug(text),
+        timeline,
+        parsedRows,
+        inventory,
+        suggestions,
+        overrides,
+        impact,
+        team,
+        sooner,
+        metrics);
+  }
+
+  /** The recorded cluster replaces the one in the rows, so the suggestions change too. */
+  DraftInputs with(AlignedMetrics recorded) {
+    List<RowDecision> revised =
+        Suggester.suggest(timeline.rows(), parsedRows, nodes(team, recorded));
+    return new DraftInputs(
+        name, timeline, parsedRows, inventory, revised, overrides, impact, team, sooner, recorded);
+  }
+
+  DraftInputs answered(Map<Topic, String> answers) {
+    Impact answered = ImpactAnswers.apply(impact, answers, timeline);
+    return new DraftInputs(
+        name,
+        timeline,
+        parsedRows,
+        inventory,
+        suggestions,
+        overrides,
+        answered,
+        team,
+        sooner,
+        metrics);
+  }
+
+  /** The user's nodes replace those in the rows, so the suggestions change too. */
+  DraftInputs on(TeamScenario own) {
+
+    List<RowDecision> revised = Suggester.suggest(timeline.rows(), parsedRows, nodes(own, metrics));
+    return new DraftInputs(
+        name, timeline, parsedRows, inventory, revised, overrides, impact, own, sooner, metrics);
+  }
+
+  /** The nodes that commands can name: the user's, or else the recorded or the mentioned ones. */
+  DraftInventory nodes() {
+    return nodes(team, metrics);
+  }
+
+  private DraftInventory nodes(@Nullable TeamScenario own, @Nullable AlignedMetrics recorded) {
+    DraftInventory known =
+        recorded == null ? inventory : recorded.inventory(inventory.hosts().keySet());
+    return own == null ? known : own.inventory(known);
+  }
+
+  DraftInputs shifted(Duration more) {
+    return new DraftInputs(
+        name,
+        timeline,
+        parsedRows,
+        inventory,
+        suggestions,
+        overrides,
+        impact,
+        team,
+        sooner.plus(more),
+        metrics);
+  }
+
+  /** A command that equals the row's current one is confirmed; it stays a fault or an action. */
+  DraftInputs withCommands(Map<Integer, String> commands, List<RowDecision> current) {
+    SortedMap<Integer, RowDecision> all = new TreeMap<>(overrides);
+    new TreeMap<>(commands)
+        .forEach((row, text) -> all.put(row, decision(row, text.strip(), current)));
+    if (all.values().stream().mapToInt(each -> each.parts().size()).sum()
+        > Suggester.MAX_COMMANDS) {
+      throw new IllegalArgumentException(Suggester.LIMIT_REACHED);
+    }
+    DraftInputs changed =
+        new DraftInputs(
+            name, timeline, parsedRows, inventory, suggestions, all, impact, team, sooner, metrics);
+    commands.keySet().stream().sorted().forEach(row -> changed.checkEnds(row, current));
+    return changed;
+  }
+
+  private static RowDecision decision(int row, String text, List<RowDecision> current) {
+    if (row < 0 || row >= current.size()) {
+      throw new IllegalArgumentException("the timeline has no row " + (row + 1));
+    }
+    return text.equals(current.get(row).command())
+        ? new RowDecision(current.get(row).parts(), Origin.CONFIRMED, "")
+        : RowDecision.parse(text, Origin.CONFIRMED);
+  }
+
+  /** A confirmed recovery may outlive its fault; a newly written one must have one. */
+  private void checkEnds(int row, List<RowDecision> current) {
+    RowDecision decision = decision(row);
+    if (decision.command().equals(current.get(row).command())) {
+      return;
+    }
+    List<String> ended =
+        decision.parts().stream()
+            .map(RowDecision.Part::command)
+            .filter(Commands::isEnd)
+            .flatMap(command -> Commands.ended(command).stream())
+            .toList();
+    if (ended.isEmpty()) {
+      return;
+    }
+    List<RowDecision> earlier = IntStream.range(0, row).mapToObj(this::decision).toList();
+    List<String> known =
+        Schedule.entries(timeline.rows().subList(0, row), earlier).stream()
+            .filter(entry -> Commands.canEnd(entry.command()))
+            .map(DraftEntry::id)
+            .toList();
+    if (!known.containsAll(ended)) {
+      throw new IllegalArgumentException(
+          "end needs an earlier row with a lasting fault"
+              + (known.isEmpty() ? "" : ", such as " + known.get(known.size() - 1)));
+    }
+  }
+
+  private RowDecision decision(int row) {
+    return overrides.getOrDefault(row, suggestions.get(row));
+  }
+}

@@ -1,0 +1,131 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes the names of hosts, services and systems. */
+final class HostNames {
+
+  private static final Set<String> MACHINES =
+      Words.of("node host server srv vm ip member worker master cp replica primary");
+
+  /** Next to the name of a data store, these mean another program, as in db-proxy-2. */
+  private static final Set<String> COMPANIONS =
+      Words.of(
+          """
+          proxy exporter backup backups migrate sync job cron api client operator team object blob
+          """);
+
+  /** Numbered things that are not servers. */
+  private static final Set<String> OTHER_THINGS =
+      Words.of(
+          """
+          sev inc incident ticket jira pr cve chg ops bug issue case rfc http https tls ssl ipv utf
+          sha md base eth ens eno enp bond sda sdb xvda nvme dm vlan port rack row pdu psu sw switch
+          tor spine leaf router rtr core fw lb az dc zone region us eu ap sa ca me af europe asia
+          east west north south shard partition term step phase tier level layer attempt day week
+          build release version rev rc top utc gmt route log oauth ext raid covid percentile error
+          """);
+
+  private static final Set<String> NOT_SERVICES =
+      Words.of(
+          """
+          the a an this that our their its of to in into on for from and or no all full normal each
+          every any which whole entire same other another new old affected degraded restored customer
+          restart restarts restarted restarting stop stops stopped start starts started restore
+          restores restoring resumed systemd ntp ntpd chrony chronyd time client partial self
+          is was when after before but as by with at then docker containerd kubelet dns ssh cron
+          """);
+
+  private static final Pattern SERVICE =
+      Pattern.compile("svc-[a-z-]{1,30}[a-z]|[a-z][a-z-]{0,30}-(?:svc|service|api|gw|gateway)");
+  private static final Pattern PARTS = Pattern.compile("[^a-z]+");
+
+  private HostNames() {}
+
+  static boolean isHost(String word) {
+    String name = shorten(word);
+    int length = name.length();
+    if (length < 3 || length > 63 || !(endsWithNumber(name) || endsWithLetter(name))) {
+      return false;
+    }
+    String first = PARTS.split(name, 2)[0];
+    boolean isKnown = groupOf(name).isPresent() || MACHINES.contains(first);
+    return name.indexOf('_') < 0
+        && (isKnown
+            || (endsWithNumber(name)
+                && (first.length() >= 3 || name.indexOf('-') == 2)
+                && !OTHER_THINGS.contains(first)));
+  }
+
+  /** As in node-a. */
+  private static boolean endsWithLetter(String name) {
+    return name.charAt(name.length() - 2) == '-';
+  }
+
+  private static boolean endsWithNumber(String name) {
+    int last = name.length() - 1;
+    return Character.isDigit(name.charAt(last)) || Character.isDigit(name.charAt(last - 1));
+  }
+
+  /** Without the domain. */
+  static String shorten(String host) {
+    int dot = host.indexOf('.');
+    return dot < 0 || Character.isDigit(host.charAt(0)) ? host : host.substring(0, dot);
+  }
+
+  static boolean isService(String word) {
+    return SERVICE.matcher(word).matches() && !word.equals("self-service");
+  }
+
+  /** Whether a word before "service" is its name. */
+  static boolean canNameService(RowToken token) {
+    String word = token.word();
+    return token.is(RowToken.SERVICE)
+        || (word.matches("[a-z]{2,30}")
+            && !NOT_SERVICES.contains(word)
+            && systemInHostName(word).isEmpty()
+            && !word.endsWith("ed"));
+  }
+
+  /** The simulated role that represents a product, or {@link SystemTerms#DATABASE}. */
+  static Optional<String> systemOf(String word) {
+    return SystemTerms.findOrDatabase(each -> each.isCalled(word)).map(SystemTerms::role);
+  }
+
+  private static Optional<SystemTerms> systemInHostName(String part) {
+    return SystemTerms.findOrDatabase(
+        each -> each.isCalled(part) || each.words(Setting.HOST_NAMES).contains(part));
+  }
+
+  static boolean isCompanion(String word) {
+    return COMPANIONS.contains(word);
+  }
+
+  /** What the hosts of one cluster have in common, such as "kv" in kv-7; empty for "node-7". */
+  static String stem(String host) {
+    String stem = host.replaceFirst("-[a-z]\\d*$|[-.\\d]+[a-z]?$", "");
+    return MACHINES.contains(stem) ? "" : stem;
+  }
+
+  /** The role that a host's name implies, or {@link SystemTerms#DATABASE}. */
+  static Optional<String> groupOf(String host) {
+    List<String> parts = List.of(PARTS.split(host));
+    return parts.stream()
+        .filter(any -> parts.stream().noneMatch(HostNames::isCompanion))
+        .flatMap(part -> systemInHostName(part).stream())
+        .min(Comparator.comparing(each -> each.has(Setting.WEAK_HOST_NAMES)))
+        .map(SystemTerms::role);
+  }
+
+  /** Whether a word or host name belongs to a system that Skew does not simulate. */
+  static boolean isUnsimulated(String name) {
+    return Stream.of(PARTS.split(name)).anyMatch(Vocabulary.STANDARD::isUnsimulated)
+        && groupOf(name).isEmpty();
+  }
+}

@@ -1,0 +1,66 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.incident.impact.Cause;
+import dev.skew.rehearse.incident.impact.Severity;
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+import java.util.List;
+
+/** A line of {@code replays.txt}, which describes the syntax. */
+record ImpactCommand(String cause, String symptom, String system, String template) {
+
+  private static final Duration MAX_IN_PODS = Duration.ofHours(6);
+
+  private static final List<ImpactCommand> ALL =
+      BundledText.lines(ImpactCommand.class, "replays.txt").stream()
+          .map(line -> line.split(":? ", 4))
+          .map(words -> new ImpactCommand(words[0], words[1], words[2], words[3]))
+          .toList();
+
+  /**
+   * @param isDrafted whether the draft has its own application, instead of the user's scenario
+   * @param isFront whether the ingress routes to the service; no other one can run in pods
+   */
+  static ImpactCommand of(
+      Cause cause, Severity severity, boolean isDrafted, boolean isFront, Duration length) {
+    return ALL.stream()
+        .filter(each -> each.cause.equals(cause.label()) || each.kind() == ReplayKind.SYMPTOM)
+        .filter(each -> each.gives(severity))
+        .filter(each -> isDrafted || each.system.equals("any"))
+        .filter(
+            each -> !each.system.equals("pods") || (isFront && length.compareTo(MAX_IN_PODS) <= 0))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private boolean gives(Severity severity) {
+    return severity instanceof Severity.Errors errors
+        ? symptom.equals("errors") || (symptom.equals("outage") && errors.share() == 1)
+        : symptom.equals("latency");
+  }
+
+  ReplayKind kind() {
+    return cause.equals(Cause.UNKNOWN.label()) ? ReplayKind.SYMPTOM : ReplayKind.CAUSE;
+  }
+
+  /**
+   * @param work the healthy processing time of the service
+   */
+  String fill(String service, String front, Severity severity, Duration work, String version) {
+    String sized =
+        severity instanceof Severity.Latency latency
+            ? template.replace("{factor}", factor(latency.typical(), work))
+            : template.replace("{share}", Quantities.share(((Severity.Errors) severity).share()));
+    return sized
+        .replace("{service}", service)
+        .replace("{version}", version)
+        .replace("{provider}", ApplicationText.PROVIDER)
+        .replace("{ingress}", ApplicationText.INGRESS)
+        .replace("{host}", ApplicationText.host(front));
+  }
+
+  private static String factor(Duration latency, Duration work) {
+    return Long.toString(Math.max(2, latency.toNanos() / Math.max(1, work.toNanos())));
+  }
+}

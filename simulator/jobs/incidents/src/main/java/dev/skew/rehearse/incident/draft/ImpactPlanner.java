@@ -1,0 +1,200 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.rehearse.incident.draft.RowDecision.Part;
+import dev.skew.rehearse.incident.impact.Fact;
+import dev.skew.rehearse.incident.impact.Impact;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Decides whether the rows give the fault or the impact needs one of its own, and which service of
+ * which application it affects.
+ */
+final class ImpactPlanner {
+
+  private final DraftInputs inputs;
+  private final Impact impact;
+  private final List<DraftEntry> rowEntries;
+  private final List<String> commands;
+  private final String front;
+  private final ImpactReplay replay;
+
+  ImpactPlanner(DraftInputs inputs, List<RowDecision> decisions) {
+    this.inputs = inputs;
+    this.impact = inputs.impact();
+    List<DraftEntry> stated =
+        Schedule.alignedWith(impact, Schedule.entries(inputs.timeline().rows(), decisions));
+    this.commands = stated.stream().map(DraftEntry::command).toList();
+    this.front = front();
+    Optional<ImpactReplay> own = ownFault();
+    // Confirming the command of the impact does not turn it into that of a row.
+    this.rowEntries = stated.stream().filter(entry -> !isCommandOf(own, entry)).toList();
+    boolean isDeclined =
+        rowEntries.size() == stated.size()
+            && impact
+                .start()
+                .filter(start -> inputs.overrides().containsKey(start.row()))
+                .isPresent();
+    boolean hasFault = rowEntries.stream().anyMatch(entry -> isFault(entry, decisions));
+    this.replay =
+        own.filter(any -> !hasFault && !isDeclined)
+            .orElseGet(
+                () ->
+                    ofRows(
+                        hasFault
+                            || rowEntries.stream()
+                                .anyMatch(each -> inputs.overrides().containsKey(each.row()))));
+  }
+
+  private static boolean isCommandOf(Optional<ImpactReplay> own, DraftEntry entry) {
+    return own.flatMap(ImpactReplay::entry)
+        .filter(each -> each.row() == entry.row() && each.command().equals(entry.command()))
+        .isPresent();
+  }
+
+  /** An action in a {@code fault} field can be the cause, but a suggested one cannot. */
+  private static boolean isFault(DraftEntry entry, List<RowDecision> decisions) {
+    return !entry.part().isAction() || decisions.get(entry.row()).origin() == Draft.Origin.GIVEN;
+  }
+
+  private Optional<String> affected() {
+    TeamScenario team = inputs.team();
+    return impact
+        .affected()
+        .map(Fact::value)
+        .filter(
+            name ->
+                ApplicationText.isAvailable(name)
+                    || (team != null && team.services().contains(name)));
+  }
+
+  /** Commands on edges name {@link DraftInventory#ENTRY_SERVICE} as the caller. */
+  private String front() {
+    String entry = DraftInventory.ENTRY_SERVICE;
+    if (commands.stream().anyMatch(each -> each.matches(".*--edge[ =]" + entry + ":.*"))) {
+      return entry;
+    }
+    return affected().orElse(ApplicationText.DEFAULT_FRONT);
+  }
+
+  /**
+   * The simulated service that stands for the affected one; empty if the user's system has none.
+   */
+  private Optional<String> service() {
+    TeamScenario team = inputs.team();
+    if (team == null) {
+      return Optional.of(affected().orElse(front));
+    }
+    Optional<String> named = impact.affected().flatMap(each -> team.serviceCalled(each.value()));
+    if (named.isEmpty() && impact.affected().filter(Fact::isConfirmed).isPresent()) {
+      throw new IllegalArgumentException(
+          "affected: the scenario has no service %s; its services are: %s"
+              .formatted(
+                  impact.affected().orElseThrow().value(), String.join(", ", team.services())));
+    }
+    return named.or(team::front);
+  }
+
+  private Optional<ImpactReplay> ownFault() {
+    return impact.start().isEmpty()
+        ? Optional.empty()
+        : service()
+            .map(service -> ImpactReplay.of(locatedIn(service), service, front, inputs.team()));
+  }
+
+  /** The impact, with a doubt if the user's scenario lacks the affected service. */
+  private Impact locatedIn(String service) {
+    TeamScenario team = inputs.team();
+    return new Impact(
+        impact.affected().map(each -> team == null ? each : matched(each, service, team)),
+        impact.severity(),
+        impact.start(),
+        impact.end(),
+        impact.ending(),
+        impact.cause());
+  }
+
+  private static Fact<String> matched(Fact<String> fact, String service, TeamScenario team) {
+    String doubt =
+        team.serviceCalled(fact.value()).isPresent()
+            ? fact.doubt()
+            : "The scenario has no service " + fact.value() + ".";
+    return new Fact<>(service, fact.row(), fact.place(), fact.sentence(), doubt);
+  }
+
+  private ImpactReplay ofRows(boolean hasFault) {
+    String service = observed();
+    return ImpactReplay.without(service.isEmpty() ? impact : locatedIn(service), service, hasFault);
+  }
+
+  /** The service at which the faults of the rows must show the impact; empty if none is stated. */
+  private String observed() {
+    boolean isStated =
+        affected().isPresent()
+            && impact.severity().filter(each -> each.doubt().isEmpty()).isPresent();
+    return isStated ? service().orElse("") : "";
+  }
+
+  List<DraftEntry> rowEntries() {
+    return rowEntries;
+  }
+
+  ImpactReplay replay() {
+    return replay;
+  }
+
+  /** Shows the impact's command and its end as the suggestions of their rows. */
+  void showIn(List<RowDecision> decisions) {
+    replay
+        .entry()
+        .ifPresent(
+            entry -> {
+              show(decisions, entry.row(), entry.part(), replay.kind().label() + " replay");
+              String end = Commands.end(List.of(ImpactReplay.ID));
+              impact
+                  .end()
+                  .ifPresent(
+                      fact ->
+                          show(
+                              decisions,
+                              fact.row(),
+                              new Part(end, Objects.requireNonNull(entry.end()).isAction(), false),
+                              ""));
+            });
+  }
+
+  private void show(List<RowDecision> decisions, int row, Part part, String reason) {
+    if (row >= 0 && decisions.get(row).parts().isEmpty() && !inputs.overrides().containsKey(row)) {
+      decisions.set(
+          row,
+          new RowDecision(
+              List.of(part), Draft.Origin.SUGGESTED, reason, decisions.get(row).contradiction()));
+    }
+  }
+
+  DraftInventory inventory() {
+    if (inputs.team() != null) {
+      return inputs.nodes();
+    }
+    DraftInventory used =
+        inputs.nodes().including(rowEntries.stream().map(DraftEntry::command).toList());
+    return replay.service().isEmpty() || replay.service().equals(front)
+        ? used
+        : used.withService(replay.service());
+  }
+
+  /** Empty if clients use the data stores directly. */
+  Optional<ApplicationText> application(DraftInventory inventory) {
+    if (replay.service().isEmpty()
+        && inventory.services().isEmpty()
+        && !inventory.systems().isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> all = new ArrayList<>(commands);
+    replay.entry().map(DraftEntry::command).ifPresent(all::add);
+
+    return Optional.of(new ApplicationText(front, inventory, all, replay.latency()));
+  }
+}

@@ -1,0 +1,83 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.grammar.ChaosLine;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The meaning of a group of phrases. {@code vocabulary.txt} describes the fields.
+ *
+ * @param topic two mentions of one topic on the same nodes are the same event
+ * @param system the one whose vocabulary declares it; empty for a shared rule
+ * @param after empty if it needs no earlier command
+ * @param with a role that the draft must have; empty if it needs none
+ * @param template empty if it only ends faults
+ */
+record PhraseRule(
+    Kind kind,
+    String topic,
+    Scope scope,
+    String system,
+    List<String> ends,
+    String after,
+    String with,
+    String template) {
+
+  /** The nodes that it applies to. */
+  enum Scope {
+    ANY,
+    SERVER,
+    REPLICA,
+    SERVICE
+  }
+
+  enum Kind {
+    FAULT,
+    SYMPTOM,
+    ACTION,
+    RECOVERY
+  }
+
+  boolean isFault() {
+    return kind == Kind.FAULT || kind == Kind.SYMPTOM;
+  }
+
+  boolean isSymptom() {
+    return kind == Kind.SYMPTOM;
+  }
+
+  /** The role that it requires, if any. */
+  Optional<String> role() {
+    return scope == Scope.SERVER || scope == Scope.REPLICA ? Optional.of(system) : Optional.empty();
+  }
+
+  /** Whether it changes the clients, and no node. */
+  boolean isAboutClients() {
+    return scope == Scope.ANY && !template.isEmpty() && !template.contains("--nodes");
+  }
+
+  boolean isReboot() {
+    return topic.equals("reboot");
+  }
+
+  /** Of a machine or of its server. */
+  boolean isRestart() {
+    return isReboot() || topic.equals("restart");
+  }
+
+  /** This reboot or restart as an outage that a later row ends. */
+  PhraseRule untilBack() {
+    String command =
+        ChaosLine.chaos(NodeFault.Crash.class)
+            .with("kind", topic.equals("restart") ? "kill" : "power")
+            .on("{nodes}")
+            .toString();
+    return new PhraseRule(kind, "crash", scope, system, ends, after, with, command);
+  }
+
+  /** The rule for the end of this fault. */
+  PhraseRule ending(Kind endKind) {
+    return new PhraseRule(endKind, "-", scope, system, List.of(topic), "", "", "");
+  }
+}

@@ -1,0 +1,210 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.kernel.text.YamlFlow;
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import dev.skew.rehearse.incident.impact.Topic;
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes a plan as a commented scenario. */
+final class ScenarioText {
+
+  /** Keeps the file within the 1 MiB of a scenario, at three bytes per character. */
+  private static final int MAX_ANNOTATED_CHARACTERS = 150_000;
+
+  static final String DESCRIPTION = "Replay of an incident, drafted from its records.";
+
+  private static final int MAX_TEXT = 200;
+  private static final Pattern SIMPLE_COMMAND =
+      Pattern.compile("[a-z][\\w +%/.,=-]*(:[\\w/][\\w +%/.,=-]*){0,9}");
+
+  private final DraftPlan plan;
+  private final YamlWriter yaml = new YamlWriter();
+  private int omitted;
+
+  private ScenarioText(DraftPlan plan) {
+    this.plan = plan;
+  }
+
+  static String of(DraftPlan plan) {
+    return new ScenarioText(plan).write();
+  }
+
+  /** The entries in the order of the file, after the setup. */
+  static List<DraftEntry> inOrder(DraftPlan plan) {
+    return plan.entries().stream().sorted(Comparator.comparingLong(DraftEntry::atNanos)).toList();
+  }
+
+  private String write() {
+    yaml.comment("Drafted by skew import. Delete each assumption once you have confirmed it.");
+    yaml.quoted("name", plan.name()).put("description", DESCRIPTION);
+    assumptions(yaml, plan);
+    Instant start = plan.start();
+    if (start != null) {
+      yaml.put("start", start.plusNanos(plan.window().originNanos()));
+    }
+    yaml.put("duration", Quantities.duration(plan.window().duration()));
+    plan.cluster().accept(yaml);
+    timeline();
+    expectations(yaml, plan, plan.expectations());
+    return yaml.toString();
+  }
+
+  static void assumptions(YamlWriter yaml, DraftPlan plan) {
+    if (!plan.assumptions().isEmpty()) {
+      yaml.begin("assumptions");
+      plan.assumptions().forEach(yaml::item);
+      yaml.end();
+    }
+  }
+
+  private void timeline() {
+    yaml.blankLine().begin("timeline");
+    if (plan.entries().isEmpty() && plan.setup().isEmpty()) {
+      yaml.emptyList();
+    }
+    for (DraftPlan.Setup setup : plan.setup()) {
+      yaml.comment("Setup: " + setup.reason());
+      fault(yaml.beginItem().put("at", Quantities.duration(setup.at())), setup.command());
+    }
+    Set<Integer> withEntry =
+        plan.entries().stream().map(DraftEntry::row).collect(Collectors.toSet());
+    Deque<DraftEntry> entries = new ArrayDeque<>(inOrder(plan));
+    for (int row = 0; row < plan.rows().size(); row++) {
+      long atNanos = plan.rows().get(row).offsetNanos();
+      while (!entries.isEmpty() && isBefore(entries.getFirst(), atNanos, row)) {
+        entry(entries.removeFirst());
+      }
+      if (!withEntry.contains(row)) {
+        annotation(row);
+      }
+    }
+    entries.forEach(this::entry);
+    if (omitted > 0) {
+      yaml.comment(
+          omitted + " more annotations are omitted, because a scenario is limited to 1 MiB.");
+    }
+    yaml.end();
+  }
+
+  private static boolean isBefore(DraftEntry entry, long atNanos, int row) {
+    return entry.atNanos() < atNanos || (entry.atNanos() == atNanos && entry.row() < row);
+  }
+
+  private void annotation(int row) {
+    RowDecision decision = plan.decisions().get(row);
+    if (decision.parts().isEmpty() && yaml.length() > MAX_ANNOTATED_CHARACTERS) {
+      omitted++;
+      return;
+    }
+    long atNanos = plan.window().virtualNanos(plan.rows().get(row).offsetNanos());
+    String remark =
+        Stream.of(decision.command().replaceFirst("^end ", "ends "), decision.reason())
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; "));
+    yaml.comment(
+        (atNanos < 0 ? "before the run" : Quantities.duration(Duration.ofNanos(atNanos)))
+            + ", "
+            + source(row)
+            + (remark.isEmpty() ? "" : " [" + YamlWriter.oneLine(remark, MAX_TEXT) + "]"));
+  }
+
+  private String source(int index) {
+    Row row = plan.rows().get(index);
+    Row.Measurement measured = row.measured();
+    String text =
+        row.message().isEmpty() && measured != null
+            ? measured.expression() + " is " + measured.value()
+            : row.message();
+    String place =
+        row.file().isEmpty()
+            ? "row " + (index + 1)
+            : YamlWriter.oneLine(row.file(), 80) + ":" + row.line();
+    return text.isEmpty() ? place : place + ": " + YamlWriter.oneLine(text, MAX_TEXT);
+  }
+
+  private void entry(DraftEntry entry) {
+    if (entry.id().equals(ImpactReplay.ID)) {
+      facts();
+    } else if (entry.row() >= 0) {
+      RowDecision decision = plan.decisions().get(entry.row());
+      yaml.comment(label(decision.origin()) + " " + source(entry.row()));
+      if (!decision.reason().isEmpty() && entry.evidence().isEmpty()) {
+        yaml.comment("Note: " + decision.reason());
+      }
+    }
+    if (!entry.evidence().isEmpty()) {
+      yaml.comment("SUGGESTED by the metrics: " + entry.evidence());
+    }
+    yaml.beginItem().put("id", entry.id());
+    yaml.put(
+        "at", Quantities.duration(Duration.ofNanos(plan.window().virtualNanos(entry.atNanos()))));
+    if (entry.end() != null && plan.window().contains(entry.lastNanos())) {
+      yaml.put("for", Quantities.duration(Duration.ofNanos(entry.lastNanos() - entry.atNanos())));
+    }
+    fault(yaml, entry.command());
+  }
+
+  private void facts() {
+    yaml.comment("The impact, as a replay of its " + plan.impact().kind().label() + ".");
+    for (Topic topic : Topic.values()) {
+      plan.impact()
+          .impact()
+          .fact(topic)
+          .filter(fact -> !fact.isConfirmed())
+          .ifPresent(
+              fact ->
+                  yaml.comment(
+                      "- %s, %s: %s".formatted(topic.label(), fact.place(), fact.sentence())));
+    }
+  }
+
+  /** Ends a timeline entry with its command. An unusual command is quoted and put on one line. */
+  static void fault(YamlWriter yaml, String command) {
+    if (SIMPLE_COMMAND.matcher(command).matches()) {
+      yaml.put("fault", command).end();
+    } else {
+      yaml.quoted("fault", YamlWriter.oneLine(command, 4_096)).end();
+    }
+  }
+
+  private static String label(Origin origin) {
+    return switch (origin) {
+      case GIVEN -> "Given in";
+      case CONFIRMED -> "Confirmed for";
+      case SUGGESTED, METRICS -> "SUGGESTED from";
+    };
+  }
+
+  /** A violation is a result of the incident; it must not stop the run. */
+  static void expectations(YamlWriter yaml, DraftPlan plan, List<YamlFlow> recorded) {
+    List<String> invariants =
+        plan.inventory().systems().stream()
+            .flatMap(each -> each.words(Setting.INVARIANTS).stream())
+            .distinct()
+            .toList();
+    if (invariants.isEmpty() && recorded.isEmpty()) {
+      return;
+    }
+    yaml.blankLine().begin("expect");
+    recorded.forEach(yaml::item);
+    if (!invariants.isEmpty()) {
+      yaml.comment("Violations are reported, but do not stop the run.");
+    }
+    invariants.forEach(
+        name -> yaml.item(new YamlFlow().put("invariant", name).put("verdict", "open")));
+    yaml.end();
+  }
+}

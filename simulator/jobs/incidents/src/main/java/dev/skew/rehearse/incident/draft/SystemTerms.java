@@ -1,0 +1,87 @@
+package dev.skew.rehearse.incident.draft;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The settings in a system's vocabulary. {@code vocabulary.txt} describes them. */
+record SystemTerms(String role, Map<SystemTerms.Setting, List<String>> settings) {
+
+  /** The group of a database whose product a row does not name. No system has this name. */
+  static final String DATABASE = "(database)";
+
+  enum Setting {
+    NAMES,
+    STAND_INS,
+    HOST_NAMES,
+    WEAK_HOST_NAMES,
+    OWN_WORDS,
+    ALARMS,
+    COMMANDS,
+    READ,
+    INVARIANTS,
+    PRIMARY,
+    LEADER,
+    SELECTORS,
+    SUCCESSOR,
+    TIMING,
+    HEARTBEAT_KEYS,
+    ELECTION_KEY,
+    USES,
+    USES_IF,
+    SECTION,
+    SECTION_IF
+  }
+
+  /** The systems whose servers a draft can contain, in the order of the plugins. */
+  static List<SystemTerms> all() {
+    return Vocabulary.STANDARD.systems();
+  }
+
+  /** Without settings if the group is a service. */
+  static SystemTerms of(String group) {
+    return find(each -> each.role.equals(group)).orElse(new SystemTerms(group, Map.of()));
+  }
+
+  static Optional<SystemTerms> find(Predicate<SystemTerms> test) {
+    return all().stream().filter(test).findFirst();
+  }
+
+  /** As {@link #find}, but the words for any database count too. */
+  static Optional<SystemTerms> findOrDatabase(Predicate<SystemTerms> test) {
+    return find(test).or(() -> Optional.of(Vocabulary.STANDARD.database()).filter(test));
+  }
+
+  static boolean isRole(String group) {
+    return of(group).has(Setting.READ);
+  }
+
+  /** The first of these with a primary, which "the database" means; empty if there is none. */
+  static String databaseAmong(Collection<String> groups) {
+    return groups.stream().filter(group -> of(group).has(Setting.PRIMARY)).findFirst().orElse("");
+  }
+
+  List<String> words(Setting setting) {
+    return settings.getOrDefault(setting, List.of());
+  }
+
+  String text(Setting setting) {
+    return String.join(" ", words(setting));
+  }
+
+  boolean has(Setting setting) {
+    return settings.containsKey(setting) && !text(setting).equals("false");
+  }
+
+  /** Whether one of the words is among those of a setting. */
+  boolean hasAny(Setting setting, Set<String> others) {
+    return words(setting).stream().anyMatch(others::contains);
+  }
+
+  boolean isCalled(String word) {
+    return words(Setting.NAMES).contains(word) || words(Setting.STAND_INS).contains(word);
+  }
+}
