@@ -7,7 +7,6 @@ import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 class ReasonCodeTest {
 
-  private static final Path SOURCES = Path.of("src/main/java");
   private static final Pattern ENUM = Pattern.compile("enum \\w+ implements [^{]*\\bReasonCode\\b");
 
   private record Code(String name, String template) implements ReasonCode {}
