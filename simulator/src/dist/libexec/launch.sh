@@ -52,6 +52,9 @@ choose_jvm_options() {
       compiler="$compiler -XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls
         -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 -XX:Tier3InvokeNotifyFreqLog=13
         -XX:C1InlineStackLimit=40"
+      # It also spends much of its time in the interpreter, so methods are compiled sooner.
+      compiler="$compiler -XX:Tier3InvocationThreshold=60 -XX:Tier3MinInvocationThreshold=30
+        -XX:Tier3CompileThreshold=500 -XX:Tier3BackEdgeThreshold=5000 -XX:Tier0InvokeNotifyFreqLog=5"
       ;;
   esac
   # Most objects die young, and the survivors are history that lasts for the run, so they are

@@ -16,7 +16,8 @@ public final class ColdMain {
 
   /** Run from the root of the checkout. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    seconds("--version"); // builds the program and its startup cache
+    seconds("--version"); // builds the program
+    seconds("--version"); // creates its startup cache
     Table table = new Table();
     for (String command : COMMANDS) {
       double[] times = new double[ROUNDS];
