@@ -172,10 +172,6 @@ class FaultGrammarTest {
     assertThat(FaultGrammar.helpFor("chaos clear")).isEmpty();
   }
 
-  private static FaultScript parse(String line) throws FaultSyntaxException {
-    return FaultGrammar.parse(line, new LineContext(TWENTY_PERCENT, null));
-  }
-
   private static List<Mistake> errors(String line) {
     return catchThrowableOfType(FaultSyntaxException.class, () -> FaultGrammar.parse(line))
         .mistakes();
