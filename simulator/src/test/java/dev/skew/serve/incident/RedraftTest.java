@@ -119,6 +119,7 @@ class RedraftTest {
   }
 
   @Test
+  @SuppressWarnings("NullAway") // JDK 17 hides that these record components are nullable
   void anApplicationKeepsAFrozenModelThatSupportsIt() {
     Map<String, String> answers =
         Map.of("affected", "shop", "severity", "40%", "start", "row-1", "end", "row-4");
