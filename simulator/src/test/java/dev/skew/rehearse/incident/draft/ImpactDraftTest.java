@@ -241,7 +241,8 @@ class ImpactDraftTest {
     Draft alone = draft.on("team.yaml", TEAM.replace("nodes: [", "nodes: [{ role: mysql }, "));
 
     assertThat(draft.steps().get(0).command()).contains("mysql-1");
-    assertThat(alone.steps().get(0).command()).isEmpty();
+    assertThat(alone.steps().get(0).command()).doesNotContain("mysql");
+    assertThat(alone.impactCommand()).contains(alone.steps().get(0).command());
   }
 
   @Test
