@@ -261,7 +261,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>
                 <classpath/>
-                <argument>src/test/java/dev/skew/serve/prometheus/GrafanaFiles.java</argument>
+                <argument>dev.skew.observe.dashboard.GrafanaFiles</argument>
                 <argument>${project.build.directory}/grafana</argument>
               </arguments>
             </configuration>

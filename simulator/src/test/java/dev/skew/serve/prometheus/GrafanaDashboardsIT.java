@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.observe.dashboard.Dashboards;
+import dev.skew.observe.dashboard.GrafanaFiles;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,6 @@ class GrafanaDashboardsIT {
   private static final Path CHECKSUMS = Path.of("src/test/resources/grafana-checksums.txt");
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The export depends on simulated runs, so an unrelated change could drop a panel. */
   @Test
   void filesChangeOnlyOnPurpose() throws IOException, NoSuchAlgorithmException {
     StringBuilder checksums = new StringBuilder();

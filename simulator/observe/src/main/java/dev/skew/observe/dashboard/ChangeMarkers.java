@@ -24,14 +24,14 @@ final class ChangeMarkers {
   private static final String WINDOW = "[6h]";
 
   /** Has a series just after an instance's version has changed, or a pod has brought a new one. */
-  private static final String RELEASES =
+  static final String RELEASES =
       """
       count by (app, version) (app_build_info unless app_build_info offset 1m
         and on (instance) (last_over_time(app_build_info[5m] offset 1m) unless app_build_info))
       or (count by (app, version) (app_build_info) unless on (app, version) app_build_info offset 1m
         and on (app) app_build_info offset 1m)""";
 
-  private static final String RECONFIGURATIONS =
+  static final String RECONFIGURATIONS =
       """
       count by (app) (app_config_revision > app_config_revision offset 1m)
       or max by (app) (app_config_revision) != max by (app) (app_config_revision offset 1m)""";

@@ -105,7 +105,7 @@ final class PanelEvaluator {
     Set<Labels> subjects = querier.values(definition.subjects()).keySet();
     Map<String, List<Figure>> cells = new TreeMap<>();
     for (Query each : queries) {
-      Query query = each.withText(each.text() + "\nand on () " + covers(each.window()));
+      Query query = withFullWindow(each);
       Map<String, Figure> figures =
           uncovered.contains(query.window()) ? Map.of() : querier.figures(query);
       Figure unknown = querier.figure(query, Double.NaN);
@@ -125,6 +125,11 @@ final class PanelEvaluator {
     return cells.entrySet().stream()
         .map(row -> new Row(row.getKey(), row.getValue(), note))
         .toList();
+  }
+
+  /** The same query, without a value until there is data for its whole window. */
+  static Query withFullWindow(Query query) {
+    return query.withText(query.text() + "\nand on () " + covers(query.window()));
   }
 
   /** Has a value if there is data from the start of a window. */

@@ -1,0 +1,146 @@
+package dev.skew.observe.dashboard;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.skew.observe.dashboard.PanelDefinition.Query;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Writes the built-in dashboards as Grafana JSON. The build runs it for the archive. */
+public final class GrafanaFiles {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private static final int COLUMNS = 24;
+  private static final int WIDTH = 12;
+  private static final int HEIGHT = 8;
+
+  private GrafanaFiles() {}
+
+  /** Takes the output directory. */
+  public static void main(String[] args) throws IOException {
+    Path directory = Files.createDirectories(Path.of(args[0]));
+    for (Map.Entry<String, DashboardFile> each : DashboardFile.BUILT_IN.entrySet()) {
+      ObjectNode dashboard = dashboard(each.getKey(), each.getValue());
+      Files.writeString(
+          directory.resolve(each.getKey() + ".json"),
+          JSON.writerWithDefaultPrettyPrinter().writeValueAsString(dashboard) + "\n");
+    }
+  }
+
+  private static ObjectNode dashboard(String name, DashboardFile file) {
+    ObjectNode dashboard = JSON.createObjectNode();
+    dashboard.put("uid", "skew-" + name).put("title", file.title());
+    dashboard.putArray("tags").add("skew");
+    dashboard.put("schemaVersion", 39).put("refresh", "5s").put("timezone", "utc");
+    dashboard.putObject("time").put("from", "now-15m").put("to", "now");
+    ObjectNode source = dashboard.putObject("templating").putArray("list").addObject();
+    source.put("name", "datasource").put("type", "datasource").put("query", "prometheus");
+    ArrayNode panels = dashboard.putArray("panels");
+    for (PanelDefinition each : file.panels()) {
+      charts(each).forEach((title, chart) -> panels.add(panel(title, each, chart, panels.size())));
+      if (each.type() == PanelDefinition.Type.CHANGES) {
+        annotate(dashboard, ChangeMarkers.RELEASES, true);
+        annotate(dashboard, ChangeMarkers.RECONFIGURATIONS, false);
+      }
+    }
+    return dashboard;
+  }
+
+  /** The queries of each Grafana panel, by its title. */
+  private static Map<String, List<Query>> charts(PanelDefinition panel) {
+    List<Query> queries = panel.queries();
+    return switch (panel.type()) {
+      case FIGURES, TIMEOUT_SUMMARY, BARS, LIST, MATRIX, LATENCY_DISTRIBUTION ->
+          Map.of(panel.title(), queries);
+      case TABLE, TIMEOUT_OUTCOMES, TIMEOUT_LADDER -> chartPerColumn(panel, queries);
+      case WINDOWS ->
+          chartPerColumn(panel, queries.stream().map(PanelEvaluator::withFullWindow).toList());
+      // The other queries are past values, which are already points of the series.
+      case HEATMAP -> Map.of(panel.title(), List.of(queries.get(queries.size() - 1)));
+      case CIRCUIT_BREAKERS -> Map.of(panel.title(), List.of(queries.get(0)));
+      case CHANGES -> Map.of();
+    };
+  }
+
+  private static Map<String, List<Query>> chartPerColumn(
+      PanelDefinition panel, List<Query> queries) {
+    return queries.stream()
+        .collect(
+            Collectors.groupingBy(
+                each -> panel.title() + (queries.size() > 1 ? ": " + each.title() : ""),
+                LinkedHashMap::new,
+                Collectors.toList()));
+  }
+
+  private static String legend(PanelDefinition panel, Query query) {
+    return switch (panel.type()) {
+      case FIGURES, TIMEOUT_SUMMARY -> query.title();
+      case WINDOWS -> query.row().replace("{", "{{").replace("}", "}}");
+      default -> panel.id().equals("clock-offsets") ? "{{instance}}" : "__auto";
+    };
+  }
+
+  private static void annotate(ObjectNode dashboard, String query, boolean isRelease) {
+    ObjectNode annotation = dashboard.withObject("/annotations").withArray("list").addObject();
+    annotation.put("name", isRelease ? "Releases" : "Configuration changes").put("enable", true);
+    annotation
+        .put("iconColor", isRelease ? "blue" : "purple")
+        .put("expr", query)
+        .put("step", "15s");
+    annotation.put("titleFormat", isRelease ? "{{app}} {{version}}" : "{{app}} configuration");
+    annotation.putObject("datasource").put("type", "prometheus").put("uid", "${datasource}");
+  }
+
+  private static ObjectNode panel(String title, PanelDefinition of, List<Query> chart, int index) {
+    String goal = of.target();
+    ObjectNode node = JSON.createObjectNode();
+    node.put("id", index + 1).put("title", title).put("type", "timeseries");
+    node.put("description", goal.isEmpty() ? "" : "Target: " + goal);
+    int perLine = COLUMNS / WIDTH;
+    node.putObject("gridPos")
+        .put("x", index % perLine * WIDTH)
+        .put("y", index / perLine * HEIGHT)
+        .put("w", WIDTH)
+        .put("h", HEIGHT);
+    node.putObject("datasource").put("type", "prometheus").put("uid", "${datasource}");
+    ArrayNode targets = node.putArray("targets");
+    String unit = grafanaUnit(chart.get(0).unit());
+    ObjectNode fields = node.putObject("fieldConfig");
+    fields.putObject("defaults").put("unit", unit);
+    for (Query query : chart) {
+      String id = String.valueOf((char) ('A' + targets.size()));
+      targets
+          .addObject()
+          .put("refId", id)
+          .put("expr", query.unit() == Unit.RATE ? "1e6 * (" + query.text() + ")" : query.text())
+          .put("legendFormat", legend(of, query));
+      if (!grafanaUnit(query.unit()).equals(unit)) {
+        ObjectNode override = fields.withArray("overrides").addObject();
+        override.putObject("matcher").put("id", "byFrameRefID").put("options", id);
+        override
+            .putArray("properties")
+            .addObject()
+            .put("id", "unit")
+            .put("value", grafanaUnit(query.unit()));
+      }
+    }
+    return node;
+  }
+
+  private static String grafanaUnit(Unit unit) {
+    return switch (unit) {
+      case SHARE -> "percentunit";
+      case SECONDS, OFFSET_SECONDS -> "s";
+      case PER_SECOND -> "ops";
+      case RATE -> "ppm";
+      case COUNT, FACTOR -> "none";
+    };
+  }
+}
