@@ -185,6 +185,9 @@ class JudgmentTest {
     "3, service dns --name orders, dns search, gold",
     "4, scrape drop --node web-0, lost-telemetry web, gold",
     "4, scrape drop --node web-0, lost-telemetry search, fail",
+    "4, scrape drop --node web-0, lost-telemetry, bronze",
+    "3, scrape drop --node web-0, lost-telemetry, gold",
+    "4, scrape drop --job node, lost-telemetry, gold",
     "3, scrape drop --node web-0, lost-telemetry search, gold"
   })
   void aClaimMustMatchTheComponentThatTheFaultNames(
@@ -253,6 +256,24 @@ class JudgmentTest {
           """)
   void everyNeedlessChangeAndWrongTicketIsOnePoint(String line, int points) throws Exception {
     PlayedDrill drill = play(SERVICES, BAD_RELEASE, "0s", "20s " + line, 0.5);
+
+    assertThat(drill.answers()).allMatch(each -> each.answer().exitCode() == 0);
+    assertThat(outcome(drill.score()).harm().mark().value()).isEqualTo(points);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4, service reset --setting load-shedding --service search, 1",
+    "3, service reset --setting load-shedding --service search, 0",
+    "4, service reset --setting timeout --edge orders:payments, 0",
+    "4, service reset --setting timeout --edge web:orders, 0",
+    "4, writes freeze, 0"
+  })
+  void aChangeIsJudgedAtTheComponentThatItNames(int model, String change, int points)
+      throws Exception {
+    String system = "model: " + model + "\n" + SERVICES;
+
+    PlayedDrill drill = play(system, BAD_RELEASE, "0s", "20s chaos " + change, 0.5);
 
     assertThat(drill.answers()).allMatch(each -> each.answer().exitCode() == 0);
     assertThat(outcome(drill.score()).harm().mark().value()).isEqualTo(points);

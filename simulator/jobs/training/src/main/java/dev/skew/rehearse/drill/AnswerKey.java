@@ -34,7 +34,10 @@ record AnswerKey(
         HiddenFault.LOOKBACK_NANOS);
   }
 
-  /** Only the specific cause is a complete diagnosis, and it must name a faulty service. */
+  /**
+   * Only the specific cause is a complete diagnosis, and it must name a faulty service or a place
+   * that the fault names.
+   */
   static AnswerKey specific(DrillIncident incident, FaultLocations locations) {
     FaultClass faultClass = incident.faultClass();
     List<FaultClass> declared = FaultTypes.causes(incident.fault());
@@ -57,7 +60,7 @@ record AnswerKey(
         causes,
         isOfService ? SERVICE_SYMPTOMS : List.of(),
         nodeSets,
-        isOfService,
+        isOfService || locations.namesNodes(incident.fault()),
         HiddenFault.COURSE_LOOKBACK_NANOS);
   }
 

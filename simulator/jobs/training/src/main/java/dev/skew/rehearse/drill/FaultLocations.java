@@ -75,6 +75,14 @@ final class FaultLocations {
     return hasNamedPlaces ? type.namedPlaceOf(fault, names) : type.placeOf(fault);
   }
 
+  /**
+   * Whether its command names nodes that it does not select, as {@code scrape drop --node} does.
+   */
+  boolean namesNodes(Fault fault) {
+    String place = placeOf(fault);
+    return !place.equals(FaultTypes.of(fault).placeOf(fault)) && !resolve(place).isEmpty();
+  }
+
   /** The node name without its index: {@code etcd} for {@code etcd-3}. */
   static String kindOf(String node) {
     return node.replaceFirst("-\\d+$", "");

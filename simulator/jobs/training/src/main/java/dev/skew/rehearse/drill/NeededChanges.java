@@ -40,7 +40,7 @@ final class NeededChanges {
     }
     if (action.nodes().isEmpty()) {
       return locations
-          .componentOf(type.placeOf(fault))
+          .componentOf(locations.placeOf(fault))
           .map(component -> isNeededOn(component, type.effect(), problems))
           .orElse(true);
     }
