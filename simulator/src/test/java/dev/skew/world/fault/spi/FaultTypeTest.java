@@ -28,10 +28,23 @@ class FaultTypeTest {
 
   @Test
   void declaredPropertiesDoNotDependOnTheName() {
-    FaultType<Action> type = type("time", "edit").onLayer(FaultType.Layer.MACHINE).asServerSetup();
+    FaultType<Action> type =
+        FaultType.on(FaultType.Layer.MACHINE, "time", "write-file", Action.class)
+            .make("act", args -> new Action());
 
     assertThat(type.layer()).isEqualTo(FaultType.Layer.MACHINE);
-    assertThat(type.isServerSetup()).isTrue();
+    assertThat(type.isServerSetup()).isFalse();
+  }
+
+  @Test
+  void builtInCommandsDeclareTheLayersWithWhichReleasedDrillsWereScored() {
+    assertThat(FaultTypes.all())
+        .allSatisfy(
+            each -> {
+              FaultType<Action> released = type(each.verb().group(), each.verb().name());
+              assertThat(each.layer()).as(each.verb().call()).isEqualTo(released.layer());
+              assertThat(each.isServerSetup()).isEqualTo(released.isServerSetup());
+            });
   }
 
   private static FaultType<Action> type(String group, String name) {

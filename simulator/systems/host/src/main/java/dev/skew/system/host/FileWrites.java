@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.MACHINE;
+
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.text.PercentEncoding;
 import dev.skew.rehearse.simulation.Cluster;
@@ -20,15 +22,14 @@ final class FileWrites {
   private static final Flag<String> TEXT = encoded("text", "TEXT", "new content, percent-encoded");
 
   static final FaultType<WriteFile> TYPE =
-      FaultType.of("host", "write-file", WriteFile.class)
+      FaultType.on(MACHINE, "host", "write-file", WriteFile.class)
+          .asServerSetup()
           .atOnce()
           .with(PATH, WriteFile::path)
           .with(TEXT, WriteFile::text)
           .make(
               "replace a configuration file, which the server reads at its next start",
               args -> new WriteFile(args.get(PATH), args.get(TEXT)))
-          .onLayer(FaultType.Layer.MACHINE)
-          .asServerSetup()
           .refuse(FileWrites::refuse)
           .apply(
               active ->

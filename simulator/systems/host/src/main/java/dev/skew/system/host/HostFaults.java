@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.MACHINE;
+
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Quantities;
@@ -63,14 +65,15 @@ final class HostFaults {
   static final List<FaultType<?>> ALL =
       List.of(
           startsProcess(
-                  FaultType.of("host", "cpu-hog", CpuHog.class).with(THREADS, CpuHog::threads),
+                  FaultType.on(MACHINE, "host", "cpu-hog", CpuHog.class)
+                      .with(THREADS, CpuHog::threads),
                   process("report-job", ""),
                   "start a process that keeps the CPUs busy",
                   (process, args) -> new CpuHog(process, args.get(THREADS)))
               .drill(FaultClass.SLOW_NODE)
               .cause(HostClasses.named("cpu-hog")),
           startsProcess(
-                  FaultType.of("host", "io-hog", IoHog.class).with(DEPTH, IoHog::depth),
+                  FaultType.on(MACHINE, "host", "io-hog", IoHog.class).with(DEPTH, IoHog::depth),
                   process("backup", ""),
                   "start a process that saturates the disk",
                   (process, args) -> new IoHog(process, args.get(DEPTH)))
@@ -107,7 +110,7 @@ final class HostFaults {
                       new DescriptorLeak(process, args.get(COUNT_RATE), args.get(COUNT_LIMIT)))
               .drill(HostClasses.named("file-descriptors")),
           startsProcess(
-                  FaultType.of("host", "connection-flood", ConnectionFlood.class)
+                  FaultType.on(MACHINE, "host", "connection-flood", ConnectionFlood.class)
                       .with(COUNT_RATE, ConnectionFlood::perSecond),
                   process("prober", ""),
                   "fill the connection tracking table",
@@ -125,13 +128,13 @@ final class HostFaults {
   }
 
   private static <F extends HostFault.Growth> Verb.Builder<F> inBytes(String name, Class<F> type) {
-    return FaultType.of("host", name, type)
+    return FaultType.on(MACHINE, "host", name, type)
         .with(BYTE_RATE, F::perSecond)
         .with(BYTE_LIMIT, F::limit);
   }
 
   private static <F extends HostFault.Growth> Verb.Builder<F> counted(String name, Class<F> type) {
-    return FaultType.of("host", name, type)
+    return FaultType.on(MACHINE, "host", name, type)
         .with(COUNT_RATE, F::perSecond)
         .with(COUNT_LIMIT, fault -> (int) fault.limit());
   }

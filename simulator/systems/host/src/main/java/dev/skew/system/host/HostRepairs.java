@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.MACHINE;
+
 import dev.skew.kernel.Reason;
 import dev.skew.system.host.tools.HostAction.FreeDisk;
 import dev.skew.system.host.tools.HostAction.Remove;
@@ -28,7 +30,7 @@ final class HostRepairs {
   static final List<FaultType<?>> ALL =
       List.of(
           repair(
-              FaultType.of("host", "stop", Stop.class)
+              FaultType.on(MACHINE, "host", "stop", Stop.class)
                   .atOnce()
                   .with(PROCESS, Stop::process)
                   .make(
@@ -37,7 +39,7 @@ final class HostRepairs {
               (stop, host) -> process(host, stop.process()).map(each -> () -> host.stop(each)),
               (stop, node) -> HostReason.NO_SUCH_PROCESS.with(node, stop.process())),
           repair(
-              FaultType.of("host", "restart", Restart.class)
+              FaultType.on(MACHINE, "host", "restart", Restart.class)
                   .atOnce()
                   .with(PROCESS, Restart::process)
                   .make(
@@ -47,7 +49,7 @@ final class HostRepairs {
                   process(host, restart.process()).map(each -> () -> host.restart(each)),
               (restart, node) -> HostReason.NO_SUCH_PROCESS.with(node, restart.process())),
           repair(
-              FaultType.of("host", "remove", Remove.class)
+              FaultType.on(MACHINE, "host", "remove", Remove.class)
                   .atOnce()
                   .with(PATH, Remove::path)
                   .make(
@@ -56,13 +58,13 @@ final class HostRepairs {
               (remove, host) -> clearing(host, remove.path(), true),
               (remove, node) -> HostReason.NO_SUCH_FILE.with(node, remove.path())),
           repair(
-              FaultType.of("host", "truncate", Truncate.class)
+              FaultType.on(MACHINE, "host", "truncate", Truncate.class)
                   .atOnce()
                   .with(PATH, Truncate::path)
                   .make("empty a log file", args -> new Truncate(args.get(PATH))),
               (truncate, host) -> clearing(host, truncate.path(), false),
               (truncate, node) -> HostReason.NO_SUCH_FILE.with(node, truncate.path())),
-          FaultType.of("host", "free-disk", FreeDisk.class)
+          FaultType.on(MACHINE, "host", "free-disk", FreeDisk.class)
               .atOnce()
               .make("delete the file that a full-disk fault has left", args -> new FreeDisk())
               .repairing((action, fault) -> false) // it needs no diagnosis

@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.MACHINE;
+
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.host.tools.HostAction;
@@ -27,7 +29,7 @@ final class HostSettingActions {
 
   static final List<FaultType<?>> ALL =
       List.of(
-          FaultType.of("host", "unit-file", HostAction.ChangeUnitFile.class)
+          FaultType.on(MACHINE, "host", "unit-file", HostAction.ChangeUnitFile.class)
               .atOnce()
               .with(UNIT, HostAction.ChangeUnitFile::unit)
               .with(CHANGE, HostAction.ChangeUnitFile::change)
@@ -36,7 +38,7 @@ final class HostSettingActions {
                   args -> new HostAction.ChangeUnitFile(args.get(UNIT), args.get(CHANGE)))
               .refuse(active -> UnitActions.refuse(active).or(() -> refuseUnknown(active)))
               .apply(active -> active.nodes().forEach(node -> change(active, node))),
-          FaultType.of("host", "set-limit", HostAction.SetLimit.class)
+          FaultType.on(MACHINE, "host", "set-limit", HostAction.SetLimit.class)
               .atOnce()
               .with(LIMIT, HostAction.SetLimit::limit)
               .with(TO, HostAction.SetLimit::value)

@@ -29,7 +29,6 @@ import dev.skew.world.clock.TimeSources;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.spi.FaultProvider;
 import dev.skew.world.fault.spi.FaultType;
-import dev.skew.world.fault.spi.FaultType.Layer;
 import dev.skew.world.fault.spi.Words;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,17 +69,17 @@ public final class HostSystem
   @Override
   public List<FaultType<?>> faults() {
     return Stream.<List<FaultType<?>>>of(
-            onLayer(Layer.NETWORK, NetworkFaults.ALL),
+            NetworkFaults.ALL,
             NodeFaults.ALL,
             List.of(ByzantineFault.TYPE),
-            onLayer(Layer.MACHINE, HostFaults.ALL),
-            onLayer(Layer.MACHINE, NicFaults.ALL),
-            onLayer(Layer.MACHINE, HostRepairs.ALL),
-            onLayer(Layer.NETWORK, NetworkActions.ALL),
+            HostFaults.ALL,
+            NicFaults.ALL,
+            HostRepairs.ALL,
+            NetworkActions.ALL,
             UnitActions.ALL,
-            onLayer(Layer.MACHINE, HostSettingActions.ALL),
+            HostSettingActions.ALL,
             List.of(FileWrites.TYPE, Escalations.TYPE, DamageReports.TYPE),
-            onLayer(Layer.CLOCK, TimeFaults.ALL),
+            TimeFaults.ALL,
             List.of(ScrapeFaults.DROP))
         .flatMap(List::stream)
         .toList();
@@ -153,10 +152,5 @@ public final class HostSystem
     return List.of(
         PlannedSystem.ofCatalog(this, Subject.CLOCKS, ScrapeJob.NODE, "clock-faults.yaml"),
         PlannedSystem.ofCatalog(this, Subject.HOSTS, ScrapeJob.NODE, "faults.yaml"));
-  }
-
-  private static List<FaultType<?>> onLayer(Layer layer, List<FaultType<?>> types) {
-    types.forEach(type -> type.onLayer(layer));
-    return types;
   }
 }

@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.NETWORK;
+
 import dev.skew.kernel.Reason;
 import dev.skew.system.host.tools.HostAction.AddRule;
 import dev.skew.system.host.tools.HostAction.Chains;
@@ -46,7 +48,7 @@ final class NetworkActions {
 
   static final List<FaultType<?>> ALL =
       List.of(
-          FaultType.of("firewall", "add", AddRule.class)
+          FaultType.on(NETWORK, "firewall", "add", AddRule.class)
               .with(CHAIN, AddRule::chain)
               .with(SOURCE, AddRule::source)
               .with(DESTINATION, AddRule::destination)
@@ -69,7 +71,7 @@ final class NetworkActions {
               .drill(FaultClass.PARTITION)
               .cause(HostClasses.named("firewall"))
               .drillIf(rule -> rule.probability() < 1, FaultClass.LOSS),
-          FaultType.of("firewall", "delete", DeleteRule.class)
+          FaultType.on(NETWORK, "firewall", "delete", DeleteRule.class)
               .atOnce()
               .with(CHAIN, DeleteRule::chain)
               .with(NUMBER, DeleteRule::number)
@@ -79,14 +81,14 @@ final class NetworkActions {
               .refuse(NetworkActions::refuseMissingRule)
               .apply(NetworkActions::delete)
               .repairing((action, fault) -> isIn(Cause.FIREWALL, fault)),
-          FaultType.of("firewall", "flush", Flush.class)
+          FaultType.on(NETWORK, "firewall", "flush", Flush.class)
               .atOnce()
               .with(CHAINS, Flush::chains)
               .make("delete all firewall rules", args -> new Flush(args.get(CHAINS)))
               .refuse(NodeFaults::refuseClients)
               .apply(NetworkActions::flush)
               .repairing((action, fault) -> isIn(Cause.FIREWALL, fault)),
-          FaultType.of("qdisc", "delete", DeleteQdisc.class)
+          FaultType.on(NETWORK, "qdisc", "delete", DeleteQdisc.class)
               .atOnce()
               .make("delete the netem qdisc", args -> new DeleteQdisc())
               .refuse(NodeFaults::refuseClients)

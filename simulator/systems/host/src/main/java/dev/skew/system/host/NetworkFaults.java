@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.NETWORK;
+
 import dev.skew.kernel.Reason;
 import dev.skew.system.host.tools.HostAction;
 import dev.skew.world.fault.Cause;
@@ -72,7 +74,7 @@ final class NetworkFaults {
   static final List<FaultType<?>> ALL =
       List.of(
           onLinks(
-                  reach(FaultType.of("network", "partition", Partition.class))
+                  reach(FaultType.on(NETWORK, "network", "partition", Partition.class))
                       .with(CLIENTS, fault -> fault.reach().clients())
                       .make("partition nodes from their peers", args -> new Partition(reach(args))))
               .drill(FaultClass.PARTITION)
@@ -85,7 +87,7 @@ final class NetworkFaults {
                           "one-way partition", "--direction outbound", "--direction inbound")
                       .exceptAll()),
           impairment(
-                  FaultType.of("network", "delay", Delay.class)
+                  FaultType.on(NETWORK, "network", "delay", Delay.class)
                       .with(LATENCY, Delay::latency)
                       .with(JITTER, Delay::jitter)
                       .with(CORRELATION, Delay::correlation)
@@ -107,7 +109,7 @@ final class NetworkFaults {
                       "--latency 1s",
                       "--latency 3s")),
           impairment(
-                  FaultType.of("network", "loss", Loss.class)
+                  FaultType.on(NETWORK, "network", "loss", Loss.class)
                       .with(PROBABILITY, Loss::probability)
                       .with(CORRELATION, Loss::correlation)
                       .with(BURST, Loss::burst),
@@ -132,14 +134,14 @@ final class NetworkFaults {
                       "--probability 60%",
                       "--probability 90%")),
           impairment(
-                  FaultType.of("network", "duplicate", Duplicate.class)
+                  FaultType.on(NETWORK, "network", "duplicate", Duplicate.class)
                       .with(PROBABILITY, Duplicate::probability)
                       .with(CORRELATION, Duplicate::correlation),
                   "duplicate packets",
                   args -> new Duplicate(args.get(PROBABILITY), args.get(CORRELATION), reach(args)))
               .drill(FaultClass.DUPLICATES),
           impairment(
-                  FaultType.of("network", "reorder", Reorder.class)
+                  FaultType.on(NETWORK, "network", "reorder", Reorder.class)
                       .with(PROBABILITY, Reorder::probability)
                       .with(CORRELATION, Reorder::correlation)
                       .with(GAP, Reorder::gap),
@@ -150,14 +152,14 @@ final class NetworkFaults {
               .drill(FaultClass.REORDERING),
           // A packet with a wrong checksum is dropped, so it looks like a loss.
           impairment(
-                  FaultType.of("network", "corrupt", Corrupt.class)
+                  FaultType.on(NETWORK, "network", "corrupt", Corrupt.class)
                       .with(PROBABILITY, Corrupt::probability)
                       .with(CORRELATION, Corrupt::correlation),
                   "corrupt packets",
                   args -> new Corrupt(args.get(PROBABILITY), args.get(CORRELATION), reach(args)))
               .drill(FaultClass.LOSS),
           impairment(
-                  FaultType.of("network", "bandwidth", Bandwidth.class)
+                  FaultType.on(NETWORK, "network", "bandwidth", Bandwidth.class)
                       .with(RATE_LIMIT, Bandwidth::bitsPerSecond),
                   "limit link bandwidth",
                   args -> new Bandwidth(args.get(RATE_LIMIT), reach(args)))
@@ -165,7 +167,7 @@ final class NetworkFaults {
               .search(
                   SearchEntry.perRole(
                       "narrow links", "--rate 100kbit", "--rate 20kbit", "--rate 2kbit")),
-          FaultType.of("network", "heal", Heal.class)
+          FaultType.on(NETWORK, "network", "heal", Heal.class)
               .onAllNodes()
               .atOnce()
               .make("clear the network faults on nodes", args -> new Heal())

@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.MACHINE;
+
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.host.tools.HostAction.ResetNic;
 import dev.skew.world.fault.Direction;
@@ -33,7 +35,7 @@ final class NicFaults {
 
   static final List<FaultType<?>> ALL =
       List.of(
-          FaultType.of("host", "nic-errors", Errors.class)
+          FaultType.on(MACHINE, "host", "nic-errors", Errors.class)
               .with(PROBABILITY, Errors::probability)
               .make(
                   "lose frames in both directions, counted as interface errors",
@@ -42,7 +44,7 @@ final class NicFaults {
               .apply(NicFaults::apply)
               .undo(NicFaults::updateCounting)
               .drill(FaultClass.LOSS),
-          FaultType.of("host", "reset-nic", ResetNic.class)
+          FaultType.on(MACHINE, "host", "reset-nic", ResetNic.class)
               .atOnce()
               .make("reset the network interface, which ends its errors", args -> new ResetNic())
               .refuse(NodeFaults::refuseClients)

@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.CLOCK;
+
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.cluster.ClusterClocks;
 import dev.skew.rehearse.simulation.Cluster;
@@ -48,7 +50,7 @@ final class TimeFaults {
 
   static final List<FaultType<?>> ALL =
       List.of(
-          FaultType.of("time", "drift", Drift.class)
+          FaultType.on(CLOCK, "time", "drift", Drift.class)
               .with(DRIFT, Drift::ppm)
               .make("make clocks run fast or slow", args -> new Drift(args.get(DRIFT)))
               .reconcile(TimeFaults::drift)
@@ -61,7 +63,7 @@ final class TimeFaults {
                       "--rate +100000ppm",
                       "--rate +500000ppm",
                       "--rate -500000ppm")),
-          FaultType.of("time", "jump", Jump.class)
+          FaultType.on(CLOCK, "time", "jump", Jump.class)
               .active(Verb.Lifetime.IF_TIMED)
               .with(STEP, Jump::by)
               .make(
@@ -71,13 +73,13 @@ final class TimeFaults {
               .undo(active -> jump(active, active.fault().by().negated()))
               .drill(FaultClass.CLOCK)
               .search(SearchEntry.perRole("clock jump", "--by +1s", "--by +5m", "--by -5m")),
-          FaultType.of("time", "leap", Leap.class)
+          FaultType.on(CLOCK, "time", "leap", Leap.class)
               .atOnce()
               .with(LEAP_MODE, Leap::mode)
               .make("insert a leap second", args -> new Leap(args.get(LEAP_MODE)))
               .apply(TimeFaults::leap)
               .drill(FaultClass.CLOCK),
-          FaultType.of("time", "ntp", Ntp.class)
+          FaultType.on(CLOCK, "time", "ntp", Ntp.class)
               .with(NTP_STATE, Ntp::state)
               .with(NTP_ERROR, Ntp::error)
               .with(NTP_SOURCE, Ntp::source)
@@ -96,12 +98,12 @@ final class TimeFaults {
           TimeSourceFaults.ADD,
           TimeSourceFaults.REMOVE,
           TimeSourceFaults.CONFIGURE,
-          FaultType.of("time", "restart", TimeAct.Restart.class)
+          FaultType.on(CLOCK, "time", "restart", TimeAct.Restart.class)
               .atOnce()
               .make("restart a running time daemon", args -> new TimeAct.Restart())
               .refuse(active -> refuseDaemon(active, false))
               .apply(active -> forEachDaemon(active, TimeDaemon::restart)),
-          FaultType.of("time", "makestep", TimeAct.MakeStep.class)
+          FaultType.on(CLOCK, "time", "makestep", TimeAct.MakeStep.class)
               .atOnce()
               .make(
                   "make chronyd step by the offset that it is slewing",

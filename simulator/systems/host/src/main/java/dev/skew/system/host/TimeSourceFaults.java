@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.CLOCK;
+
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.cluster.ClusterClocks;
 import dev.skew.rehearse.scenario.ClockSettings;
@@ -42,7 +44,7 @@ final class TimeSourceFaults {
   private static final String NODES_HELP = "target nodes (default: all, including clients)";
 
   static final FaultType<TimeSourceFault> FAIL =
-      FaultType.of("time", "source", TimeSourceFault.class)
+      FaultType.on(CLOCK, "time", "source", TimeSourceFault.class)
           .withoutNodes()
           .with(NAME, TimeSourceFault::name)
           .with(STATE, TimeSourceFault::state)
@@ -57,7 +59,7 @@ final class TimeSourceFaults {
           .cause(HostClasses.named("time-source"));
 
   static final FaultType<AddSource> ADD =
-      FaultType.of("time", "add-source", AddSource.class)
+      FaultType.on(CLOCK, "time", "add-source", AddSource.class)
           .onNodes(NodeSelector.ALL, NODES_HELP)
           .atOnce()
           .with(NAME, AddSource::name)
@@ -71,7 +73,7 @@ final class TimeSourceFaults {
               active -> change(active, active.fault().name(), true, active.fault().isTemporary()));
 
   static final FaultType<RemoveSource> REMOVE =
-      FaultType.of("time", "remove-source", RemoveSource.class)
+      FaultType.on(CLOCK, "time", "remove-source", RemoveSource.class)
           .onNodes(NodeSelector.ALL, NODES_HELP)
           .atOnce()
           .with(NAME, RemoveSource::name)
@@ -94,7 +96,7 @@ final class TimeSourceFaults {
           "the NTP servers (default: none)");
 
   static final FaultType<TimeAct.Configure> CONFIGURE =
-      FaultType.of("time", "configure", TimeAct.Configure.class)
+      FaultType.on(CLOCK, "time", "configure", TimeAct.Configure.class)
           .atOnce()
           .with(SERVERS, TimeAct.Configure::servers)
           .make(

@@ -1,5 +1,7 @@
 package dev.skew.system.host;
 
+import static dev.skew.world.fault.spi.FaultType.Layer.MACHINE;
+
 import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.simulation.Cluster;
@@ -61,11 +63,10 @@ final class UnitActions {
               .apply(
                   active ->
                       active.nodes().forEach(node -> server(active, node).unit().resetFailed())),
-          FaultType.of("host", "reboot", UnitAct.Reboot.class)
+          FaultType.on(MACHINE, "host", "reboot", UnitAct.Reboot.class)
               .atOnce()
               .make("reboot a running machine, which takes 45s", args -> new UnitAct.Reboot())
               .refuse(UnitActions::refuse)
-              .onLayer(FaultType.Layer.MACHINE)
               .apply(UnitActions::reboot)
               .undo(NodeFaults::restartAfterFault));
 

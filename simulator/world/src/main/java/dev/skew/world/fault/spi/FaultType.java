@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class FaultType<F extends Fault> {
 
   private final Verb<F> verb;
+  private final Layer layer;
+  private final boolean isServerSetup;
   private final List<SearchEntry> searchEntries = new ArrayList<>();
   private Selection<F> selection;
   private BiFunction<F, FaultScope, Optional<Reason>> validation =
@@ -44,8 +46,6 @@ public final class FaultType<F extends Fault> {
   private final List<CauseRule<F>> causeRules = new ArrayList<>();
   private @Nullable BiPredicate<F, Fault> repaired;
   private Effect effect = Effect.CHANGE;
-  private Layer layer;
-  private boolean isServerSetup;
   private boolean isAnswered;
   private boolean isByApplication;
 
@@ -78,25 +78,34 @@ public final class FaultType<F extends Fault> {
     Optional<Reason> check(F fault, List<NodeId> nodes, Choices choices);
   }
 
-  FaultType(Verb<F> verb) {
+  FaultType(Verb<F> verb, Layer layer, boolean isServerSetup) {
     this.verb = verb;
-    // The Java API cannot declare these two, so commands from other jars get them from their names.
-    this.layer =
-        switch (verb.group()) {
-          case "network", "firewall", "qdisc" -> Layer.NETWORK;
-          case "time" -> Layer.CLOCK;
-          case "host" -> Layer.MACHINE;
-          default -> Layer.SERVER;
-        };
-    this.isServerSetup = verb.name().equals("write-file");
+    this.layer = layer;
+    this.isServerSetup = isServerSetup;
     this.selection =
         (fault, selector, choices) ->
             verb.nodes() == Verb.Nodes.NONE ? List.of() : choices.of(selector);
   }
 
-  /** Starts the declaration of {@code chaos GROUP NAME}; the group may be empty. */
+  /**
+   * Starts the declaration of {@code chaos GROUP NAME}; the group may be empty. The Java API cannot
+   * declare a layer or a server setup, so their defaults follow from these names.
+   */
   public static <F extends Fault> Verb.Builder<F> of(String group, String name, Class<F> type) {
-    return new Verb.Builder<>(group, name, type);
+    Layer layer =
+        switch (group) {
+          case "network", "firewall", "qdisc" -> Layer.NETWORK;
+          case "time" -> Layer.CLOCK;
+          case "host" -> Layer.MACHINE;
+          default -> Layer.SERVER;
+        };
+    return new Verb.Builder<>(group, name, type, layer, name.equals("write-file"));
+  }
+
+  /** The same for a built-in command that does not act on the server process. */
+  public static <F extends Fault> Verb.Builder<F> on(
+      Layer layer, String group, String name, Class<F> type) {
+    return new Verb.Builder<>(group, name, type, layer, false);
   }
 
   /** Replaces the default, which selects among all servers. */
@@ -189,18 +198,6 @@ public final class FaultType<F extends Fault> {
   /** Marks a restart or rollback, which a course drill counts as harm on a healthy component. */
   public FaultType<F> withEffect(Effect value) {
     effect = value;
-    return this;
-  }
-
-  /** Declares the layer of a command that does not act on the server process. */
-  public FaultType<F> onLayer(Layer value) {
-    layer = value;
-    return this;
-  }
-
-  /** Marks a change of start-up settings, which a repair may also make on healthy servers. */
-  public FaultType<F> asServerSetup() {
-    isServerSetup = true;
     return this;
   }
 

@@ -110,16 +110,27 @@ public record Verb<F extends Fault>(
     private final String group;
     private final String name;
     private final Class<F> type;
+    private final FaultType.Layer layer;
     private final List<Binding<F, ?>> bindings = new ArrayList<>();
     private Nodes nodes = Nodes.NEEDED;
     private Flag<NodeSelector> nodeFlag = NODES;
     private boolean filtered = true;
+    private boolean isServerSetup;
     private Lifetime lifetime = Lifetime.LASTING;
 
-    Builder(String group, String name, Class<F> type) {
+    Builder(
+        String group, String name, Class<F> type, FaultType.Layer layer, boolean isServerSetup) {
       this.group = group;
       this.name = name;
       this.type = type;
+      this.layer = layer;
+      this.isServerSetup = isServerSetup;
+    }
+
+    /** Marks a change of start-up settings, which a repair may also make on healthy servers. */
+    public Builder<F> asServerSetup() {
+      isServerSetup = true;
+      return this;
     }
 
     public Builder<F> onAllNodes() {
@@ -171,7 +182,9 @@ public record Verb<F extends Fault>(
               filtered,
               lifetime,
               List.copyOf(bindings),
-              make));
+              make),
+          layer,
+          isServerSetup);
     }
   }
 }
