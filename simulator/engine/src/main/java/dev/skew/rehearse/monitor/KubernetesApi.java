@@ -65,7 +65,9 @@ public final class KubernetesApi implements Onlooker {
     return nodes.stream().map(KubeNode::pod).filter(KubePod::exists).toList();
   }
 
-  /** The deployments and stateful sets. The pods of {@link #FRONT} are not simulated. */
+  /**
+   * The deployments and stateful sets, starting with {@link #FRONT}, whose pods are not simulated.
+   */
   public List<KubeWorkload> workloads() {
     int front = cluster.writeGate().isAnyFrozen() ? 0 : FRONT_REPLICAS;
     List<KubeWorkload> workloads = new ArrayList<>();

@@ -3,7 +3,6 @@ package dev.skew.system.kubernetes.kubectl;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.observe.table.Machine;
-import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ServerData;
@@ -230,8 +229,8 @@ record MachineChanges(Request request, MachineView machines) {
 
   private static Turn scale(Workload workload, int count, String success) {
     int current = workload.status().replicas();
-    boolean isFront = workload.name().equals(KubernetesApi.FRONT) && workload.pods().isEmpty();
-    if (isFront && (current == 0 || count == 0)) {
+    if (workload.hasNameOfFront()
+        && (count == 0 || Workload.front(workload.hosts()).status().replicas() == 0)) {
       return change(
           chaos(count == 0 ? RunbookAct.FreezeWrites.class : RunbookAct.ResumeWrites.class),
           success);

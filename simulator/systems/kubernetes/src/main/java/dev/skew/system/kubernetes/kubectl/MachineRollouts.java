@@ -241,8 +241,10 @@ record MachineRollouts(Request request, Map<String, String> restarted) {
     }
     try {
       String name = parts[0].replaceFirst("-$", "");
+      boolean isOfFront = workload.hasNameOfFront() && name.startsWith("FREEZE_WRITES");
+      Workload reader = isOfFront ? Workload.front(request.hosts()) : workload;
       List<String> lines =
-          workload.provider().setVariable(request.hosts(), workload.name(), name, value);
+          reader.provider().setVariable(request.hosts(), workload.name(), name, value);
       for (String line : lines) {
         FaultGrammar.parse(line);
       }

@@ -20,18 +20,29 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * A topology without a simulated cluster, where each machine appears as a node with one pod.
- *
- * @param restarted see {@link MachineRollouts}
- */
-record MachineView(Hosts hosts, Map<String, String> restarted) implements View {
+/** A topology without a simulated cluster, where each machine appears as a node with one pod. */
+final class MachineView implements View {
 
   /** Fields of real objects that the simulated ones may lack. */
   private static final Pattern USUAL_FIELD =
       Pattern.compile(
           "\\.(resources|volumes|volumeMounts|ownerReferences|annotations|tolerations|affinity|ports|\\w+Probe|command|args|\\w+Revision|updateStrategy|strategy|finishedAt|last\\w+Time|message|resourceVersion|\\w*[gG]eneration)\\b");
+
+  private final Hosts hosts;
+  private final Map<String, String> restarted;
+  private @Nullable ObjectStore snapshot;
+
+  /**
+   * A view for one command.
+   *
+   * @param restarted see {@link MachineRollouts}
+   */
+  MachineView(Hosts hosts, Map<String, String> restarted) {
+    this.hosts = hosts;
+    this.restarted = restarted;
+  }
 
   @Override
   public String version() {
@@ -50,9 +61,13 @@ record MachineView(Hosts hosts, Map<String, String> restarted) implements View {
         .toList();
   }
 
+  /** A command reads before it changes anything, so only one that waits needs a new snapshot. */
   @Override
   public ObjectStore store() {
-    return MachineObjects.snapshot(hosts);
+    if (snapshot == null || snapshot.nowNanos() != hosts.premises().nowNanos()) {
+      snapshot = MachineObjects.snapshot(hosts);
+    }
+    return snapshot;
   }
 
   /** Scripts for machines rely on events in the order of time, and on "none" for no endpoints. */

@@ -47,6 +47,12 @@ record Workload(
     return List.copyOf(all.values());
   }
 
+  /** The deployment through which clients write, even if a service of the same name hides it. */
+  static Workload front(Hosts hosts) {
+    KubeWorkload status = hosts.premises().kubernetes().workloads().get(0);
+    return new Workload(hosts, status, Topology.CLIENT, List.of(), 0);
+  }
+
   static Workload of(Hosts hosts, Resource resource) {
     return all(hosts).stream()
         .filter(each -> each.kind() == resource.kind() && each.name().equals(resource.name()))
@@ -59,6 +65,10 @@ record Workload(
 
   String name() {
     return status.name();
+  }
+
+  boolean hasNameOfFront() {
+    return name().equals(KubernetesApi.FRONT);
   }
 
   Kind kind() {

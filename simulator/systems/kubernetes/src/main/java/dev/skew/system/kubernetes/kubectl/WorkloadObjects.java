@@ -24,6 +24,7 @@ import dev.skew.world.host.HostSpec;
 import dev.skew.world.host.OperatingSystem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -140,7 +141,7 @@ record WorkloadObjects(ObjectStore store, Workload workload, List<KubeEvents.Eve
         (Pod) store.mirror(manifest(ObjectKind.POD, name, spec), controller, server.createdNanos());
     pod.setStatus(
         new Pod.Status(
-            server.state() == KubePod.State.CREATING ? Pod.Phase.PENDING : Pod.Phase.RUNNING,
+            Pod.Phase.valueOf(server.phase().toUpperCase(Locale.ROOT)),
             server.isNodeLost() ? Pod.NODE_LOST : "",
             "",
             Optional.of(new Pod.Sandbox(server.id(), server.address(), server.createdNanos())),

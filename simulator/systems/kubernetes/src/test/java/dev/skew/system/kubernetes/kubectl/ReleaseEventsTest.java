@@ -3,8 +3,10 @@ package dev.skew.system.kubernetes.kubectl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.shell.Terminal;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rollouts of services that run on machines. */
@@ -43,12 +45,39 @@ class ReleaseEventsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "scale deploy api-server --replicas=0, scale deploy api-server --replicas=1",
+    "set env deploy/api-server FREEZE_WRITES=all, set env deploy/api-server FREEZE_WRITES-"
+  })
+  void aServiceOfTheSameNameDoesNotPreventAWriteFreeze(String freeze, String resume) {
+    String scenario =
+        RELEASE.formatted("release --version v2.2.0").replace("shipping", "api-server");
+    try (Terminal shell = new Terminal(scenario)) {
+      assertThat(
+              Stream.of(resume, freeze, resume, resume)
+                  .map(each -> shell.effect(shell.type("kubectl " + each))))
+          .containsExactly("same", "changes", "changes", "same");
+    }
+  }
+
   @Test
   void aServiceWithoutReadyPodsHasNoEndpoints() {
     try (Terminal shell = new Terminal(RELEASE.formatted("release --version v2.2.0"))) {
       shell.type("chaos node pause --nodes shipping-0; sleep 35");
 
       assertThat(shell.text("kubectl get endpoints")).containsPattern("shipping +<none>");
+    }
+  }
+
+  @Test
+  void aCommandThatWaitsSeesLaterStates() {
+    try (Terminal shell = new Terminal(RELEASE.formatted("release --version v2.2.0"))) {
+      shell.type("chaos node pause --nodes shipping-0 --duration 45s; sleep 35");
+
+      assertThat(shell.text("kubectl get pods")).contains("0/1");
+      assertThat(shell.text("kubectl wait --for=condition=Ready pod/shipping-0"))
+          .contains("condition met");
     }
   }
 
