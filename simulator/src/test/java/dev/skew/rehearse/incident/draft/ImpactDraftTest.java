@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drafts that start from the impact. */
 class ImpactDraftTest {
@@ -234,15 +235,21 @@ class ImpactDraftTest {
             each -> each.value().equals("web") && each.doubt().contains("no service checkout"));
   }
 
-  @Test
-  void aRowAboutAReplicaIsNotReplayedOnTheOnlyServer() {
-    Draft draft = Timelines.draft("A MySQL replica crashed");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "A MySQL replica crashed",
+        "The MySQL replicas crashed",
+        "MySQL replication stopped"
+      })
+  void aRowAboutAReplicaIsNotReplayedOnTheOnlyServer(String row) {
+    Draft draft = Timelines.draft(row);
 
     Draft alone = draft.on("team.yaml", TEAM.replace("nodes: [", "nodes: [{ role: mysql }, "));
 
     assertThat(draft.steps().get(0).command()).contains("mysql-1");
     assertThat(alone.steps().get(0).command()).doesNotContain("mysql");
-    assertThat(alone.impactCommand()).contains(alone.steps().get(0).command());
+    assertThat(alone.steps().get(0).command()).isEqualTo(alone.impactCommand().orElse(""));
   }
 
   @Test

@@ -71,15 +71,18 @@ final class TargetResolver {
             ? named(hosts, clause, rule)
             : systems.of(mention, hosts).flatMap(group -> within(group, mention, hosts));
     return target
+        .filter(found -> !isAboutReplica(clause, rule, found.group()) || !replicas().isEmpty())
         .filter(found -> fits(rule, found.group()) && (hasFault || !rule.isAboutClients()))
         .filter(found -> rule.with().isEmpty() || inventory.sizes().containsKey(rule.with()));
   }
 
+  private boolean isAboutReplica(Clause clause, PhraseRule rule, String group) {
+    return group.equals(replicated)
+        && (rule.scope() == Scope.REPLICA || clause.hasAny(REPLICA) || clause.has("replicas"));
+  }
+
   /** For a clause without hosts, given those elsewhere in its row. */
   private Optional<ClauseTarget> within(String group, Mention mention, List<String> nearHosts) {
-    if (group.equals(replicated) && mention.clause().hasAny(REPLICA) && replicas().isEmpty()) {
-      return Optional.empty();
-    }
     List<String> hosts =
         nearHosts.stream().filter(host -> inventory.groupOfHost(host).equals(group)).toList();
     return described(mention.clause(), mention.rule(), group)
@@ -146,9 +149,8 @@ final class TargetResolver {
   /** Nodes that are described by their role or number. */
   private Optional<ClauseTarget> described(Clause clause, PhraseRule rule, String group) {
     List<String> nodes = inventory.nodes(group);
-    boolean isReplica =
-        rule.scope() == Scope.REPLICA || clause.hasAny(REPLICA) || clause.has("replicas");
-    List<String> candidates = group.equals(replicated) && isReplica ? replicas() : nodes;
+    boolean isReplica = isAboutReplica(clause, rule, group);
+    List<String> candidates = isReplica ? replicas() : nodes;
     int count = count(clause, candidates.size());
     if (rule.template().contains("{successor}")) {
       return Optional.empty();
@@ -171,7 +173,9 @@ final class TargetResolver {
           ClauseTarget.stated(group, List.of(clause.hasAny(FORMER) ? formerPrimary : primary)));
     }
     if (group.equals(replicated) && clause.hasAny(REPLICA)) {
-      return Optional.of(new ClauseTarget(group, candidates.subList(0, 1), List.of(), false));
+      return candidates.stream()
+          .findFirst()
+          .map(node -> new ClauseTarget(group, List.of(node), List.of(), false));
     }
     return clause.values(RowToken.SERVICE).contains(group)
         ? Optional.of(ClauseTarget.stated(group, nodes))
