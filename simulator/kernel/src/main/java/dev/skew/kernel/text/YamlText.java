@@ -129,8 +129,11 @@ public final class YamlText {
       if (node.isMap() || node.isList()) {
         return flow(node.isMap() ? node.entries() : node.items());
       }
+      if (node.isEmpty()) {
+        return "null";
+      }
       String text = YamlNodes.text(node.node);
-      boolean isBare = node.isEmpty() || YamlNodes.isNumber(node.node) || text.matches("[\\w.]+");
+      boolean isBare = YamlNodes.isNumber(node.node) || text.matches("[\\w.]+");
       return node.isPlain() && isBare ? text : json(text);
     }
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {

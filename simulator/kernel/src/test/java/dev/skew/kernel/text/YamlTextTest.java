@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,16 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class YamlTextTest {
+  @Test
+  void aBlankValueIsWrittenAsNull() {
+    YamlValue read =
+        YamlValue.read(
+            "a:\n  -\n  - x\n  - ''\nb:\n", new YamlTree.Kind("a file", "keys"), new Problems(""));
+
+    assertThat(YamlText.flow(Objects.requireNonNull(read)))
+        .isEqualTo("{ a: [null, x, \"\"], b: null }");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
