@@ -2,6 +2,7 @@ package dev.skew.system.service;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.shell.kubectl.KubectlCommand;
 import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.List;
@@ -56,8 +57,8 @@ final class KubectlEquivalents {
 
   static Optional<String> of(KubectlCommand command) {
     String service = command.name();
-    // Only the commands of a cluster can name a namespace.
-    if (command.options().containsKey("--namespace")
+    // Only the commands of a cluster can name another namespace.
+    if (!command.option("--namespace", KubernetesApi.NAMESPACE).equals(KubernetesApi.NAMESPACE)
         || !DEPLOYMENT.contains(command.kind())
         || !service.matches("[a-z0-9-]+")) {
       return Optional.empty();

@@ -90,6 +90,8 @@ class ServiceFaultTest {
         "kubectl set env deploy orders DB_HOST- | use chaos service rollback --service orders --variable DB_HOST",
         "kubectl set image deploy/web service=service:v2.0.0 | use chaos service release --service web --version v2.0.0",
         "kubectl rollout undo deployment/web | use chaos service rollback --service web --last 1",
+        "kubectl rollout undo deploy/web -n default | use chaos service rollback --service web --last 1",
+        "kubectl set env deploy/web A=b --namespace=default | use chaos service configure --service web --set A=b",
         "chaos service admit | requires --share FRACTION",
         "chaos service admit --share 110% | must be in [0%, 100%]",
         "chaos service shed --limit 0 | limit must be at least 1",
