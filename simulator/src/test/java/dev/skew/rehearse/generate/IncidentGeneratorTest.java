@@ -122,8 +122,7 @@ class IncidentGeneratorTest {
   }
 
   static Scenario drill(String text, Candidate fault) throws Exception {
-    return read(
-        new DrillWriter(read(text), new ScenarioSections("", text, read(text))).write(fault, 1));
+    return read(new DrillWriter(new ScenarioSections("", text, read(text))).write(fault, 1));
   }
 
   private static Scenario read(String text) {

@@ -16,12 +16,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes the drill file of an incident. Only its timeline and its debrief depend on the cause. */
-record DrillWriter(Scenario scenario, ScenarioSections sections) {
+record DrillWriter(ScenarioSections sections) {
+
+  Scenario scenario() {
+    return sections.scenario();
+  }
+
   private static final int MAX_LISTED = 30;
 
   String write(Candidate fault, long seed) {
     long start =
-        scenario.workloads().stream().mapToLong(each -> each.start().toSeconds()).min().orElse(0);
+        scenario().workloads().stream().mapToLong(each -> each.start().toSeconds()).min().orElse(0);
     YamlWriter yaml = sections.begin("incident-" + seed, Math.toIntExact(start + 120));
     List<String> window = List.of((start + 60) + "s", (start + 90) + "s");
     yaml.begin("timeline")
@@ -38,7 +43,7 @@ record DrillWriter(Scenario scenario, ScenarioSections sections) {
     yaml.end();
     return yaml.begin("drill")
         .put("level", 2)
-        .put("title", YamlWriter.oneLine("On call for " + scenario.name(), 80))
+        .put("title", YamlWriter.oneLine("On call for " + scenario().name(), 80))
         .put("briefing", briefing())
         .put(
             "debrief",
@@ -52,7 +57,7 @@ record DrillWriter(Scenario scenario, ScenarioSections sections) {
   /** Another component changes at about the same time, so the latest rollout proves nothing. */
   private Optional<String> routineChange(Candidate fault, long seed) {
     List<String> changes =
-        IncidentTargets.of(scenario).stream()
+        IncidentTargets.of(scenario()).stream()
             .filter(
                 each -> !each.routine().isEmpty() && !each.component().equals(fault.component()))
             .map(IncidentTarget::routine)
@@ -64,20 +69,20 @@ record DrillWriter(Scenario scenario, ScenarioSections sections) {
   }
 
   private String briefing() {
-    Names names = Names.of(scenario);
+    Names names = Names.of(scenario());
     List<String> services = new ArrayList<>();
     List<String> machines = new ArrayList<>();
     for (SystemSchema system : SystemSchema.all()) {
       if (Placed.hasServers(system.name(), names)) {
         services.addAll(system.services(names));
       }
-      for (List<String> group : IncidentTargets.groups(scenario, system)) {
+      for (List<String> group : IncidentTargets.groups(scenario(), system)) {
         machines.add(group.get(0) + (group.size() > 1 ? " to " + group.get(group.size() - 1) : ""));
       }
     }
     return "You are on call for %s.%s%s\n"
             .formatted(
-                scenario.name(),
+                scenario().name(),
                 list("Its services are", services),
                 list("Its machines are", machines))
         + "Something will go wrong, and users will notice. Find the cause, name it with 'claim', and"

@@ -49,7 +49,7 @@ public final class IncidentGenerator {
     }
     this.file = file;
     this.scenario = scenario;
-    this.writer = new DrillWriter(scenario, new ScenarioSections(file, text, scenario));
+    this.writer = new DrillWriter(new ScenarioSections(file, text, scenario));
     this.kinds = List.copyOf(Candidate.of(scenario).values());
     if (kinds.isEmpty()) {
       throw new NoIncidentException(

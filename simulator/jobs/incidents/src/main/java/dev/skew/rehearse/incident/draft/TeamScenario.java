@@ -21,7 +21,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The user's scenario, whose system and workloads replace those of a draft. */
-record TeamScenario(Scenario scenario, ScenarioSections sections) {
+record TeamScenario(ScenarioSections sections) {
+
+  Scenario scenario() {
+    return sections.scenario();
+  }
 
   static TeamScenario read(String file, String text) {
     try {
@@ -29,7 +33,7 @@ record TeamScenario(Scenario scenario, ScenarioSections sections) {
       if (scenario.workloads().isEmpty()) {
         throw new IllegalArgumentException(file + ": add a workload, so that there are users");
       }
-      return new TeamScenario(scenario, new ScenarioSections(file, text, scenario));
+      return new TeamScenario(new ScenarioSections(file, text, scenario));
     } catch (ScenarioException | BadFileException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
@@ -40,7 +44,7 @@ record TeamScenario(Scenario scenario, ScenarioSections sections) {
   }
 
   List<String> services() {
-    return scenario.machinery().services().serviceNames();
+    return scenario().machinery().services().serviceNames();
   }
 
   /** The service of this name, or the only one whose name has more or fewer whole words. */
@@ -59,7 +63,7 @@ record TeamScenario(Scenario scenario, ScenarioSections sections) {
 
   /** The first application server, which users reach directly or through an ingress. */
   Optional<String> front() {
-    Application application = scenario.machinery().services().application();
+    Application application = scenario().machinery().services().application();
     return services().stream()
         .filter(each -> application.kindOf(each) instanceof Kind.Plain)
         .findFirst();
@@ -67,7 +71,7 @@ record TeamScenario(Scenario scenario, ScenarioSections sections) {
 
   /** The median processing time of a service, for its most frequent endpoint. */
   Duration work(String service) {
-    CallGraph graph = scenario.machinery().services();
+    CallGraph graph = scenario().machinery().services();
     Latency work =
         graph.application().endpointsOf(service).stream()
             .max(Comparator.comparingDouble(Endpoint::share))
@@ -79,7 +83,7 @@ record TeamScenario(Scenario scenario, ScenarioSections sections) {
   /** Its nodes. A host of the timeline keeps the node that it would have in a drafted cluster. */
   DraftInventory inventory(DraftInventory mentioned) {
     List<String> nodes =
-        scenario.topology().nodes().stream().map(each -> each.id().name()).toList();
+        scenario().topology().nodes().stream().map(each -> each.id().name()).toList();
     Map<String, Integer> sizes = new LinkedHashMap<>();
     nodes.forEach(node -> sizes.merge(DraftInventory.groupOf(node), 1, Integer::sum));
     Map<String, String> hosts = new LinkedHashMap<>(mentioned.hosts());
@@ -91,7 +95,7 @@ record TeamScenario(Scenario scenario, ScenarioSections sections) {
   }
 
   List<String> assumptions(Duration run) {
-    return scenario.workloads().stream()
+    return scenario().workloads().stream()
         .filter(each -> each.stop() != null && each.stop().compareTo(run) < 0)
         .limit(3)
         .map(
