@@ -9,7 +9,7 @@ database=$((port + 10))
 
 PATH=$PATH:$(printf '%s:' /usr/lib/postgresql/*/bin)
 command -v initdb >/dev/null || { echo 'initdb not found; install PostgreSQL' >&2; exit 2; }
-skew --version >/dev/null # in a checkout, builds Skew before the servers start
+skew serve --version >/dev/null # builds a checkout, or creates the startup cache, before the servers start
 
 folder=$(mktemp -d)
 servers=()

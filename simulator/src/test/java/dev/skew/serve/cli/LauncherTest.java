@@ -78,6 +78,19 @@ class LauncherTest {
   }
 
   @Test
+  void aFailedWebUiIsBuiltAgainOnlyAfterAChangeOrOnRequest() throws Exception {
+    program("mvn", "mkdir -p simulator/target/lib && : >simulator/target/skew-simulator-1.jar");
+    assertThat(start("", "serve")).contains("plus the web UI", "could not be built");
+
+    assertThat(start("", "serve")).contains("could not be built").doesNotContain("building");
+
+    Files.delete(checkout.resolve(".skew/web-failed"));
+    assertThat(start("", "serve")).contains("building");
+    edit("visualizer/src/main.ts");
+    assertThat(start("", "serve")).contains("building");
+  }
+
+  @Test
   void webUiIsSkippedIfNodeIsTooOld() throws Exception {
     program("node", "exit 1");
 
