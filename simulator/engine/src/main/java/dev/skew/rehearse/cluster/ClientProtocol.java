@@ -20,7 +20,8 @@ public interface ClientProtocol {
 
   /** The message for one attempt, whose response must carry {@code id}. */
   default WireMessage request(long id, ClientRequest request, Invocation invocation) {
-    return new ClientRequest(id, request.operation(), request.context(), request.valueBytes());
+    return new ClientRequest(
+        id, request.operation(), request.context(), request.valueBytes(), request.weight());
   }
 
   default WireMessage cancel(long id) {

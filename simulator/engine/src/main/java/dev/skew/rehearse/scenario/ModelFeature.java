@@ -57,7 +57,10 @@ public enum ModelFeature {
   /** A drill locates a fault at the component that it names, such as the service of a DNS name. */
   NAMED_PLACES(Model.V4),
   /** {@code skew drill} uses the rules and other files of a course beside any drill file. */
-  FILES_BESIDE_DRILLS(Model.V4);
+  FILES_BESIDE_DRILLS(Model.V4),
+
+  /** Sampled requests reach data stores with their weight, and sessions name their application. */
+  WEIGHTED_STORES(Model.V4);
 
   private final Model first;
 

@@ -4,6 +4,7 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.rehearse.cluster.ClientHost;
 import dev.skew.rehearse.cluster.ClientProtocol;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
@@ -53,15 +54,18 @@ public final class StorePort {
   private final EmbeddedClient client;
   private final ClientCounters counters = new ClientCounters();
 
-  /** The pool size that each connected server knows. */
-  private final Map<NodeId, Integer> announced = new HashMap<>(); // never iterated
+  /** The pool that each connected server knows. */
+  private final Map<NodeId, PoolOpened> announced = new HashMap<>(); // never iterated
 
   private final Endpoints endpoints;
+
+  /** Null in a model whose stores receive only the sample. */
+  private final @Nullable RequestWeights weights;
 
   /** The server that gets the writes, whatever its role; null to follow the leader. */
   private @Nullable NodeId pinned;
 
-  private int poolSize;
+  private PoolOpened pool = new PoolOpened(0, 0, "");
   private long valueCount;
 
   StorePort(Cluster cluster, Topology.Node node, StoreUse use, NodeContext context) {
@@ -72,6 +76,8 @@ public final class StorePort {
         node.id().name() + (cluster.guests().contains(node.id()) ? "#" + node.id().index() : "");
     this.target = use.target();
     this.context = context;
+    this.weights =
+        ModelFeature.WEIGHTED_STORES.isIn(cluster.scenario().model()) ? new RequestWeights() : null;
     this.protocol = new ReportingProtocol(store.protocol());
     this.host = new ClientHost(node.id(), cluster.network());
     this.endpoints =
@@ -121,6 +127,24 @@ public final class StorePort {
     client.submit(operation, critical, timeoutNanos, done);
   }
 
+  /**
+   * Makes one attempt that stands for a number of real ones. The store accounts for all of them,
+   * but the checkers see only this one.
+   */
+  public void submit(
+      Operation operation,
+      int count,
+      boolean critical,
+      long timeoutNanos,
+      Consumer<Completion> done) {
+    RequestWeights known = weights;
+    if (known == null || !known.add(operation, count, context.nowNanos())) {
+      submit(operation, critical, timeoutNanos, done);
+    } else {
+      submit(operation, critical, timeoutNanos, done.andThen(any -> known.remove(operation)));
+    }
+  }
+
   /** A value that no other write has, by which the checkers recognize a write. */
   public String uniqueValue() {
     return writer + "/" + ++valueCount;
@@ -133,7 +157,12 @@ public final class StorePort {
 
   /** Sets the connections that the process keeps to each server that it uses; 0 for no pool. */
   public void setPoolSize(int size) {
-    poolSize = size;
+    setPool(new PoolOpened(size, size, ""));
+  }
+
+  /** Describes the connections of the process to each server that it uses. */
+  public void setPool(PoolOpened connections) {
+    pool = weights == null ? new PoolOpened(connections.size(), 0, "") : connections;
   }
 
   /** Keeps the address of the current leader until the process exits, as a cached lookup does. */
@@ -150,11 +179,10 @@ public final class StorePort {
     return new ClientPort() {
       @Override
       public void send(NodeId to, ClientRequest request, Invocation invocation) {
-        if (protocol.countsConnections()
-            && !Objects.equals(announced.put(to, poolSize), poolSize)) {
-          context.send(to, protocol.channel(), new PoolOpened(poolSize));
+        if (protocol.countsConnections() && !pool.equals(announced.put(to, pool))) {
+          context.send(to, protocol.channel(), pool);
         }
-        port.send(to, request, invocation);
+        port.send(to, weights == null ? request : weights.apply(request), invocation);
       }
 
       @Override
@@ -184,6 +212,9 @@ public final class StorePort {
 
   void onExit() {
     announced.clear();
+    if (weights != null) {
+      weights.clear();
+    }
     pinned = null;
     client.onExit();
   }

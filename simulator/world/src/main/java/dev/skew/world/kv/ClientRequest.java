@@ -10,11 +10,23 @@ import dev.skew.world.network.WireMessage;
  * @param operation the requested operation
  * @param context the session's opaque causal context; may be empty
  * @param valueBytes size of each value on the wire and on disk
+ * @param weight the real requests that it stands for
  */
-public record ClientRequest(long id, Operation operation, String context, int valueBytes)
+public record ClientRequest(
+    long id, Operation operation, String context, int valueBytes, Weight weight)
     implements WireMessage {
 
   private static final int HEADER_BYTES = 120;
+
+  /** A request that stands only for itself. */
+  public ClientRequest(long id, Operation operation, String context, int valueBytes) {
+    this(id, operation, context, valueBytes, Weight.ONE);
+  }
+
+  /** A copy that stands for several requests. */
+  public ClientRequest withWeight(Weight other) {
+    return new ClientRequest(id, operation, context, valueBytes, other);
+  }
 
   @Override
   public String kind() {
@@ -30,5 +42,8 @@ public record ClientRequest(long id, Operation operation, String context, int va
   public void describe(TraceFields fields) {
     fields.put("request", id);
     operation.describe(fields);
+    if (weight.count() != 1) { // absent from the traces of frozen models
+      fields.put("count", weight.count());
+    }
   }
 }

@@ -7,8 +7,10 @@ import dev.skew.world.network.WireMessage;
  * Precedes the requests of a client process whose connections close when it exits.
  *
  * @param size the connections that its pool keeps open; 0 if it opens them on demand
+ * @param limit the most connections that it opens; 0 for no limit
+ * @param application the name that its sessions report; empty for the server's default
  */
-public record PoolOpened(int size) implements WireMessage {
+public record PoolOpened(int size, int limit, String application) implements WireMessage {
 
   @Override
   public String kind() {

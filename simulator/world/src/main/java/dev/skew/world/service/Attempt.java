@@ -83,7 +83,7 @@ final class Attempt {
       String error = mistake == Defect.Mistake.ROUTE ? "unknown database" : "access denied";
       failAfter(REFUSAL_NANOS, Result.ERROR, error);
     } else {
-      context.query(id, dependency.peer(), call.request, timeoutNanos);
+      context.query(id, dependency.peer(), call.request, timeoutNanos, total);
     }
   }
 

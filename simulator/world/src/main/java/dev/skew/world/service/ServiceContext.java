@@ -152,8 +152,8 @@ final class ServiceContext {
     effects.add(new ServiceEffect.Ask(to, message));
   }
 
-  void query(long id, String store, ServiceRequest request, long timeoutNanos) {
-    effects.add(new ServiceEffect.Query(id, store, request, timeoutNanos));
+  void query(long id, String store, ServiceRequest request, long timeoutNanos, int count) {
+    effects.add(new ServiceEffect.Query(id, store, request, timeoutNanos, count));
   }
 
   /** Counts the response to some requests of a job, and sends it if the job has a caller. */

@@ -17,9 +17,16 @@ public sealed interface ServiceEffect {
    *
    * @param store the role of the data store's nodes
    * @param request provides the key, and whether the operation writes
+   * @param count the number of real attempts that it stands for
    */
-  record Query(long id, String store, ServiceRequest request, long timeoutNanos)
-      implements ServiceEffect {}
+  record Query(long id, String store, ServiceRequest request, long timeoutNanos, int count)
+      implements ServiceEffect {
+
+    /** A single attempt. */
+    public Query(long id, String store, ServiceRequest request, long timeoutNanos) {
+      this(id, store, request, timeoutNanos, 1);
+    }
+  }
 
   /** Start a timer on the node's clock. */
   record SetTimer(ServiceTimer timer, long localNanos) implements ServiceEffect {}

@@ -10,6 +10,7 @@ import dev.skew.world.application.Pool;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
+import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.ServiceEffect;
 import dev.skew.world.service.ServiceGraph;
@@ -67,12 +68,14 @@ final class StoreQueries {
       return;
     }
     Pool pool = graph.get().application().pools().get(service + ":" + query.store());
-    port.setPoolSize(pool == null ? 0 : pool.size());
+    int size = pool == null ? 0 : pool.size();
+    port.setPool(new PoolOpened(size, size, service));
     String key = keyOf(request.key());
     port.submit(
         request.write()
             ? new Operation.Put(key, port.uniqueValue())
             : new Operation.Get(key, consistency.orElseThrow()),
+        query.count(),
         request.critical(),
         query.timeoutNanos(),
         result -> {
