@@ -160,7 +160,7 @@ class MetricBindingTest {
   }
 
   private void request(String method, String status, int times) {
-    signals.durations(Signal.REQUEST_DURATION, method, "/", status).observe(250_000_000, times);
+    signals.durations(Signal.REQUEST_DURATION, method, "/", status, "").observe(250_000_000, times);
   }
 
   private List<String> page(String entry, String prefix) throws BadFileException {

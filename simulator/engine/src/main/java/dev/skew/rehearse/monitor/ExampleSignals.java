@@ -3,9 +3,11 @@ package dev.skew.rehearse.monitor;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.world.meter.Signal;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -55,7 +57,7 @@ public final class ExampleSignals {
   /** The signals of a service that only calls other services. */
   static PossibleSignals ofCaller(List<String> peers) {
     PossibleSignals signals = new PossibleSignals();
-    signals.add(Signal.REQUEST_DURATION, List.of(""), List.of(""), FAILURES);
+    signals.addRequests(List.of(""), List.of(""), FAILURES);
     signals.addCalls(peers, FAILURES);
     signals.add(Signal.BUILD_INFO, List.of(VERSION));
     for (Signal signal : Signal.values()) {
@@ -79,14 +81,16 @@ public final class ExampleSignals {
       signals.addQueries(stores);
     }
     for (Signal signal : Signal.values()) {
-      if (has.test(signal) && !signal.attributes().contains("peer")) {
-        signals.add(
-            signal,
-            attribute ->
-                Stream.concat(
-                        valuesOf(signal, attribute, stores).stream(),
-                        selectedNames(attribute, bindings))
-                    .toList());
+      Function<String, Collection<String>> values =
+          attribute ->
+              Stream.concat(
+                      valuesOf(signal, attribute, stores).stream(),
+                      selectedNames(attribute, bindings))
+                  .toList();
+      if (has.test(signal) && signal == Signal.REQUEST_DURATION) {
+        signals.addRequests(values.apply("method"), values.apply("route"), STATUSES);
+      } else if (has.test(signal) && !signal.attributes().contains("peer")) {
+        signals.add(signal, values);
       }
     }
     return signals;

@@ -11,6 +11,11 @@ public interface SignalSource {
   /** Reports the current series of a machine's process; none while it is down. */
   void collect(Cluster.Host host, MachineClock clock, SignalSink sink);
 
+  /** How long a scrape of a running process would wait for a worker. */
+  default long scrapeWaitNanos(Cluster.Host host, MachineClock clock) {
+    return 0;
+  }
+
   /** Reports the series that follow a schedule, as of a time in history since the epoch. */
   void collectScheduled(String service, long atMillis, SignalSink sink);
 

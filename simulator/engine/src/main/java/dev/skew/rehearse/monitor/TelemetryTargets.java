@@ -181,9 +181,14 @@ public final class TelemetryTargets {
       if (target.job().equals(ScrapeJob.NODE)) {
         return ScrapeResponses.ofMachine(handle);
       }
-      return system.hasSidecarExporter()
-          ? ScrapeResponses.ofSidecar(handle)
-          : ScrapeResponses.ofProcess(handle);
+      if (system.hasSidecarExporter()) {
+        return ScrapeResponses.ofSidecar(handle);
+      }
+      ScrapeAnswer answer = ScrapeResponses.ofProcess(handle);
+      return answer.kind() == ScrapeAnswer.Kind.PAGE && system instanceof SignalSource source
+          ? ScrapeAnswer.page(
+              answer.afterNanos() + source.scrapeWaitNanos(host.get().orElseThrow(), clock))
+          : answer;
     }
 
     @Override

@@ -1,17 +1,11 @@
 package dev.skew.rehearse.scenario;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.BundledText;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlTree;
 import dev.skew.observe.binding.Binding;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The built-in lists of bindings, each read from {@code /presets} on first use. */
 public final class MetricPresets {
@@ -30,6 +24,9 @@ public final class MetricPresets {
   public static final List<String> NAMES =
       Stream.of(DEFAULTS, RECOGNIZED, List.of("prometheus")).flatMap(List::stream).toList();
 
+  /** The presets with a file of corrected labels, which the frozen models do not have. */
+  private static final List<String> CORRECTED = List.of("micrometer");
+
   private static final Map<String, List<Binding>> CACHE = new ConcurrentHashMap<>();
 
   private MetricPresets() {}
@@ -41,26 +38,37 @@ public final class MetricPresets {
         .toList();
   }
 
-  /** The bindings of a preset. */
+  /** The bindings of a preset, as the default model has them. */
   public static List<Binding> bindingsOf(String name) {
-    return NAMES.contains(name) ? CACHE.computeIfAbsent(name, MetricPresets::read) : List.of();
+    return withLabelsOf(Model.DEFAULT, name, NAMES.contains(name) ? file(name) : List.of());
+  }
+
+  /** Gives some bindings of a preset the labels that they have in a model. */
+  static List<Binding> withLabelsOf(Model model, String name, List<Binding> bindings) {
+    if (!CORRECTED.contains(name)) {
+      return bindings;
+    }
+    List<Binding> source = file(ModelFeature.RUNTIME_DETAILS.isIn(model) ? name + ".labels" : name);
+    return bindings.stream()
+        .map(
+            binding ->
+                source.stream()
+                    .filter(
+                        each ->
+                            each.name().equals(binding.name()) && each.signal() == binding.signal())
+                    .findFirst()
+                    .map(each -> binding.withLabels(each.labels()))
+                    .orElse(binding))
+        .toList();
+  }
+
+  private static List<Binding> file(String name) {
+    return CACHE.computeIfAbsent(name, MetricPresets::read);
   }
 
   private static List<Binding> read(String name) {
-    Problems problems = new Problems(name);
     String text = BundledText.read(MetricPresets.class, "/presets/" + name + ".yml");
-    Node root = YamlTree.read(text, new YamlTree.Kind("a preset", "bindings"), problems);
-    List<MetricSettings.Entry> entries =
-        root == null
-            ? null
-            : Shapes.list(BindingTable.BINDING, 1, 100)
-                .read(root, new Place(problems, new ArrayList<>()), null);
-    try {
-      problems.throwIfAny();
-    } catch (BadFileException e) {
-      throw new IllegalStateException("invalid built-in preset: " + e.getMessage(), e);
-    }
-    return Objects.requireNonNull(entries).stream()
+    return Shapes.readBuiltIn(name, text, Shapes.list(BindingTable.BINDING, 1, 100)).stream()
         .flatMap(entry -> entry.bindings().stream())
         .toList();
   }

@@ -53,6 +53,10 @@ public record MetricSettings(List<Entry> entries) {
       return new Entry(preset, MetricPresets.bindingsOf(preset), Optional.empty());
     }
 
+    private List<Binding> bindingsIn(Model model) {
+      return MetricPresets.withLabelsOf(model, preset, bindings);
+    }
+
     public boolean isOwn() {
       return preset.isEmpty();
     }
@@ -77,7 +81,9 @@ public record MetricSettings(List<Entry> entries) {
     List<Binding> own = bindings(entries, entry -> entry.isOwn() && entry.appliesTo(service));
     List<Binding> all = new ArrayList<>(bindings(implicitEntries(), entry -> true));
     all.removeIf(each -> !model.hasApplicationMetrics() && !RELEASED.contains(each.name()));
-    all.addAll(bindings(entries, entry -> !entry.isOwn() && entry.appliesTo(service)));
+    entries.stream()
+        .filter(entry -> !entry.isOwn() && entry.appliesTo(service))
+        .forEach(entry -> all.addAll(entry.bindingsIn(model)));
     all.removeIf(each -> own.stream().anyMatch(other -> other.name().equals(each.name())));
     all.addAll(own);
     return all;
@@ -85,7 +91,9 @@ public record MetricSettings(List<Entry> entries) {
 
   /** The bindings that any service has. */
   public List<Binding> allBindings(Model model) {
-    return Stream.concat(bindingsOf("", model).stream(), bindings(entries, entry -> true).stream())
+    return Stream.concat(
+            bindingsOf("", model).stream(),
+            entries.stream().flatMap(entry -> entry.bindingsIn(model).stream()))
         .distinct()
         .toList();
   }

@@ -60,7 +60,13 @@ public enum ModelFeature {
   FILES_BESIDE_DRILLS(Model.V4),
 
   /** Sampled requests reach data stores with their weight, and sessions name their application. */
-  WEIGHTED_STORES(Model.V4);
+  WEIGHTED_STORES(Model.V4),
+
+  /**
+   * Failed requests name their exception, presets have their corrected labels, and the interval of
+   * an ingress's health checks starts when the last check has ended.
+   */
+  RUNTIME_DETAILS(Model.V4);
 
   private final Model first;
 

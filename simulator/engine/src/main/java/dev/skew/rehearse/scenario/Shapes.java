@@ -1,11 +1,15 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
+import dev.skew.kernel.text.YamlTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,19 @@ public final class Shapes {
 
   public static <E> Shape<E> choice(List<E> values, Function<E, String> label) {
     return new ChoiceShape<>(values, label);
+  }
+
+  /** Reads one of Skew's own files, which must be valid. */
+  public static <V> V readBuiltIn(String name, String text, Shape<V> shape) {
+    Problems problems = new Problems(name);
+    Node root = YamlTree.read(text, new YamlTree.Kind("a built-in file", "entries"), problems);
+    V value = root == null ? null : shape.read(root, new Place(problems, new ArrayList<>()), null);
+    try {
+      problems.throwIfAny();
+    } catch (BadFileException e) {
+      throw new IllegalStateException("invalid built-in file: " + e.getMessage(), e);
+    }
+    return Objects.requireNonNull(value);
   }
 
   public static <V> Shape<List<V>> list(Shape<V> element, int min, int max) {

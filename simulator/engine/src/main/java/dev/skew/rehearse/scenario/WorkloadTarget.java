@@ -32,7 +32,9 @@ public record WorkloadTarget(
     /** Requests enter at a named service, and one simulated request can stand for many. */
     APPLICATION,
     /** Writes go to a primary and reads to its replicas, without a way to wait for them. */
-    SPLIT_READS
+    SPLIT_READS,
+    /** Applications reach it through the connection pool of their runtime. */
+    POOLED
   }
 
   public WorkloadTarget(

@@ -132,6 +132,13 @@ public record Binding(
         : this;
   }
 
+  /** A copy in which some labels are added or replaced. */
+  public Binding withLabels(Map<String, LabelRule> others) {
+    Map<String, LabelRule> all = new TreeMap<>(labels);
+    all.putAll(others);
+    return new Binding(name, signal, form, help, all, where, unit, buckets, flag);
+  }
+
   /** The labels that some attributes determine; empty if the filter excludes those values. */
   public Optional<Map<String, String>> labelsFor(Map<String, String> attributes) {
     Map<String, String> variables = new HashMap<>(attributes); // never iterated

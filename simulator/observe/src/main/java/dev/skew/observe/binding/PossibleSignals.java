@@ -21,6 +21,10 @@ public final class PossibleSignals {
   /** The errors of an attempt that got no response. */
   private static final List<String> CONNECTION_ERRORS = List.of("timeout", "connection", "dns");
 
+  /** The origins of the exception behind a status 500. */
+  private static final List<String> EXCEPTIONS =
+      List.of("handler", "pool", "query", "call", "response");
+
   private final Map<Signal, Set<List<String>>> series = new EnumMap<>(Signal.class);
 
   /** Adds every combination of the values of the signal's attributes, which are given in order. */
@@ -47,6 +51,13 @@ public final class PossibleSignals {
               .toList();
     }
     series.computeIfAbsent(signal, key -> new LinkedHashSet<>()).addAll(rows);
+  }
+
+  /** Adds the requests that end with one of these statuses, or with an exception. */
+  public void addRequests(
+      Collection<String> methods, Collection<String> routes, Collection<String> statuses) {
+    add(Signal.REQUEST_DURATION, methods, routes, statuses, List.of(""));
+    add(Signal.REQUEST_DURATION, methods, routes, List.of("500"), EXCEPTIONS);
   }
 
   /** Adds the calls to services that end with one of these statuses, or without a response. */

@@ -50,6 +50,12 @@ public record Application(
     return component == null ? Optional.empty() : component.tokens();
   }
 
+  /** The settings of the processes of a service. */
+  public Server serverOf(String service) {
+    Component component = components.get(service);
+    return component == null ? Server.DEFAULT : component.server();
+  }
+
   /** A copy with the pool of an edge added or replaced. */
   public Application withPool(String edge, Pool pool) {
     Map<String, Pool> changed = new LinkedHashMap<>(pools);

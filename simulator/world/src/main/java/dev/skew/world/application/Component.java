@@ -16,7 +16,8 @@ public record Component(
     List<Step> calls,
     List<Endpoint> endpoints,
     List<ScheduledJob> jobs,
-    Optional<Tokens> tokens) {
+    Optional<Tokens> tokens,
+    Server server) {
 
   public Component {
     calls = List.copyOf(calls);
@@ -26,6 +27,7 @@ public record Component(
 
   /** A service that only calls others, one after the other. */
   public static Component calling(List<Step> calls) {
-    return new Component(Kind.PLAIN, 0, calls, List.of(), List.of(), Optional.empty());
+    return new Component(
+        Kind.PLAIN, 0, calls, List.of(), List.of(), Optional.empty(), Server.DEFAULT);
   }
 }

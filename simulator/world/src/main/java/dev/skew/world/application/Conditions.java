@@ -10,6 +10,8 @@ import java.util.stream.Stream;
  *
  * @param startMillis the true time at the start of the run, since the epoch
  * @param sampled whether some simulated requests stand for several real ones
+ * @param detailed whether failed requests name their exception, and an ingress counts the interval
+ *     of its health checks from the end of the last one
  * @param defects in the order of their rollout
  * @param lookupFailures by the name of the service or data store that cannot be resolved
  * @param certificateExpiries by ingress: the virtual time at which a replaced certificate expires
@@ -18,12 +20,13 @@ import java.util.stream.Stream;
 public record Conditions(
     long startMillis,
     boolean sampled,
+    boolean detailed,
     List<Defect> defects,
     Map<String, NameResolution.Failure> lookupFailures,
     Map<String, Long> certificateExpiries,
     Map<String, Double> rateLimits) {
 
-  public static final Conditions NONE = of(0, false);
+  public static final Conditions NONE = of(0, false, false);
 
   public Conditions {
     defects = List.copyOf(defects);
@@ -33,29 +36,32 @@ public record Conditions(
   }
 
   /** The conditions without faults. */
-  public static Conditions of(long startMillis, boolean sampled) {
-    return new Conditions(startMillis, sampled, List.of(), Map.of(), Map.of(), Map.of());
+  public static Conditions of(long startMillis, boolean sampled, boolean detailed) {
+    return new Conditions(startMillis, sampled, detailed, List.of(), Map.of(), Map.of(), Map.of());
   }
 
   public Conditions withDefect(Defect defect) {
     List<Defect> more = Stream.concat(defects.stream(), Stream.of(defect)).toList();
     return new Conditions(
-        startMillis, sampled, more, lookupFailures, certificateExpiries, rateLimits);
+        startMillis, sampled, detailed, more, lookupFailures, certificateExpiries, rateLimits);
   }
 
   public Conditions withLookupFailure(String name, NameResolution.Failure failure) {
     Map<String, NameResolution.Failure> more = with(lookupFailures, name, failure);
-    return new Conditions(startMillis, sampled, defects, more, certificateExpiries, rateLimits);
+    return new Conditions(
+        startMillis, sampled, detailed, defects, more, certificateExpiries, rateLimits);
   }
 
   public Conditions withCertificateExpiry(String ingress, long atNanos) {
     Map<String, Long> more = with(certificateExpiries, ingress, atNanos);
-    return new Conditions(startMillis, sampled, defects, lookupFailures, more, rateLimits);
+    return new Conditions(
+        startMillis, sampled, detailed, defects, lookupFailures, more, rateLimits);
   }
 
   public Conditions withRateLimit(String service, double perSecond) {
     Map<String, Double> more = with(rateLimits, service, perSecond);
-    return new Conditions(startMillis, sampled, defects, lookupFailures, certificateExpiries, more);
+    return new Conditions(
+        startMillis, sampled, detailed, defects, lookupFailures, certificateExpiries, more);
   }
 
   private static <V> Map<String, V> with(Map<String, V> map, String key, V value) {

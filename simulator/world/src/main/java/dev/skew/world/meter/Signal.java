@@ -12,8 +12,8 @@ import java.util.List;
 public enum Signal {
   REQUEST_DURATION(
       Type.HISTOGRAM,
-      List.of("method", "route", "status"),
-      "Duration of answered requests. Without endpoints, method and route are empty."),
+      List.of("method", "route", "status", "exception"),
+      "Duration of answered requests. Without endpoints, method and route are empty. The exception behind a 500 comes from the handler, a pool, a query, a call or its response."),
   REQUEST_IN_FLIGHT(Type.GAUGE, List.of(), "Requests in progress or waiting for a worker."),
   REQUEST_QUEUED(Type.GAUGE, List.of(), "Requests waiting for a worker."),
   WORKER_BUSY(Type.GAUGE, List.of(), "Workers that are processing a request."),

@@ -3,6 +3,7 @@ package dev.skew.world.service;
 import dev.skew.world.application.Component;
 import dev.skew.world.application.Endpoint;
 import dev.skew.world.application.Kind;
+import dev.skew.world.application.Server;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.topology.NodeId;
 import java.util.LinkedHashMap;
@@ -43,7 +44,14 @@ final class ApplicationServer implements Behavior {
     Endpoint endpoint = job.purpose() == Envelope.Purpose.MISROUTED ? null : endpointOf(job);
     job.endpoint = endpoint;
     job.handler = endpoint == null ? "" : endpoint.name();
-    job.tally = job.isMessage() ? messageTally(job.caller) : requestTally(endpoint);
+    if (job.isMessage()) {
+      job.tally = messageTally(job.caller);
+    } else {
+      job.tally =
+          endpoint == null
+              ? requestTally(job, "", "")
+              : requestTally(job, endpoint.method(), endpoint.path());
+    }
     int excess = limiter == null ? 0 : limiter.excess(job.unanswered);
     if (excess > 0) {
       context.reject(job, excess, RATE_LIMITED, "rate-limit");
@@ -64,14 +72,17 @@ final class ApplicationServer implements Behavior {
         : mix.next();
   }
 
-  private Job.Tally requestTally(@Nullable Endpoint endpoint) {
-    String method = endpoint == null ? "" : endpoint.method();
-    String route = endpoint == null ? "" : endpoint.path();
-    return (count, result, nanos) ->
-        context
-            .signals
-            .durations(Signal.REQUEST_DURATION, method, route, result.codeText())
-            .observe(nanos, count);
+  private Job.Tally requestTally(Job job, String method, String route) {
+    return (count, result, nanos) -> {
+      String exception =
+          result.code() == Status.ERROR.code() && context.conditions().detailed()
+              ? job.exception
+              : "";
+      context
+          .signals
+          .durations(Signal.REQUEST_DURATION, method, route, result.codeText(), exception)
+          .observe(nanos, count);
+    };
   }
 
   private Job.Tally messageTally(NodeId broker) {
@@ -105,6 +116,23 @@ final class ApplicationServer implements Behavior {
     if (rest > 0) {
       steps.run(job, endpoint == null ? component.calls() : endpoint.calls(), rest, done);
     }
+  }
+
+  /** Only a request for the health endpoint calls its dependencies, and may be counted. */
+  @Override
+  public void checkHealth(Job job, Continuation done) {
+    Server.Health health = component.server().health();
+    if (job.call.envelope().endpoint().isEmpty()) {
+      done.accept(1, Result.OK);
+      return;
+    }
+    job.handler = health.endpoint();
+    job.tally = health.counted() ? requestTally(job, "GET", health.path()) : null;
+    steps.run(
+        job,
+        health.calls(),
+        1,
+        (one, result) -> done.accept(one, result.isSuccess() ? Result.OK : Result.OVERLOADED));
   }
 
   private static Result resultOf(int code) {

@@ -64,6 +64,10 @@ final class Attempt {
     return call.count();
   }
 
+  ServiceRequest request() {
+    return call.request;
+  }
+
   void send() {
     dependency.attempts.put(id, this);
     context.record(

@@ -19,6 +19,11 @@ interface Behavior {
   /** Handles some requests of a job, after their work is done. */
   void handle(Job job, int count, Continuation done);
 
+  /** Answers a check of its health endpoint, which has got a worker. */
+  default void checkHealth(Job job, Continuation done) {
+    done.accept(1, Result.OK);
+  }
+
   /** Applies an action if it concerns this kind of component. */
   default void intervene(ServiceInput.Intervention action) {}
 

@@ -1,5 +1,6 @@
 package dev.skew.world.service;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.world.application.Pool;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
@@ -9,18 +10,30 @@ import org.jspecify.annotations.Nullable;
 
 /** An instance's connections to one dependency, each of which carries one call at a time. */
 final class ConnectionPool {
+  /** HikariCP doubles the pause between its attempts to connect, from 10 ms to 5 s. */
+  private static final long FIRST_PAUSE_NANOS = 10 * SimTime.MILLISECOND;
+
+  private static final long MAX_PAUSE_NANOS = 5 * SimTime.SECOND;
+
   private final ServiceContext context;
   private final String peer;
   private final WaitingLine<Borrower> connections;
   private Pool settings;
   private int leaked;
 
+  /** Present while the pool has lost its connections and tries to open new ones. */
+  private @Nullable Reconnection reconnection;
+
   ConnectionPool(ServiceContext context, String peer, Pool settings) {
     this.context = context;
     this.peer = peer;
     this.settings = settings;
-    this.connections = new WaitingLine<>(context, () -> Math.max(0, this.settings.size() - leaked));
+    this.connections = new WaitingLine<>(context, this::usable);
     context.signals.add(Signal.POOL_TIMEOUTS, 0, peer);
+  }
+
+  private int usable() {
+    return reconnection == null ? Math.max(0, settings.size() - leaked) : 0;
   }
 
   void configure(Pool newSettings) {
@@ -56,6 +69,29 @@ final class ConnectionPool {
     connections.release(count, heldNanos);
   }
 
+  /** A query found its connection closed, or could not open one. */
+  void onConnectionFailed(ServiceRequest request, String error) {
+    if (settings.awaitsServer() && reconnection == null) {
+      reconnection = new Reconnection(request);
+      reconnection.retry(error);
+    }
+  }
+
+  /** Handles the result of a query that belongs to no call. */
+  void onQueried(ServiceInput.Queried queried) {
+    Reconnection current = reconnection;
+    if (current == null || current.queryId != queried.id()) {
+      return;
+    }
+    if (queried.connectionFailed()) {
+      current.retry(queried.error());
+    } else {
+      current.timer.cancel();
+      reconnection = null;
+      connections.serve();
+    }
+  }
+
   void collect(SignalSink sink) {
     List<String> pool = List.of(peer);
     sink.value(Signal.POOL_ACTIVE, pool, active());
@@ -67,11 +103,18 @@ final class ConnectionPool {
   /** A timeout and the state of the pool, as HikariCP reports them. */
   String describe() {
     return "request timed out after %dms (total=%d, active=%d, idle=%d, waiting=%d)"
-        .formatted(settings.maxWait().toMillis(), active() + idle(), active(), idle(), pending());
+            .formatted(
+                settings.maxWait().toMillis(), active() + idle(), active(), idle(), pending())
+        + (reconnection == null ? "" : "; caused by: " + reconnection.error);
   }
 
   int leaked() {
     return leaked;
+  }
+
+  /** The connections that stay open between calls. */
+  int kept() {
+    return (int) Math.min(settings.size(), (long) settings.maxIdle() + leaked);
   }
 
   private int active() {
@@ -79,7 +122,9 @@ final class ConnectionPool {
   }
 
   private int idle() {
-    return Math.max(0, settings.size() - active());
+    return reconnection == null
+        ? Math.min(settings.maxIdle(), Math.max(0, settings.size() - active()))
+        : 0;
   }
 
   /** Sampled traffic overshoots the number of workers for a moment when they all get stuck. */
@@ -94,6 +139,32 @@ final class ConnectionPool {
       borrower.recordWait(count);
       context.signals.add(Signal.POOL_TIMEOUTS, count, peer);
       timedOut.accept(count);
+    }
+  }
+
+  /** Repeats the query that lost its connection, to learn when the server accepts one again. */
+  private final class Reconnection {
+    private final ServiceRequest request;
+    private long pauseNanos = FIRST_PAUSE_NANOS;
+    private ServiceTimer timer = new ServiceTimer(() -> {});
+    private long queryId = -1;
+    private String error = "";
+
+    Reconnection(ServiceRequest request) {
+      this.request = request;
+    }
+
+    void retry(String lastError) {
+      error = lastError;
+      timer.cancel();
+      timer = context.after(pauseNanos, this::connect);
+      pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
+    }
+
+    private void connect() {
+      queryId = context.nextCallId();
+      timer = context.after(MAX_PAUSE_NANOS, () -> retry("connection timed out"));
+      context.query(queryId, peer, request, MAX_PAUSE_NANOS, 1);
     }
   }
 

@@ -207,6 +207,9 @@ public final class Dependency {
     if (reply.code() == 0) {
       attempt.end(
           reply.count(), Result.UNREACHABLE, "TLS handshake failed, certificate has expired");
+    } else if (reply.code() == Result.CLOSED.code()) {
+      attempt.mayHaveArrived = true;
+      attempt.end(reply.count(), Result.UNREACHABLE, "");
     } else {
       attempt.end(reply.count(), new Result(reply.status(), reply.code(), ""), "");
     }
@@ -217,9 +220,16 @@ public final class Dependency {
   void onQueried(ServiceInput.Queried queried) {
     Attempt attempt = attempts.get(queried.id());
     if (attempt == null) {
+      if (pool != null) {
+        pool.onQueried(queried);
+      }
       return;
     }
+
     if (queried.connectionFailed()) {
+      if (pool != null) {
+        pool.onConnectionFailed(attempt.request(), queried.error());
+      }
       attempt.fail(Result.UNREACHABLE, queried.error());
     } else {
       counters.add(Counter.REPLIES, attempt.pending());

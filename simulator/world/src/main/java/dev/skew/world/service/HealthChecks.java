@@ -9,16 +9,21 @@ import java.util.TreeMap;
 
 /**
  * Active health checks of the instances of one service. A check needs a worker, so an instance that
- * is saturated fails it, but it does no work and calls nothing.
+ * is saturated fails it, but it does no work.
  */
 final class HealthChecks {
-  private static final Envelope CHECK = new Envelope(Envelope.Purpose.HEALTH_CHECK, "", 1);
+
   private static final ServiceRequest REQUEST = new ServiceRequest(-1, "", "", false, true);
   private static final long NONE = -1;
 
   private final ServiceContext context;
   private final EdgeName edge;
   private final Kind.HealthCheck settings;
+  private final Envelope check;
+
+  /** Whether a whole interval follows a check that has timed out, as with HAProxy. */
+  private final boolean pausesBetween;
+
   private final Map<NodeId, Target> targets = new TreeMap<>();
 
   private static final class Target {
@@ -35,6 +40,12 @@ final class HealthChecks {
     this.context = context;
     this.edge = edge;
     this.settings = settings;
+    boolean isIngress = context.application().kindOf(edge.from()) instanceof Kind.Ingress;
+    // The heartbeats of a queue are not requests.
+    String endpoint =
+        isIngress ? context.application().serverOf(edge.to()).health().endpoint() : "";
+    this.check = new Envelope(Envelope.Purpose.HEALTH_CHECK, endpoint, 1);
+    this.pausesBetween = isIngress && context.conditions().detailed();
     context.graph().instancesOf(edge.to()).forEach(each -> targets.put(each, new Target()));
   }
 
@@ -83,12 +94,16 @@ final class HealthChecks {
   private void send(NodeId instance, Target target) {
     if (target.pendingId != NONE) {
       record(instance, target, false);
+      if (pausesBetween) {
+        context.after(settings.interval().toNanos(), () -> send(instance, target));
+        return;
+      }
     }
     if (context.defects().mistake("", edge.to()) == Defect.Mistake.ADDRESS) {
       record(instance, target, false);
     } else {
       target.pendingId = context.nextCallId();
-      context.send(instance, new ServiceMessage.Call(target.pendingId, REQUEST, 1, 0, CHECK));
+      context.send(instance, new ServiceMessage.Call(target.pendingId, REQUEST, 1, 0, check));
     }
     context.after(settings.interval().toNanos(), () -> send(instance, target));
   }

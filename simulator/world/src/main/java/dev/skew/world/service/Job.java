@@ -32,6 +32,9 @@ final class Job {
   /** The endpoint that handles it; at an ingress, that of the backend. */
   @Nullable Endpoint endpoint;
 
+  /** Where the exception of its latest failure came from; empty without one. */
+  String exception = "";
+
   /** Records its responses in the signals of the process. */
   @Nullable Tally tally;
 
@@ -114,6 +117,14 @@ final class Job {
   Envelope envelope(String calleeEndpoint, int count) {
     boolean isProbe = purpose() == Envelope.Purpose.PROBE;
     return new Envelope(isProbe ? purpose() : Envelope.Purpose.REQUEST, calleeEndpoint, count);
+  }
+
+  /** Stops its calls. Its own work goes on. */
+  void cancel() {
+    cancelled = true;
+    while (!outstanding.isEmpty()) {
+      outstanding.get(outstanding.size() - 1).abandon();
+    }
   }
 
   boolean isExpired(long nowNanos) {

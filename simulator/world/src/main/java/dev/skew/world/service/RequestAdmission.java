@@ -11,6 +11,7 @@ final class RequestAdmission {
   private final ObjIntConsumer<Job> start;
   private final WaitingLine<QueuedJob> workers;
   private long emptyNanos;
+  private long startedNanos;
 
   /**
    * @param start starts some requests of a job; {@link #onFinished} must follow
@@ -27,6 +28,18 @@ final class RequestAdmission {
 
   int active() {
     return workers.inUse();
+  }
+
+  /**
+   * Estimates the wait of a request that arrives now, as the wait so far of the oldest in the
+   * queue. With an empty queue, it is the time for which all workers have been busy.
+   */
+  long waitNanos(long nowNanos) {
+    QueuedJob oldest = workers.find(any -> true);
+    if (oldest != null) {
+      return nowNanos - oldest.job.arrivedNanos;
+    }
+    return active() < context.service().concurrency() ? 0 : nowNanos - startedNanos;
   }
 
   /** Decides on the unanswered requests of a job that has just arrived. */
@@ -76,6 +89,7 @@ final class RequestAdmission {
 
     @Override
     void start(int count) {
+      startedNanos = context.nowNanos();
       start.accept(job, count);
     }
 

@@ -5,6 +5,7 @@ import static dev.skew.kernel.Checks.check;
 import dev.skew.world.application.Tokens;
 import dev.skew.world.network.Latency;
 import dev.skew.world.topology.NodeId;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -132,10 +133,7 @@ final class RequestProcessor {
       context.counters.onUserResponse(
           Result.TIMEOUT, context.nowNanos() - job.arrivedNanos, job.unanswered);
     }
-    job.cancelled = true;
-    while (!job.outstanding.isEmpty()) {
-      job.outstanding.get(job.outstanding.size() - 1).abandon();
-    }
+    job.cancel();
   }
 
   /** Starts requests that have got a worker, skipping the work of a duplicate write. */
@@ -144,9 +142,10 @@ final class RequestProcessor {
     if (job.caller != null) {
       activeJobs.put(new CallKey(job.caller, job.call.id()), job);
     }
-    long startNanos = context.nowNanos();
-    Continuation done = (some, result) -> finish(job, some, result, startNanos);
-    if (job.purpose() == Envelope.Purpose.HEALTH_CHECK || (isTracked(job) && isDuplicate(job))) {
+    Continuation done = new Worker(job, count);
+    if (job.purpose() == Envelope.Purpose.HEALTH_CHECK) {
+      context.after(0, () -> behavior.checkHealth(job, done));
+    } else if (isTracked(job) && isDuplicate(job)) {
       // Deferred, because a queue full of such jobs would recurse as deep.
       context.after(0, () -> done.accept(count, Result.OK));
     } else {
@@ -199,15 +198,63 @@ final class RequestProcessor {
     }
   }
 
-  private void finish(Job job, int count, Result result, long startNanos) {
+  private void finish(Job job, int count, long startNanos) {
     check(count <= job.running, "%d of %d requests finished", count, job.running);
-    if (!job.cancelled) {
-      context.respond(job, count, result);
-    }
     job.running -= count;
     if (job.caller != null && job.running == 0) {
       activeJobs.remove(new CallKey(job.caller, job.call.id()));
     }
     admission.onFinished(count, context.nowNanos() - startNanos);
+  }
+
+  /** The workers of some requests that have started together. It receives their results. */
+  private final class Worker implements Continuation {
+    private final Job job;
+    private final long startNanos = context.nowNanos();
+    private final @Nullable ServiceTimer timeout;
+    private int running;
+
+    Worker(Job job, int count) {
+      this.job = job;
+      this.running = count;
+      Duration limit = context.server.workerTimeout().orElse(null);
+      // A consumer is a program of its own, so the limit does not apply to messages.
+      this.timeout =
+          limit == null || job.isMessage() ? null : context.after(limit.toNanos(), this::onTimeout);
+    }
+
+    @Override
+    public void accept(int count, Result result) {
+      if (running == 0) { // it has been replaced
+        return;
+      }
+      running -= count;
+      if (running == 0 && timeout != null) {
+        timeout.cancel();
+      }
+      if (!job.cancelled) {
+        context.respond(job, count, result);
+      }
+      finish(job, count, startNanos);
+    }
+
+    /** The process ends before it can count the requests, and their connections close. */
+    private void onTimeout() {
+      int count = running;
+      running = 0;
+      context.record(
+          new ServiceEvent.CallRefused(
+              context.self, context.service().name(), job.request().id(), "worker-timeout", count));
+      if (!job.cancelled) {
+        if (job.isRequest()) {
+          context.counters.onCanceled(context.nowNanos() - job.arrivedNanos, count);
+        }
+        context.reply(job, count, Result.CLOSED);
+      }
+      if (job.unanswered == 0) {
+        job.cancel();
+      }
+      finish(job, count, startNanos);
+    }
   }
 }

@@ -18,6 +18,9 @@ record Result(Status status, int code, String cause) {
   /** A valid answer that something is absent, such as a cache entry. */
   static final Result ABSENT = new Result(Status.OK, 404, "");
 
+  /** The callee closed the connection instead of answering. Its code is no HTTP status. */
+  static final Result CLOSED = new Result(Status.ERROR, 1, "");
+
   static final Result TIMEOUT = new Result(Status.ERROR, 504, "timeout");
   static final Result UNREACHABLE = new Result(Status.ERROR, 502, "unreachable");
   static final Result UNRESOLVED = new Result(Status.ERROR, 502, "unresolved");

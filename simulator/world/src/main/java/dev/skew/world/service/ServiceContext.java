@@ -8,6 +8,7 @@ import dev.skew.world.application.Application;
 import dev.skew.world.application.Conditions;
 import dev.skew.world.application.Directory;
 import dev.skew.world.application.Processor;
+import dev.skew.world.application.Server;
 import dev.skew.world.application.Surroundings;
 import dev.skew.world.clock.NodeClock;
 import dev.skew.world.meter.Signals;
@@ -24,6 +25,7 @@ final class ServiceContext {
 
   final Directory directory;
   final Processor cpu;
+  final Server server;
   final RandomSource random;
   final ServiceCounters counters = new ServiceCounters();
   final Signals signals = new Signals();
@@ -50,6 +52,7 @@ final class ServiceContext {
     this.random = random;
     this.graph = graph;
     this.service = graph.serviceOf(configuredAs);
+    this.server = graph.application().serverOf(service.name());
     this.defects = Defects.of(configuredAs, conditions());
   }
 
@@ -203,10 +206,12 @@ final class ServiceContext {
     effects.add(new ServiceEffect.Save(new ServiceTimer(done), new ServiceTimer(failed)));
   }
 
-  /** Schedules an action. */
+  /** Schedules an action, unless its time stands for no limit. */
   ServiceTimer after(long nanos, Runnable action) {
     ServiceTimer timer = new ServiceTimer(action);
-    effects.add(new ServiceEffect.SetTimer(timer, nanos));
+    if (nanos < EdgeSettings.NO_TIMEOUT_NANOS) { // a canceled timer would stay in the queue
+      effects.add(new ServiceEffect.SetTimer(timer, nanos));
+    }
     return timer;
   }
 }

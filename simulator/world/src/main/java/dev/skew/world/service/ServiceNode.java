@@ -112,6 +112,21 @@ public final class ServiceNode {
     return processor.admission().active();
   }
 
+  /** How long a scrape would wait for a worker. It does not affect the instance's behavior. */
+  public long scrapeWaitNanos(long nowNanos) {
+    return context.server.scrapesNeedWorker() ? processor.admission().waitNanos(nowNanos) : 0;
+  }
+
+  /** The connections that a pool has open while no call is in flight, as its server sees them. */
+  public int keptConnections(String peer) {
+    for (Dependency each : dependencies) {
+      if (each.pool != null && each.peer().equals(peer)) {
+        return each.pool.kept();
+      }
+    }
+    return 0;
+  }
+
   /** The requests that have been neither answered nor canceled. */
   public long unanswered() {
     return context.isSampled() ? inHand() + queueLength() : context.counters.unanswered();

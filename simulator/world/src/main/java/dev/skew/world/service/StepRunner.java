@@ -72,7 +72,7 @@ final class StepRunner {
   private void runStep(Job job, Step step, int count, Continuation done) {
     int calling = step.share() >= 1 ? count : Counts.binomial(context.random, count, step.share());
     if (calling > 0) {
-      Continuation own = (some, result) -> done.accept(some, asOwnResult(step, result));
+      Continuation own = (some, result) -> done.accept(some, asOwnResult(job, step, result));
       if (step.cachedIn().isEmpty() || isWrite(job, step)) {
         call(job, step, calling, own);
       } else {
@@ -85,13 +85,25 @@ final class StepRunner {
   }
 
   /** A client error is passed on to the caller, and any other failure is the service's own. */
-  private static Result asOwnResult(Step step, Result result) {
+  private Result asOwnResult(Job job, Step step, Result result) {
     if (result.isSuccess() || step.optional()) {
       return Result.OK;
     }
-    return result.status() == Status.OK || result.status() == Status.EXPIRED
-        ? new Result(result.status(), result.code(), "")
-        : Result.ERROR;
+    if (result.status() == Status.OK || result.status() == Status.EXPIRED) {
+      return new Result(result.status(), result.code(), "");
+    }
+    job.exception = exceptionOf(step, result);
+    return Result.ERROR;
+  }
+
+  private String exceptionOf(Step step, Result failure) {
+    if (failure.cause().equals("pool")) {
+      return "pool";
+    }
+    if (dependency(step.to()).isDataStore()) {
+      return "query";
+    }
+    return failure.isResponse() ? "response" : "call";
   }
 
   private static boolean isWrite(Job job, Step step) {

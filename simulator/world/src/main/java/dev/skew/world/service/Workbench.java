@@ -51,6 +51,7 @@ final class Workbench {
     int injected =
         trouble.failShare() > 0 ? Counts.binomial(context.random, count, trouble.failShare()) : 0;
     if (injected > 0) {
+      job.exception = "handler";
       failed.accept(
           injected,
           trouble.failCode() == 0
@@ -59,6 +60,7 @@ final class Workbench {
     }
     int thrown = context.draw(count - injected, errorShare(job));
     if (thrown > 0) {
+      job.exception = "handler";
       context.record(
           new ServiceEvent.HandlerFailed(
               context.self, service, job.handler, job.isMessage(), thrown));

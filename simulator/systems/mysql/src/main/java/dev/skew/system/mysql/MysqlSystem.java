@@ -124,7 +124,8 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
             Workload.Target.REPLICAS.reads(),
             Feature.LEADER_ROUTE,
             Feature.DELETE,
-            Feature.READ_REPLICAS));
+            Feature.READ_REPLICAS,
+            Feature.POOLED));
   }
 
   @Override

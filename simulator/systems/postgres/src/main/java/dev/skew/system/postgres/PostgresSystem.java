@@ -88,7 +88,8 @@ public final class PostgresSystem
             List.of(Consistency.ONE),
             WorkloadTarget.Feature.LEADER_ROUTE,
             WorkloadTarget.Feature.DELETE,
-            WorkloadTarget.Feature.SPLIT_READS));
+            WorkloadTarget.Feature.SPLIT_READS,
+            WorkloadTarget.Feature.POOLED));
   }
 
   @Override

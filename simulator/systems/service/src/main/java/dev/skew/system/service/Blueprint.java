@@ -4,9 +4,12 @@ import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.CallGraph.Call;
 import dev.skew.rehearse.scenario.Located;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.system.service.ComponentTable.IngressParts;
 import dev.skew.system.service.ComponentTable.ProbeParts;
 import dev.skew.system.service.HandlerTable.EndpointParts;
+import dev.skew.system.service.PoolTable.PoolParts;
+import dev.skew.system.service.ServerTable.ServerParts;
 import dev.skew.world.application.Application;
 import dev.skew.world.application.Component;
 import dev.skew.world.application.Conditions;
@@ -15,6 +18,7 @@ import dev.skew.world.application.Kind;
 import dev.skew.world.application.NameResolution;
 import dev.skew.world.application.Pool;
 import dev.skew.world.application.ScheduledJob;
+import dev.skew.world.application.Server;
 import dev.skew.world.application.Step;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -33,8 +37,8 @@ import java.util.stream.Stream;
  * @param standardEdge the defaults of edges
  */
 record Blueprint(
-    CallGraph.Service standard,
-    Call standardEdge,
+    Declared standard,
+    Edge standardEdge,
     List<Declared> services,
     List<Edge> edges,
     boolean deadlines,
@@ -49,8 +53,24 @@ record Blueprint(
 
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
-  /** An entry of {@code graph}. */
-  record Declared(CallGraph.Service service, ComponentTable.Parts parts) {
+  /**
+   * An entry of {@code graph}.
+   *
+   * @param server what the file states, without the defaults of the runtime
+   */
+  record Declared(
+      CallGraph.Service service,
+      ComponentTable.Parts parts,
+      ServiceRuntime runtime,
+      ServerParts server) {
+
+    static final Declared DEFAULT =
+        new Declared(
+            CallGraph.Service.DEFAULT,
+            ComponentTable.Parts.PLAIN,
+            ServiceRuntime.NONE,
+            ServerParts.NONE);
+
     String name() {
       return service.name();
     }
@@ -72,7 +92,7 @@ record Blueprint(
    */
   record Edge(
       Call call,
-      Optional<Pool> pool,
+      Optional<PoolParts> pool,
       boolean parallel,
       String cachedIn,
       boolean hasTimeout,
@@ -107,7 +127,7 @@ record Blueprint(
   /** The services and data stores that a service calls, in the order of their first use. */
   Set<String> callees(Declared caller) {
     Set<String> callees = new LinkedHashSet<>();
-    Component component = component(caller);
+    Component component = component(caller, Server.DEFAULT);
     Stream.of(
             component.calls().stream(),
             component.endpoints().stream().flatMap(each -> each.calls().stream()),
@@ -133,20 +153,20 @@ record Blueprint(
     Map<String, Component> components = new LinkedHashMap<>();
     for (Declared service : services) {
       for (String callee : callees(service)) {
-        Edge implied = Edge.of(standardEdge.between(service.name(), callee));
+        Edge implied = Edge.of(standardEdge.call().between(service.name(), callee));
         all.putIfAbsent(implied.name(), implied);
       }
       List<Step> plainCalls =
           edgesFrom(service.name()).stream()
               .map(each -> Step.of(each.call().to(), each.call().share(), each.call().optional()))
               .toList();
-      Component component = component(service);
+      Component component = component(service, server(service));
       if (!component.equals(Component.calling(plainCalls))) {
         components.put(service.name(), component);
       }
     }
     Map<String, Pool> pools = new LinkedHashMap<>();
-    edges.forEach(edge -> edge.pool().ifPresent(pool -> pools.put(edge.name(), pool)));
+    all.values().forEach(edge -> pool(edge).ifPresent(pool -> pools.put(edge.name(), pool)));
     return new CallGraph(
         services.stream().map(Declared::service).toList(),
         all.values().stream().map(this::withDefaultsOfKind).toList(),
@@ -155,18 +175,77 @@ record Blueprint(
         new Application(components, pools, dns, Conditions.NONE));
   }
 
+  private Server server(Declared service) {
+    ServerParts parts = service.server().or(service.runtime().server());
+    List<Step> checks =
+        parts.health().calls().orElse(List.of()).stream()
+            .map(Located::value)
+            .flatMap(
+                name ->
+                    meansDatabases(name)
+                        ? callees(service).stream().filter(this::isPooled)
+                        : Stream.of(name))
+            .distinct()
+            .map(callee -> Step.of(callee, 1, false))
+            .toList();
+    return new Server(
+        service.runtime().equals(ServiceRuntime.NONE) ? "" : service.runtime().name(),
+        new Server.Health(
+            parts.health().path().orElse(Server.Health.DEFAULT.path()),
+            checks,
+            parts.health().counted().orElse(false)),
+        parts.scrapesNeedWorker().orElse(false),
+        parts.workerTimeout().filter(limit -> !limit.equals(TimeLimit.NONE)));
+  }
+
+  /** Whether a call of a health check stands for all databases. A declared service wins. */
+  boolean meansDatabases(String name) {
+    return name.equals(ServerTable.DATABASES) && service(name).isEmpty();
+  }
+
+  private boolean isPooled(String callee) {
+    return service(callee).isEmpty()
+        && WorkloadTarget.all().stream()
+            .anyMatch(
+                each ->
+                    each.role().equals(callee)
+                        && each.features().contains(WorkloadTarget.Feature.POOLED));
+  }
+
+  private Optional<Pool> pool(Edge edge) {
+    Declared caller = service(edge.call().from()).orElseThrow();
+    PoolParts defaults = isPooled(edge.call().to()) ? caller.runtime().pool() : PoolParts.NONE;
+    return edge.pool()
+        .or(() -> defaults.size().map(any -> PoolParts.NONE))
+        .map(own -> own.toPool(defaults, caller.service().concurrency()));
+  }
+
+  /** Caches, queues and key-value stores have client libraries that a runtime does not imply. */
+  private Edge runtimeDefaults(Call call) {
+    boolean isRequest =
+        service(call.to())
+            .map(
+                callee ->
+                    callee.parts().cache().isEmpty() && callee.parts().messageQueue().isEmpty())
+            .orElseGet(() -> isPooled(call.to()));
+    return (isRequest ? service(call.from()).orElseThrow().runtime() : ServiceRuntime.NONE).edge();
+  }
+
   private Call withDefaultsOfKind(Edge edge) {
     Call call = edge.call();
+    Edge runtime = runtimeDefaults(call);
     ComponentTable.Parts caller = service(call.from()).orElseThrow().parts();
     boolean isToCache = service(call.to()).flatMap(each -> each.parts().cache()).isPresent();
-    Duration timeout = call.timeout();
+    Duration timeout =
+        (edge.hasTimeout() || standardEdge.hasTimeout() ? edge : runtime).call().timeout();
     if (caller.isInfrastructure() && !edge.hasTimeout()) {
       timeout =
           caller.ingress().isPresent()
               ? INGRESS_TIMEOUT
               : caller.messageQueue().isPresent() ? DELIVERY_TIMEOUT : PROBE_TIMEOUT;
     }
-    CallGraph.Retry retry = call.retry();
+    CallGraph.Retry retry =
+        (edge.hasRetry() || standardEdge.hasRetry() ? edge : runtime).call().retry();
     if (!edge.hasRetry()
         && (isToCache || (caller.isInfrastructure() && caller.ingress().isEmpty()))) {
       retry = new CallGraph.Retry(0, retry.base(), retry.cap(), retry.jitter());
@@ -185,7 +264,7 @@ record Blueprint(
         call.outlierDetection());
   }
 
-  private Component component(Declared service) {
+  private Component component(Declared service, Server server) {
     ComponentTable.Parts parts = service.parts();
     double rest =
         HandlerTable.restShare(parts.endpoints().stream().map(EndpointParts::share).toList());
@@ -203,7 +282,8 @@ record Blueprint(
                         LinkProfiles.latency(job.work()),
                         steps(service, job.calls())))
             .toList(),
-        parts.tokens());
+        parts.tokens(),
+        server);
   }
 
   /** An edge to a cache through which another edge reads only holds the settings of the lookups. */
@@ -238,7 +318,7 @@ record Blueprint(
         edgesFrom(service.name()).stream()
             .filter(each -> each.call().to().equals(step.to()))
             .findFirst()
-            .orElseGet(() -> Edge.of(standardEdge));
+            .orElse(standardEdge);
     boolean isCachedRead = !step.cachedIn().isEmpty() && step.access() == Step.Access.INHERITED;
     return new Step(
         step.to(),

@@ -59,6 +59,11 @@ final class BlueprintCheck {
       service.steps().forEach(step -> checkStep(service, step));
       place.later(scope -> checkPlacement(service, scope, graph));
       parts.probes().forEach(this::checkProbe);
+      service
+          .server()
+          .health()
+          .calls()
+          .ifPresent(calls -> calls.forEach(call -> checkHealth(service, call)));
       parts.messageQueue().ifPresent(queue -> checkQueue(service, queue));
       parts.ingress().stream()
           .flatMap(ingress -> ingress.routes().stream())
@@ -105,6 +110,18 @@ final class BlueprintCheck {
                       : ", or add it to the calls of an endpoint"));
     }
     checkCache(edge.cachedIn(), report);
+  }
+
+  private void checkHealth(Declared service, Located<String> call) {
+    List<String> known = List.copyOf(blueprint.callees(service));
+    if (!blueprint.meansDatabases(call.value()) && !known.contains(call.value())) {
+      call.reject(
+          "%s never calls %s%s"
+              .formatted(
+                  service.name(),
+                  call.value(),
+                  known.isEmpty() ? "; remove it" : Suggestions.hint(call.value(), known)));
+    }
   }
 
   private void checkStep(Declared caller, Located<Step> located) {

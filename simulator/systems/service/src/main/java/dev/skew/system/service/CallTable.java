@@ -7,7 +7,6 @@ import dev.skew.rehearse.scenario.CallGraph.CacheMode;
 import dev.skew.rehearse.scenario.CallGraph.Call;
 import dev.skew.rehearse.scenario.CallGraph.OutlierDetection;
 import dev.skew.rehearse.scenario.CallGraph.Retry;
-import dev.skew.rehearse.scenario.EitherShape;
 import dev.skew.rehearse.scenario.Field;
 import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
@@ -15,11 +14,9 @@ import dev.skew.rehearse.scenario.Shape;
 import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
 import dev.skew.system.service.Blueprint.Edge;
-import dev.skew.world.application.Pool;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The fields of an edge of {@code services}: how one service calls another. */
 final class CallTable {
@@ -169,7 +166,7 @@ final class CallTable {
           Call::optional,
           "Let the request succeed even if this call fails.");
   private static final Field<Call, Duration> TIMEOUT =
-      Field.of("timeout", TIME, Call::timeout, "Timeout per attempt.");
+      Field.of("timeout", TimeLimit.SHAPE, Call::timeout, "Timeout per attempt.");
   private static final Field<Call, Integer> CONCURRENCY =
       Field.of(
           "concurrency",
@@ -187,24 +184,12 @@ final class CallTable {
   private static final Field<Call, OutlierDetection> OUTLIERS_OF =
       Field.of("outlierDetection", OUTLIERS, Call::outlierDetection, "Outlier detection.");
 
-  private static final ObjectShape<Pool> POOL_MAP =
-      ObjectShape.of("pool", Pool.DEFAULT, "A connection pool, modeled on HikariCP.")
-          .field("size", Scalars.count(1, 100_000), Pool::size, "Connections per instance.")
-          .field("wait", TIME, Pool::maxWait, "Time that a call waits for a connection.")
-          .makeRecord();
-
-  private static final Field<Edge, Optional<Pool>> POOL =
+  private static final Field<Edge, Optional<PoolTable.PoolParts>> POOL =
       Field.of(
           "pool",
-          Shapes.optional(
-              new EitherShape<>(
-                  Scalars.count(1, 100_000),
-                  POOL_MAP,
-                  size -> new Pool(size, Pool.DEFAULT.maxWait()),
-                  pool -> pool,
-                  pool -> Optional.empty())),
+          Shapes.optional(PoolTable.POOL),
           Edge::pool,
-          "Connection pool, or its size (default: no limit).");
+          "Connection pool, or its size (default: that of the runtime, or no limit).");
   private static final Field<Edge, Boolean> PARALLEL =
       Field.of(
           "parallel",
@@ -231,11 +216,18 @@ final class CallTable {
           OUTLIERS_OF);
 
   /** The settings that all edges share, without {@code from} and {@code to}. */
-  static final ObjectShape<Call> STANDARD =
+  static final ObjectShape<Edge> STANDARD =
       withCallFields(
-              ObjectShape.of("call", Call.DEFAULT, "Settings for calls between services."),
-              call -> call)
-          .make(values -> call(values, "", ""));
+              ObjectShape.of("call", Edge.of(Call.DEFAULT), "Settings for calls between services."))
+          .make(
+              values ->
+                  new Edge(
+                      call(values, "", ""),
+                      Optional.empty(),
+                      false,
+                      "",
+                      values.isGiven(TIMEOUT),
+                      values.isGiven(RETRY_OF)));
 
   static final ObjectShape<Edge> EDGE =
       withCallFields(
@@ -243,16 +235,14 @@ final class CallTable {
                       "edge",
                       Edge.of(Call.DEFAULT),
                       "A dependency of a service on another, or on a data store.")
-                  .with(FROM.in(Edge::call), TO.in(Edge::call)),
-              Edge::call)
+                  .with(FROM.in(Edge::call), TO.in(Edge::call)))
           .with(POOL, PARALLEL, CACHED_IN)
           .make(CallTable::edge);
 
   private CallTable() {}
 
-  private static <T> ObjectShape.Builder<T> withCallFields(
-      ObjectShape.Builder<T> builder, Function<T, Call> call) {
-    COMMON.forEach(field -> builder.with(field.in(call)));
+  private static ObjectShape.Builder<Edge> withCallFields(ObjectShape.Builder<Edge> builder) {
+    COMMON.forEach(field -> builder.with(field.in(Edge::call)));
     return builder;
   }
 

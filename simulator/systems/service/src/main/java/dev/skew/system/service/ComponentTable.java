@@ -89,6 +89,11 @@ final class ComponentTable {
             List.of(),
             Optional.empty());
 
+    /** Whether it is one of the team's application servers. */
+    boolean isApplication() {
+      return !isInfrastructure() && external.isEmpty();
+    }
+
     /** Whether it is a ready-made program, whose calls follow from its settings. */
     boolean isInfrastructure() {
       return ingress.isPresent()
@@ -98,6 +103,8 @@ final class ComponentTable {
     }
   }
 
+  static final Shape<String> PATH_SHAPE = matching(PATH, "a path such as /api");
+
   private static final Shape<Duration> INTERVAL =
       Scalars.duration(Duration.ofMillis(100), Duration.ofHours(1));
 
@@ -106,11 +113,7 @@ final class ComponentTable {
               "ingress-route",
               new RouteParts("/", "", Optional.empty()),
               "The backend of a path prefix. The longest prefix wins.")
-          .field(
-              "path",
-              matching(PATH, "a path such as /api"),
-              RouteParts::path,
-              "Prefix of whole segments.")
+          .field("path", PATH_SHAPE, RouteParts::path, "Prefix of whole segments.")
           .with(Field.required("to", Scalars.name("a service name"), RouteParts::to, "Backend."))
           .field(
               "share",

@@ -35,7 +35,7 @@ record ServiceControl(ServiceGraph graph) implements ServiceFault.Handler<Servic
   private ServiceGraph onPoolSize(SettingFaults.PoolSize action) {
     Pool old = graph.application().pools().getOrDefault(action.edge(), Pool.DEFAULT);
     Pool pool =
-        new Pool(action.size(), action.maxWait().isZero() ? old.maxWait() : action.maxWait());
+        old.resized(action.size(), action.maxWait().isZero() ? old.maxWait() : action.maxWait());
     return graph.withApplication(application -> application.withPool(action.edge(), pool));
   }
 

@@ -274,6 +274,13 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
   }
 
   @Override
+  public long scrapeWaitNanos(Cluster.Host host, MachineClock clock) {
+    return host.handle().process() instanceof ServiceServer server
+        ? server.node().scrapeWaitNanos(clock.virtualNanos())
+        : 0;
+  }
+
+  @Override
   public void collectScheduled(String service, long atMillis, SignalSink sink) {
     Component component = graph.application().components().get(service);
     if (component != null) {

@@ -259,6 +259,7 @@ record ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String 
     }
     Target target = new Target("edge", name.toString());
     ChaosLine command = chaos(SettingFaults.PoolSize.class);
+    boolean hasWait = !now.maxWait().equals(TimeLimit.NONE);
     return List.of(
         new Variable(
             prefix(name),
@@ -266,13 +267,14 @@ record ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String 
             ServiceSetting.POOL,
             target,
             pool.andThen(each -> each.map(own -> String.valueOf(own.size())).orElse("none")),
-            value -> command.with("size", value).with("wait", now.maxWait())),
+            value ->
+                command.with("size", value).with("wait", hasWait ? now.maxWait() : Duration.ZERO)),
         new Variable(
             prefix(name),
             "POOL_WAIT",
             ServiceSetting.POOL,
             target,
-            pool.andThen(each -> Quantities.duration(each.orElse(Pool.DEFAULT).maxWait())),
+            pool.andThen(each -> TimeLimit.SHAPE.write(each.orElse(Pool.DEFAULT).maxWait())),
             value -> command.with("size", now.size()).with("wait", value)));
   }
 
@@ -294,9 +296,7 @@ record ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String 
   }
 
   private static String timeout(EdgeSettings edge) {
-    return edge.timeoutNanos() == EdgeSettings.NO_TIMEOUT_NANOS
-        ? "none"
-        : Quantities.duration(Duration.ofNanos(edge.timeoutNanos()));
+    return TimeLimit.SHAPE.write(Duration.ofNanos(edge.timeoutNanos()));
   }
 
   private static String breaker(EdgeSettings edge) {

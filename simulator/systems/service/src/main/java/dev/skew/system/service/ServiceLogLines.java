@@ -196,6 +196,7 @@ record ServiceLogLines(Application application, Directory directory, boolean log
           "SSL_do_handshake() failed (alert certificate expired) while SSL handshaking";
       case "not-found" -> "no handler for the requested path, returning 404";
       case "unauthorized" -> "invalid credentials, returning 401";
+      case "worker-timeout" -> "worker timed out; closed its connection and started another";
       case "max-length" -> "rejected message: the queue is at its maximum length";
       default -> "rejected request: " + refused.reason();
     };

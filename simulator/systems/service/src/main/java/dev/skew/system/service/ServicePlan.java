@@ -2,6 +2,7 @@ package dev.skew.system.service;
 
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
@@ -85,7 +86,8 @@ final class ServicePlan {
   private static Conditions conditions(Scenario scenario) {
     return Conditions.of(
         scenario.start().toEpochMilli(),
-        scenario.workloads().stream().anyMatch(Workload::isSampled));
+        scenario.workloads().stream().anyMatch(Workload::isSampled),
+        ModelFeature.RUNTIME_DETAILS.isIn(scenario.model()));
   }
 
   /** The service of an instance, such as {@code web} for {@code web-0}. */

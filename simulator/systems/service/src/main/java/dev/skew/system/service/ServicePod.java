@@ -133,13 +133,24 @@ final class ServicePod implements Instance {
 
   @Override
   public boolean handles(String path) {
+    return hasEndpoint(path)
+        || configured
+            .application()
+            .serverOf(seat.program())
+            .health()
+            .endpoint()
+            .equals("GET " + path);
+  }
+
+  private boolean hasEndpoint(String path) {
     return configured.application().endpointsOf(seat.program()).stream()
         .anyMatch(each -> each.name().equals("GET " + path));
   }
 
   @Override
   public void probe(String path, IntConsumer answer) {
-    server().ifPresent(server -> server.probe(path, answer));
+    String endpoint = path.isEmpty() ? "" : "GET " + path;
+    server().ifPresent(server -> server.probe(endpoint, !hasEndpoint(path), answer));
   }
 
   @Override

@@ -98,14 +98,13 @@ final class ServiceServer implements NodeProcess {
   /**
    * Sends it a request from its own machine, which waits while the process is paused.
    *
-   * @param path that of an endpoint, or empty for a health check
+   * @param endpoint empty for a health check that only needs a worker
    */
-  void probe(String path, IntConsumer answer) {
+  void probe(String endpoint, boolean isHealthCheck, IntConsumer answer) {
     probes.put(++lastProbeId, answer);
     Envelope envelope =
-        path.isEmpty()
-            ? new Envelope(Envelope.Purpose.HEALTH_CHECK, "", 1)
-            : new Envelope(Envelope.Purpose.PROBE, "GET " + path, 1);
+        new Envelope(
+            isHealthCheck ? Envelope.Purpose.HEALTH_CHECK : Envelope.Purpose.PROBE, endpoint, 1);
     context.setTimer(0, new ServiceMessage.Call(lastProbeId, PROBE, 1, 0, envelope));
   }
 

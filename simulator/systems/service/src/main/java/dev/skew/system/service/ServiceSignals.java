@@ -5,6 +5,7 @@ import dev.skew.world.application.Application;
 import dev.skew.world.application.Component;
 import dev.skew.world.application.Endpoint;
 import dev.skew.world.application.Kind;
+import dev.skew.world.application.Server;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.ServiceGraph;
@@ -48,14 +49,19 @@ final class ServiceSignals {
 
   private void addRequests(String service) {
     if (application.endpointsOf(service).isEmpty()) {
-      signals.add(Signal.REQUEST_DURATION, List.of(""), List.of(""), statusesOf(service));
+      signals.addRequests(List.of(""), List.of(""), statusesOf(service));
     }
     for (Endpoint each : application.endpointsOf(service)) {
+      signals.addRequests(List.of(each.method()), List.of(each.path()), statusesOf(service));
+    }
+    Server.Health health = application.serverOf(service).health();
+    if (health.counted()) {
       signals.add(
           Signal.REQUEST_DURATION,
-          List.of(each.method()),
-          List.of(each.path()),
-          statusesOf(service));
+          List.of("GET"),
+          List.of(health.path()),
+          List.of("200", "503"),
+          List.of(""));
     }
   }
 

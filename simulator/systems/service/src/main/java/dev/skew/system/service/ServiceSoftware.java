@@ -75,7 +75,7 @@ final class ServiceSoftware implements ServerSoftware {
             context,
             node,
             disk,
-            new StoreQueries(node.service(), ports, () -> graph),
+            new StoreQueries(node, ports, () -> graph),
             () -> Optional.ofNullable(version),
             pending);
     current = server;

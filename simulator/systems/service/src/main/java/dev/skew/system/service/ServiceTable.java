@@ -17,12 +17,13 @@ import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
 import dev.skew.system.service.Blueprint.Declared;
 import dev.skew.system.service.Blueprint.Edge;
+import dev.skew.system.service.ServerTable.ServerParts;
 import dev.skew.world.application.Application;
 import dev.skew.world.application.NameResolution;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The fields of {@code services}. */
 final class ServiceTable {
@@ -72,18 +73,13 @@ final class ServiceTable {
           Scalars.name("a name"),
           Service::name,
           "Service name, as used in topology.nodes.");
-  private static final Field<Service, Integer> CONCURRENCY =
+  private static final Field<Declared, ServiceRuntime> RUNTIME =
       Field.of(
-          "concurrency",
-          Scalars.count(1, 100_000),
-          Service::concurrency,
-          "Maximum concurrent requests per instance, including those waiting on a dependency.");
-  private static final Field<Service, Integer> QUEUE =
-      Field.of(
-          "queue",
-          Scalars.count(0, 1_000_000),
-          Service::queue,
-          "Request queue length. Excess requests are rejected.");
+          "runtime",
+          Shapes.choice(ServiceRuntime.ALL, ServiceRuntime::name),
+          Declared::runtime,
+          "The [stack](../docs/services.md#runtimes) whose defaults apply to the settings that the file does not state.");
+
   private static final Field<Service, Distribution> WORK =
       Field.of(
           "work",
@@ -113,22 +109,20 @@ final class ServiceTable {
           "Clock used for latency-aware load balancing across callee instances.");
 
   private static final List<Field<Service, ?>> COMMON =
-      List.of(CONCURRENCY, QUEUE, WORK, SHED, STATEFUL, IDEMPOTENCY, MEASURES_LATENCY_WITH);
+      List.of(WORK, SHED, STATEFUL, IDEMPOTENCY, MEASURES_LATENCY_WITH);
 
-  private static final ObjectShape<Service> SERVICE_DEFAULTS =
-      settings(
-              ObjectShape.of("service-defaults", Service.DEFAULT, "Defaults for all services."),
-              service -> service)
-          .make(values -> service(values, "", values.get(CONCURRENCY), values.get(WORK)));
+  private static final ObjectShape<Declared> SERVICE_DEFAULTS =
+      settings(ObjectShape.of("service-defaults", Declared.DEFAULT, "Defaults for all services."))
+          .make(values -> declared(values, "", ComponentTable.Parts.PLAIN));
 
   private static final ObjectShape<Declared> SERVICE =
       ComponentTable.addTo(
               settings(
-                  ObjectShape.of("service", plain(Service.DEFAULT), "One service.")
-                      .with(NAME.in(Declared::service)),
-                  Declared::service),
+                  ObjectShape.of("service", Declared.DEFAULT, "One service.")
+                      .with(NAME.in(Declared::service))),
               Declared::parts)
-          .make(ServiceTable::declared);
+          .check(ServiceTable::checkApplication)
+          .make(values -> declared(values, values.get(NAME), ComponentTable.parts(values)));
 
   private static final ObjectShape<NameResolution> NAME_RESOLUTION =
       ObjectShape.of("dns", NameResolution.DEFAULT, "How callers resolve names.")
@@ -146,17 +140,17 @@ final class ServiceTable {
 
   private static final Blueprint TEMPLATE =
       new Blueprint(
-          Service.DEFAULT,
-          Call.DEFAULT,
+          Declared.DEFAULT,
+          Edge.of(Call.DEFAULT),
           List.of(),
           List.of(),
           false,
           false,
           NameResolution.DEFAULT);
 
-  private static final Field<Blueprint, Service> DEFAULT_SERVICE =
+  private static final Field<Blueprint, Declared> DEFAULT_SERVICE =
       Field.of("default", SERVICE_DEFAULTS, Blueprint::standard, "Defaults for all services.");
-  private static final Field<Blueprint, Call> DEFAULT_EDGE =
+  private static final Field<Blueprint, Edge> DEFAULT_EDGE =
       Field.of(
           "defaultEdge", CallTable.STANDARD, Blueprint::standardEdge, "Defaults for all edges.");
   private static final Field<Blueprint, List<Declared>> SERVICES =
@@ -166,7 +160,7 @@ final class ServiceTable {
               Blueprint::services,
               "Services; the first receives user requests (default: api-gw, svc-auth, svc-user,"
                   + " svc-order, database).")
-          .inheriting(values -> List.of(plain(values.get(DEFAULT_SERVICE))));
+          .inheriting(values -> List.of(values.get(DEFAULT_SERVICE)));
   private static final Field<Blueprint, List<Edge>> EDGES =
       Field.of(
               "edges",
@@ -174,7 +168,7 @@ final class ServiceTable {
               Blueprint::edges,
               "Dependencies and their settings. A service without endpoints calls them in order."
                   + " Requires graph.")
-          .inheriting(values -> List.of(Edge.of(values.get(DEFAULT_EDGE))));
+          .inheriting(values -> List.of(values.get(DEFAULT_EDGE)));
   private static final Field<Blueprint, Boolean> DEADLINES =
       Field.of(
           "deadlines",
@@ -204,39 +198,39 @@ final class ServiceTable {
 
   private ServiceTable() {}
 
-  private static <T> ObjectShape.Builder<T> settings(
-      ObjectShape.Builder<T> builder, Function<T, Service> service) {
-    COMMON.forEach(field -> builder.with(field.in(service)));
+  private static ObjectShape.Builder<Declared> settings(ObjectShape.Builder<Declared> builder) {
+    builder.with(RUNTIME);
+    ServerTable.ALL.forEach(field -> builder.with(field.in(Declared::server)));
+    COMMON.forEach(field -> builder.with(field.in(Declared::service)));
     return builder;
   }
 
-  private static Declared plain(Service service) {
-    return new Declared(service, ComponentTable.Parts.PLAIN);
-  }
-
   /** The defaults for application servers do not apply to other programs. */
-  private static Declared declared(Values values) {
-    ComponentTable.Parts parts = ComponentTable.parts(values);
-    boolean hasWorkers = !parts.isInfrastructure() && parts.external().isEmpty();
-    return new Declared(
-        service(
-            values,
-            values.get(NAME),
-            hasWorkers || values.isGiven(CONCURRENCY) ? values.get(CONCURRENCY) : CONNECTIONS,
-            !parts.isInfrastructure() || values.isGiven(WORK) ? values.get(WORK) : LITTLE_WORK),
-        parts);
+  private static Declared declared(Values values, String name, ComponentTable.Parts parts) {
+    ServiceRuntime runtime = parts.isApplication() ? values.get(RUNTIME) : ServiceRuntime.NONE;
+    ServerParts stated = ServerTable.parts(values);
+    ServerParts server = stated.or(runtime.server());
+    Service service =
+        new Service(
+            name,
+            parts.isApplication()
+                ? server.concurrency().orElse(Service.DEFAULT.concurrency())
+                : ServerTable.ownConcurrency(values).orElse(CONNECTIONS),
+            server.queue().orElse(Service.DEFAULT.queue()),
+            !parts.isInfrastructure() || values.isGiven(WORK) ? values.get(WORK) : LITTLE_WORK,
+            values.get(SHED),
+            values.get(STATEFUL),
+            values.get(IDEMPOTENCY),
+            values.get(MEASURES_LATENCY_WITH));
+    return new Declared(service, parts, runtime, parts.isApplication() ? stated : ServerParts.NONE);
   }
 
-  private static Service service(Values values, String name, int concurrency, Distribution work) {
-    return new Service(
-        name,
-        concurrency,
-        values.get(QUEUE),
-        work,
-        values.get(SHED),
-        values.get(STATEFUL),
-        values.get(IDEMPOTENCY),
-        values.get(MEASURES_LATENCY_WITH));
+  private static void checkApplication(Values values) {
+    if (!ComponentTable.parts(values).isApplication()) {
+      Stream.concat(Stream.of(RUNTIME), ServerTable.OF_APPLICATIONS.stream())
+          .filter(values::isGiven)
+          .forEach(field -> values.reject(field, "applies only to application servers; remove it"));
+    }
   }
 
   private static Blueprint blueprint(Values values) {
@@ -257,18 +251,19 @@ final class ServiceTable {
     return new Blueprint(
             given.standard(),
             given.standardEdge(),
-            defaultServices(given.standard()).stream().map(ServiceTable::plain).toList(),
-            defaultEdges(given.standardEdge()).stream().map(Edge::of).toList(),
+            defaultServices(given.standard()),
+            defaultEdges(given.standardEdge().call()).stream().map(Edge::of).toList(),
             given.deadlines(),
             given.cancellation(),
             given.dns())
         .toGraph();
   }
 
-  private static List<Service> defaultServices(Service defaults) {
-    List<Service> services = new ArrayList<>();
+  private static List<Declared> defaultServices(Declared standard) {
+    Service defaults = standard.service();
+    List<Declared> services = new ArrayList<>();
     for (String name : List.of("api-gw", "svc-auth", "svc-user", "svc-order", "database")) {
-      services.add(
+      Service service =
           new Service(
               name,
               defaults.concurrency(),
@@ -277,7 +272,8 @@ final class ServiceTable {
               defaults.shed(),
               name.equals("database"),
               defaults.idempotency(),
-              defaults.measuresLatencyWith()));
+              defaults.measuresLatencyWith());
+      services.add(new Declared(service, standard.parts(), standard.runtime(), standard.server()));
     }
     return services;
   }

@@ -15,6 +15,7 @@ import dev.skew.world.service.EdgeSettings;
 import dev.skew.world.service.ServiceEffect;
 import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceInput;
+import dev.skew.world.service.ServiceNode;
 import dev.skew.world.service.ServiceRequest;
 import dev.skew.world.workload.Completion;
 import java.util.List;
@@ -33,12 +34,12 @@ final class StoreQueries {
 
   private final StorePorts ports;
   private final Supplier<ServiceGraph> graph;
-  private final String service;
+  private final ServiceNode node;
 
-  StoreQueries(String service, StorePorts ports, Supplier<ServiceGraph> graph) {
+  StoreQueries(ServiceNode node, StorePorts ports, Supplier<ServiceGraph> graph) {
     this.ports = ports;
     this.graph = graph;
-    this.service = service;
+    this.node = node;
   }
 
   /** A use for each instance of each edge whose callee is not a service. */
@@ -67,9 +68,10 @@ final class StoreQueries {
           new ServiceInput.Queried(query.id(), query.store() + " does not support reads", false));
       return;
     }
-    Pool pool = graph.get().application().pools().get(service + ":" + query.store());
-    int size = pool == null ? 0 : pool.size();
-    port.setPool(new PoolOpened(size, size, service));
+    Pool pool = graph.get().application().pools().get(node.service() + ":" + query.store());
+    port.setPool(
+        new PoolOpened(
+            node.keptConnections(query.store()), pool == null ? 0 : pool.size(), node.service()));
     String key = keyOf(request.key());
     port.submit(
         request.write()

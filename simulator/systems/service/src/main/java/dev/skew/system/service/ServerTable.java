@@ -1,0 +1,137 @@
+package dev.skew.system.service;
+
+import dev.skew.rehearse.scenario.Field;
+import dev.skew.rehearse.scenario.Located;
+import dev.skew.rehearse.scenario.ObjectShape;
+import dev.skew.rehearse.scenario.Scalars;
+import dev.skew.rehearse.scenario.Shapes;
+import dev.skew.rehearse.scenario.Values;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The fields of a service whose defaults a runtime sets. */
+final class ServerTable {
+
+  /** In the calls of a health check, it stands for the pooled data stores of the service. */
+  static final String DATABASES = "databases";
+
+  /** A health endpoint as written. */
+  record HealthParts(
+      Optional<String> path, Optional<List<Located<String>>> calls, Optional<Boolean> counted) {
+
+    static final HealthParts NONE =
+        new HealthParts(Optional.empty(), Optional.empty(), Optional.empty());
+
+    HealthParts or(HealthParts other) {
+      return new HealthParts(
+          path.or(other::path), calls.or(other::calls), counted.or(other::counted));
+    }
+  }
+
+  /** The settings that a service, the defaults of a scenario or a runtime state. */
+  record ServerParts(
+      Optional<Integer> concurrency,
+      Optional<Integer> queue,
+      HealthParts health,
+      Optional<Boolean> scrapesNeedWorker,
+      Optional<Duration> workerTimeout) {
+
+    static final ServerParts NONE =
+        new ServerParts(
+            Optional.empty(),
+            Optional.empty(),
+            HealthParts.NONE,
+            Optional.empty(),
+            Optional.empty());
+
+    /** Takes the settings that it does not state from others. */
+    ServerParts or(ServerParts other) {
+      return new ServerParts(
+          concurrency.or(other::concurrency),
+          queue.or(other::queue),
+          health.or(other.health),
+          scrapesNeedWorker.or(other::scrapesNeedWorker),
+          workerTimeout.or(other::workerTimeout));
+    }
+  }
+
+  private static final ObjectShape<HealthParts> HEALTH_SHAPE =
+      ObjectShape.of(
+              "health",
+              HealthParts.NONE,
+              "The endpoint that an ingress checks, and that a pod's probe can name.")
+          .field(
+              "path",
+              Shapes.optional(ComponentTable.PATH_SHAPE),
+              HealthParts::path,
+              "Its path (default: /health).")
+          .field(
+              "calls",
+              Shapes.optional(
+                  Shapes.list(Located.shape(Scalars.name("a service or a data store")), 0, 100)),
+              HealthParts::calls,
+              "Dependencies that must answer, through their edges. `"
+                  + DATABASES
+                  + "` means the SQL databases that the service uses (default: none).")
+          .field(
+              "counted",
+              Shapes.optional(Scalars.BOOLEAN),
+              HealthParts::counted,
+              "Count the checks in the request metrics (default: false).")
+          .makeRecord();
+
+  private static final Field<ServerParts, Optional<Integer>> CONCURRENCY =
+      Field.of(
+          "concurrency",
+          Shapes.optional(Scalars.count(1, 100_000)),
+          ServerParts::concurrency,
+          "Maximum concurrent requests per instance, including those waiting on a dependency (default: 200).");
+
+  private static final Field<ServerParts, Optional<Integer>> QUEUE =
+      Field.of(
+          "queue",
+          Shapes.optional(Scalars.count(0, 1_000_000)),
+          ServerParts::queue,
+          "Request queue length. Excess requests are rejected (default: 1000).");
+
+  private static final Field<ServerParts, HealthParts> HEALTH =
+      Field.of("health", HEALTH_SHAPE, ServerParts::health, "Health endpoint.");
+
+  private static final Field<ServerParts, Optional<Boolean>> SCRAPES_NEED_WORKER =
+      Field.of(
+          "scrapesNeedWorker",
+          Shapes.optional(Scalars.BOOLEAN),
+          ServerParts::scrapesNeedWorker,
+          "Serve metrics with the same workers, so that scrapes fail under saturation (default: false).");
+
+  private static final Field<ServerParts, Optional<Duration>> WORKER_TIMEOUT =
+      Field.of(
+          "workerTimeout",
+          Shapes.optional(TimeLimit.SHAPE),
+          ServerParts::workerTimeout,
+          "Time after which a busy worker is replaced, and its request gets no response (default: none).");
+
+  /** The fields that only an application server has. */
+  static final List<Field<ServerParts, ?>> OF_APPLICATIONS =
+      List.of(HEALTH, SCRAPES_NEED_WORKER, WORKER_TIMEOUT);
+
+  static final List<Field<ServerParts, ?>> ALL =
+      List.of(CONCURRENCY, QUEUE, HEALTH, SCRAPES_NEED_WORKER, WORKER_TIMEOUT);
+
+  private ServerTable() {}
+
+  static ServerParts parts(Values values) {
+    return new ServerParts(
+        values.get(CONCURRENCY),
+        values.get(QUEUE),
+        values.get(HEALTH),
+        values.get(SCRAPES_NEED_WORKER),
+        values.get(WORKER_TIMEOUT));
+  }
+
+  /** The concurrency, if the entry itself states one. */
+  static Optional<Integer> ownConcurrency(Values values) {
+    return values.get(CONCURRENCY).filter(any -> values.isGiven(CONCURRENCY));
+  }
+}

@@ -1,0 +1,41 @@
+package dev.skew.system.service;
+
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.scenario.CallGraph.Call;
+import dev.skew.rehearse.scenario.Field;
+import dev.skew.rehearse.scenario.ObjectShape;
+import dev.skew.rehearse.scenario.Scalars;
+import dev.skew.rehearse.scenario.Shapes;
+import dev.skew.system.service.Blueprint.Edge;
+import dev.skew.system.service.PoolTable.PoolParts;
+import dev.skew.system.service.ServerTable.ServerParts;
+import java.util.List;
+
+/**
+ * The defaults of an application stack, from {@code runtimes.yaml}.
+ *
+ * @param edge the defaults of its calls to services and SQL databases
+ * @param pool the defaults of its pools to SQL databases; without a size, it has none by default
+ */
+record ServiceRuntime(String name, ServerParts server, Edge edge, PoolParts pool) {
+
+  static final ServiceRuntime NONE =
+      new ServiceRuntime("none", ServerParts.NONE, Edge.of(Call.DEFAULT), PoolParts.NONE);
+
+  static final List<ServiceRuntime> ALL = read();
+
+  private static List<ServiceRuntime> read() {
+    ObjectShape.Builder<ServerParts> server = ObjectShape.of("server", ServerParts.NONE, "");
+    ServerTable.ALL.forEach(server::with);
+    ObjectShape<ServiceRuntime> shape =
+        ObjectShape.of("runtime", NONE, "")
+            .with(Field.required("name", Scalars.name("a name"), ServiceRuntime::name, ""))
+            .field("service", server.make(ServerTable::parts), ServiceRuntime::server, "")
+            .field("edge", CallTable.STANDARD, ServiceRuntime::edge, "")
+            .field("pool", PoolTable.MAP, ServiceRuntime::pool, "")
+            .makeRecord();
+    String file = "runtimes.yaml";
+    return Shapes.readBuiltIn(
+        file, BundledText.read(ServiceRuntime.class, file), Shapes.list(shape, 1, 100));
+  }
+}

@@ -1,0 +1,34 @@
+# The defaults of application stacks. `service`, `edge` and `pool` have the keys of a scenario.
+- name: none
+
+# Spring Boot 3.3 with Tomcat, HikariCP 5.1, RestTemplate and Actuator on the application's port.
+- name: spring-boot
+  service:
+    concurrency: 200         # server.tomcat.threads.max
+    queue: 8192              # server.tomcat.max-connections
+    scrapesNeedWorker: true  # management.server.port is not set
+    # DataSourceHealthIndicator borrows a connection. ServerHttpObservationFilter sees every request.
+    health: { path: /actuator/health, calls: [databases], counted: true }
+  # Neither HttpURLConnection nor JdbcTemplate has a timeout.
+  edge: { timeout: none, retry: { attempts: 0 } }
+  # HikariConfig: maximumPoolSize and connectionTimeout. HikariPool connects on a thread of its own.
+  pool: { size: 10, wait: 30s, awaitsServer: true }
+
+# gunicorn 20.1 with sync workers, SQLAlchemy 1.4 and Requests.
+- name: gunicorn
+  service:
+    concurrency: 1           # gunicorn/config.py: workers
+    queue: 2048              # backlog
+    workerTimeout: 30s       # timeout
+    scrapesNeedWorker: true  # the metrics are a route of the application
+  edge: { timeout: none, retry: { attempts: 0 } }
+  # QueuePool: pool_size 5 plus max_overflow 10, and timeout. A sync worker opens only one connection.
+  pool: { size: 15, wait: 30s, idle: 1, perWorker: true }
+
+# Go 1.19 with net/http and database/sql.
+- name: go
+  service:
+    concurrency: 100000      # a goroutine for each connection
+  edge: { timeout: none, retry: { attempts: 0 } }
+  # sql.DB has no limit unless SetMaxOpenConns is called, and then waits until the context ends.
+  pool: { wait: none, idle: 2 }  # defaultMaxIdleConns
