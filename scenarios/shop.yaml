@@ -21,15 +21,18 @@ topology:
 
 services:
   default: { work: { percentiles: { p50: 5ms, p99: 40ms } } }
+  defaultEdge: { timeout: 1s }
   graph:
     - name: ingress
       ingress: { host: shop.example.com, certificateExpiresIn: 60d, routes: [{ path: /, to: web }] }
     - name: web
+      runtime: spring-boot
       errors: 0.02%
       endpoints:
         - { name: GET /products, statuses: { 304: 10%, 404: 1% }, calls: [{ to: mysql, cachedIn: cache }] }
         - { name: POST /checkout, share: 20%, calls: [{ to: orders, endpoint: POST /orders }] }
     - name: orders
+      runtime: go
       endpoints: [{ name: POST /orders, calls: [payments, mysql, { to: emails, optional: true }] }]
       jobs: [{ name: export, every: 5m, work: 20s, calls: [mysql] }]
     - { name: mailer, work: 50ms }

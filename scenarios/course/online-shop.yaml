@@ -19,7 +19,7 @@ topology:
 consensus: { tick: 500ms, heartbeat: 500ms, election: 2500ms }
 
 services:
-  default: { work: { percentiles: { p50: 2ms, p99: 8ms } } }
+  default: { runtime: spring-boot, work: { percentiles: { p50: 2ms, p99: 8ms } } }
   defaultEdge: { timeout: 2s, retry: { attempts: 0 } }
   graph:
     - name: ingress
@@ -34,9 +34,9 @@ services:
           calls: [{ to: catalog, cachedIn: cache }, { to: reviews, optional: true }]
         - { name: GET /cart, share: 25%, calls: [auth, cart] }
         - { name: POST /checkout, share: 25%, calls: [auth, orders] }
-    - { name: auth, tokens: {}, endpoints: [{ name: GET /session }] }
+    - { name: auth, runtime: go, tokens: {}, endpoints: [{ name: GET /session }] }
     # It is sized for the misses of a warm cache.
-    - { name: catalog, concurrency: 2, queue: 100, endpoints: [{ name: GET /items, work: 140ms, calls: [postgres] }] }
+    - { name: catalog, runtime: go, concurrency: 2, queue: 100, endpoints: [{ name: GET /items, work: 140ms, calls: [postgres] }] }
     - { name: cart, tokens: {}, endpoints: [{ name: GET /carts, calls: [postgres] }] }
     - name: orders
       tokens: {}
