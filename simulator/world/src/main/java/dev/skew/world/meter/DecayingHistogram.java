@@ -36,6 +36,11 @@ public final class DecayingHistogram {
 
   /** Records a value that is not negative. Time must not go back. */
   public void record(long nowNanos, long value) {
+    record(nowNanos, value, 1);
+  }
+
+  /** Records a value that occurred a number of times. */
+  public void record(long nowNanos, long value, int times) {
     if (nowNanos >= weightExpiresNanos) {
       advance(nowNanos);
     }
@@ -43,10 +48,10 @@ public final class DecayingHistogram {
     if (bucket >= weights.length) {
       weights = Arrays.copyOf(weights, bucket + 1);
     }
-    weights[bucket] += weight;
-    totalWeight += weight;
-    count++;
-    sum += value;
+    weights[bucket] += times * weight;
+    totalWeight += times * weight;
+    count += times;
+    sum += times * value;
   }
 
   private static int bucketOf(long value) {

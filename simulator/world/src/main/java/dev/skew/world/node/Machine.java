@@ -307,6 +307,13 @@ final class Machine implements NodeContext {
         shared.serve(nowNanos(), useCpu(Math.round(isMessage ? cost : cost / MESSAGE_PER_WAKE_UP)));
   }
 
+  @Override
+  public void countMessages(int count) {
+    if (count > 0) {
+      handle.useCpu(count * sampleNanos(setup.service().message()));
+    }
+  }
+
   /** Accounts for CPU time, and returns the elapsed time under contention. */
   private long useCpu(long nanos) {
     handle.useCpu(nanos);

@@ -48,6 +48,9 @@ public interface NodeContext {
 
   void trace(TraceEvent event);
 
+  /** Accounts for the CPU time of messages that a sampled one stands for, without any delay. */
+  default void countMessages(int count) {}
+
   /** Exits the process with a panic message; the machine stays up. */
   void panic(String message);
 

@@ -73,9 +73,9 @@ final class ReadCoordinator {
     int range = context.ring.rangeOf(get.key());
     int[] replicas = replicas(keyspace, range);
     if (replicas.length < needed) {
-      context.counters.increment(Counter.UNAVAILABLE);
-      context.counters.increment(Counter.READS_FAILED);
-      context.counters.increment(Counter.READS_UNAVAILABLE);
+      context.counters.add(Counter.UNAVAILABLE, requester.count());
+      context.counters.add(Counter.READS_FAILED, requester.count());
+      context.counters.add(Counter.READS_UNAVAILABLE, requester.count());
       Reason error = StoreError.READ_UNAVAILABLE.with(needed, replicas.length);
       requester.fail(context, Outcome.FAILED, error);
       return;
@@ -209,8 +209,8 @@ final class ReadCoordinator {
       return true;
     }
     reads.remove(read.id);
-    context.counters.increment(Counter.UNAVAILABLE);
-    context.counters.increment(Counter.READS_FAILED);
+    context.counters.add(Counter.UNAVAILABLE, read.requester.count());
+    context.counters.add(Counter.READS_FAILED, read.requester.count());
     Reason error =
         (isUnresolved ? StoreError.READ_CONTRADICTED : StoreError.READ_UNCONFIRMED).with(read.key);
     read.requester.fail(context, Outcome.FAILED, error);
@@ -327,7 +327,7 @@ final class ReadCoordinator {
 
   private void respond(ReadOperation read) {
     read.isAnswered = true;
-    context.counters.increment(Counter.READS_OK);
+    context.counters.add(Counter.READS_OK, read.requester.count());
     Row row = read.result;
     String seen = read.requester.request().context();
     if (row == null) {
@@ -402,8 +402,8 @@ final class ReadCoordinator {
       respond(read);
     }
     if (!read.isAnswered) {
-      context.counters.increment(Counter.READS_TIMED_OUT);
-      context.counters.increment(Counter.UNAVAILABLE);
+      context.counters.add(Counter.READS_TIMED_OUT, read.requester.count());
+      context.counters.add(Counter.UNAVAILABLE, read.requester.count());
       Reason error = StoreError.READ_TIMEOUT.with(read.replies(), read.needed);
       read.requester.fail(context, Outcome.UNKNOWN, error);
     }

@@ -23,6 +23,11 @@ record Requester(NodeId node, long forwardId, ClientRequest request, long sinceN
     return new Requester(node, INTERNAL, request, 0);
   }
 
+  /** The real requests that the request stands for. */
+  int count() {
+    return request.weight().count();
+  }
+
   boolean isForwarded() {
     return forwardId != 0;
   }
@@ -36,7 +41,7 @@ record Requester(NodeId node, long forwardId, ClientRequest request, long sinceN
       context.send(place, new StoreMessage.Forwarded(context.stamp(), forwardId, response));
     } else {
       long now = context.nowNanos();
-      context.activity.onResponse(now, request.operation().isWrite(), now - sinceNanos);
+      context.activity.onResponse(now, request.operation().isWrite(), now - sinceNanos, count());
       context.emit(new StoreEffect.Respond(node, response));
     }
   }

@@ -47,8 +47,8 @@ public final class StoreActivity {
     return timeouts.getOrDefault(peer, 0L);
   }
 
-  void onResponse(long nowNanos, boolean isWrite, long nanos) {
-    (isWrite ? clientWrites : clientReads).record(nowNanos, nanos / SimTime.MICROSECOND);
+  void onResponse(long nowNanos, boolean isWrite, long nanos, int count) {
+    (isWrite ? clientWrites : clientReads).record(nowNanos, nanos / SimTime.MICROSECOND, count);
   }
 
   void onTimeout(NodeId peer) {

@@ -243,9 +243,9 @@ final class WriteCoordinator {
       context.setTimer(Timers.COMMIT_WAIT + write.id, wait);
       return;
     }
-    context.counters.increment(Counter.COMMIT_WAITS);
+    context.counters.add(Counter.COMMIT_WAITS, write.requester.count());
     long waitedNanos = context.localNanos() - write.waitingSinceNanos;
-    context.counters.add(Counter.COMMIT_WAIT_NANOS, waitedNanos);
+    context.counters.add(Counter.COMMIT_WAIT_NANOS, waitedNanos * write.requester.count());
     context.record(new StoreEvent.CommitWaited(context.self, waitedNanos));
     send(write);
   }
@@ -344,12 +344,12 @@ final class WriteCoordinator {
     int possible = Integer.bitCount(write.sentMask & ~write.rejectedMask);
     if (acked >= needed) {
       write.isAnswered = true;
-      context.counters.increment(Counter.WRITES_OK);
+      context.counters.add(Counter.WRITES_OK, write.requester.count());
       write.requester.succeed(context, List.of(), write.seen);
     } else if (possible < needed) {
       write.isAnswered = true;
-      context.counters.increment(Counter.WRITES_TIMED_OUT);
-      context.counters.increment(Counter.WRITES_REJECTED);
+      context.counters.add(Counter.WRITES_TIMED_OUT, write.requester.count());
+      context.counters.add(Counter.WRITES_REJECTED, write.requester.count());
       Reason error = StoreError.WRITE_REJECTED.with(needed, possible);
       write.requester.fail(context, Outcome.UNKNOWN, error);
     }
@@ -410,21 +410,21 @@ final class WriteCoordinator {
 
   private void timeOut(WriteOperation write, Reason error) {
     if (!write.isAnswered) {
-      context.counters.increment(Counter.WRITES_TIMED_OUT);
-      context.counters.increment(Counter.UNAVAILABLE);
+      context.counters.add(Counter.WRITES_TIMED_OUT, write.requester.count());
+      context.counters.add(Counter.UNAVAILABLE, write.requester.count());
       write.requester.fail(context, Outcome.UNKNOWN, error);
     }
   }
 
   private void rejectUnavailable(WriteOperation write, Reason error) {
-    context.counters.increment(Counter.WRITES_UNAVAILABLE);
-    context.counters.increment(Counter.UNAVAILABLE);
+    context.counters.add(Counter.WRITES_UNAVAILABLE, write.requester.count());
+    context.counters.add(Counter.UNAVAILABLE, write.requester.count());
     reject(write, error);
   }
 
   private void reject(WriteOperation write, Reason error) {
     writes.remove(write.id);
-    context.counters.increment(Counter.WRITES_FAILED);
+    context.counters.add(Counter.WRITES_FAILED, write.requester.count());
     write.requester.fail(context, Outcome.FAILED, error);
   }
 

@@ -243,6 +243,7 @@ final class ApplierRule {
     if (isKv && locks.isLocked(change.key())) {
       locks.await(
           ServerThread.APPLIER_ID,
+          1,
           change.key(),
           () -> onTimer(number),
           error -> onLockFailed(number, error));

@@ -62,10 +62,11 @@ final class CommitRule {
       context.reject(client, request.id(), SqlError.readOnly(!state.isAdministratorExempt));
       return;
     }
+    int count = request.weight().count();
     if (request.operation() instanceof Operation.Delete delete
         && !exists(Target.KV, delete.key())) {
-      context.counters.increment(ServerCounter.LOOKUPS);
-      context.counters.increment(ServerCounter.READ_ONLY_COMMITS);
+      context.counters.add(ServerCounter.LOOKUPS, count);
+      context.counters.add(ServerCounter.READ_ONLY_COMMITS, count);
       noOps.addLast(
           new NoOpStatement(isIdle() ? 0 : pending.getLast().index(), client, request.id()));
       acknowledgeNoOps(0);
@@ -79,7 +80,7 @@ final class CommitRule {
     Gtid gtid = new Gtid(context.self.name(), lastOwnNumber() + 1);
     int bytes = EVENT_BYTES + change.key().length() + request.valueBytes();
     append(
-        new LoggedTransaction(gtid, change, context.wallNanos(), bytes),
+        new LoggedTransaction(gtid, change, context.wallNanos(), bytes, count),
         client,
         request.id(),
         null);
@@ -110,7 +111,7 @@ final class CommitRule {
   boolean onPersisted(long index) {
     while (state.syncedIndex < Math.min(index, state.log.lastIndex())) {
       state.syncNext();
-      semiSync.onSynced();
+      semiSync.onSynced(state.log.at(state.syncedIndex).count());
     }
     boolean applied = commit();
     if (blockedIndex != 0 && blockedIndex <= index) {
@@ -213,18 +214,20 @@ final class CommitRule {
   private void count(LoggedTransaction transaction, boolean isApplied) {
     Counters counters = context.counters;
     RowChange.Kind kind = transaction.change().kind();
-    counters.increment(
+    int count = transaction.count();
+    counters.add(
         switch (kind) {
           case INSERT -> isApplied ? ServerCounter.APPLIED_INSERTS : ServerCounter.ROWS_INSERTED;
           case UPDATE -> isApplied ? ServerCounter.APPLIED_UPDATES : ServerCounter.ROWS_UPDATED;
           case DELETE -> isApplied ? ServerCounter.APPLIED_DELETES : ServerCounter.ROWS_DELETED;
-        });
+        },
+        count);
     if (!isApplied && kind != RowChange.Kind.INSERT) {
-      counters.increment(ServerCounter.LOOKUPS);
-      counters.increment(ServerCounter.ROWS_READ);
+      counters.add(ServerCounter.LOOKUPS, count);
+      counters.add(ServerCounter.ROWS_READ, count);
     }
     long blocks = (transaction.bytes() - 1L) / REDO_BLOCK_BYTES + 1;
-    counters.add(ServerCounter.REDO_BYTES, blocks * REDO_BLOCK_BYTES);
+    counters.add(ServerCounter.REDO_BYTES, count * blocks * REDO_BLOCK_BYTES);
   }
 
   private void onClientCommit(Pending done, NodeId client) {

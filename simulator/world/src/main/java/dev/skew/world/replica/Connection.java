@@ -1,6 +1,11 @@
 package dev.skew.world.replica;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.kv.Operation;
+import dev.skew.world.kv.Weight;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client connection and its server thread. Times are on the server's monotonic clock. */
@@ -21,6 +26,18 @@ final class Connection {
   /** Whether it closes when its statement ends, because it was killed or its client has left. */
   boolean isAbandoned;
 
+  /** The real requests that its statement stands for. */
+  Weight weight = Weight.ONE;
+
+  /** How many of them have taken a connection or were refused one, including the first. */
+  int arrived = 1;
+
+  /** The connections of the others, oldest first. They share the state of this one. */
+  final List<Connection> mirrors = new ArrayList<>(0);
+
+  /** The connection that this one mirrors. */
+  @Nullable Connection original;
+
   Connection(long id, Account account, String host, long openedNanos, long waitTimeoutNanos) {
     this.id = id;
     this.account = account;
@@ -28,6 +45,13 @@ final class Connection {
     this.openedNanos = openedNanos;
     this.waitTimeoutNanos = waitTimeoutNanos;
     this.sinceNanos = openedNanos;
+  }
+
+  void start(Operation operation, long nowNanos) {
+    check(statement == null, "connection %d runs two statements", id);
+    state = ServerThread.State.EXECUTING;
+    sinceNanos = nowNanos;
+    statement = operation;
   }
 
   boolean isIdle() {
@@ -40,7 +64,8 @@ final class Connection {
   }
 
   ServerThread describe(long nowNanos) {
+    ServerThread.State shown = original == null ? state : original.state;
     return new ServerThread(
-        id, account.label(), host, state, nowNanos - sinceNanos, statement, sql);
+        id, account.label(), host, shown, nowNanos - sinceNanos, statement, sql);
   }
 }

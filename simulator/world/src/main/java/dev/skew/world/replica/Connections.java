@@ -4,6 +4,7 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.Weight;
 import dev.skew.world.replica.ServerThread.State;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * idle connection of its host or opens a new one, and returns it with the response. Idle
  * connections expire lazily, so that a healthy server needs no timer. A pool with a stated size is
  * kept full, as HikariCP does by default.
+ *
+ * <p>While a sampled statement waits, the other requests that it stands for arrive, and each takes
+ * a connection that mirrors the first.
  */
 final class Connections {
 
@@ -30,14 +35,18 @@ final class Connections {
   private static final long SWEEP_NANOS = SimTime.SECOND;
   private static final long WARNING_NANOS = SimTime.MINUTE;
 
+  /** How often those requests are admitted. Most statements end sooner, and need no mirror. */
+  private static final long ARRIVALS_NANOS = 50 * SimTime.MILLISECOND;
+
   private record Request(String host, long id) {}
 
   /**
    * The pool of a client process that has announced itself.
    *
    * @param size 0 if it connects on demand
+   * @param limit the most connections that it holds; 0 for no limit
    */
-  private record SizedPool(int size, long nextFillNanos) {}
+  private record SizedPool(int size, int limit, long nextFillNanos) {}
 
   private final ServerContext context;
   private final ServerState state;
@@ -47,6 +56,8 @@ final class Connections {
   private final Map<String, ArrayDeque<Connection>> pools = new HashMap<>(); // never iterated
   private final Map<String, SizedPool> sized = new HashMap<>(); // never iterated
   private long lastId;
+  private int mirrors;
+  private boolean awaitsArrivals;
   private int cachedThreads;
   private long nextSweepNanos = Long.MIN_VALUE;
   private long nextWarningNanos = Long.MIN_VALUE;
@@ -67,11 +78,16 @@ final class Connections {
 
   /** Opens a connection, or returns null; {@link #connectError} then gives the error. */
   @Nullable Connection connect(Account account, String host) {
+    return connect(account, host, 1);
+  }
+
+  /** A refusal counts for a number of attempts. */
+  private @Nullable Connection connect(Account account, String host, int attempts) {
     long nowNanos = context.localNanos();
     sweep(nowNanos);
-    counters.increment(ServerCounter.CONNECTS);
     if (isAtLimit()) {
-      counters.increment(ServerCounter.CONNECTS_OVER_LIMIT);
+      counters.add(ServerCounter.CONNECTS, attempts);
+      counters.add(ServerCounter.CONNECTS_OVER_LIMIT, attempts);
       if (nowNanos >= nextWarningNanos) {
         nextWarningNanos = nowNanos + WARNING_NANOS;
         context.record(new ReplicaEvent.ConnectionsExhausted(context.self, limit()));
@@ -79,14 +95,14 @@ final class Connections {
       return null;
     }
     if (state.lockedAccounts.contains(account)) {
-      counters.increment(ServerCounter.CONNECTS_LOCKED);
+      counters.add(ServerCounter.CONNECTS, attempts);
+      counters.add(ServerCounter.CONNECTS_LOCKED, attempts);
       return null;
     }
     return open(account, host, nowNanos);
   }
 
   Connection connectAdministrator() {
-    counters.increment(ServerCounter.CONNECTS);
     return open(Account.ROOT, "localhost", context.localNanos());
   }
 
@@ -97,6 +113,7 @@ final class Connections {
   }
 
   private Connection open(Account account, String host, long nowNanos) {
+    counters.increment(ServerCounter.CONNECTS);
     if (cachedThreads > 0) {
       cachedThreads--;
     } else {
@@ -118,30 +135,95 @@ final class Connections {
   @Nullable Connection begin(NodeId client, ClientRequest request) {
     long nowNanos = context.localNanos();
     sweep(nowNanos);
-    Connection connection = pool(client.name()).pollLast();
-    if (connection == null) {
-      connection = connect(Account.APP, client.name());
+    if (mirrors > 0 && pool(client.name()).isEmpty() && room(client.name()) <= 0) {
+      takeOverMirror(client.name(), nowNanos);
     }
+    Connection connection = borrow(client.name(), request.weight().count());
     if (connection == null) {
       return null;
     }
-    check(connection.statement == null, "connection %d runs two statements", connection.id);
-    connection.state = State.EXECUTING;
-    connection.sinceNanos = nowNanos;
-    connection.statement = request.operation();
+    connection.start(request.operation(), nowNanos);
+    connection.weight = request.weight();
     connection.request = request.id();
     Connection duplicate = running.put(new Request(client.name(), request.id()), connection);
     if (duplicate != null) {
       release(duplicate, nowNanos);
     }
-    counters.raise(ServerCounter.MAX_RUNNING_STATEMENTS, running.size());
+    counters.raise(ServerCounter.MAX_RUNNING_STATEMENTS, running.size() + mirrors);
     fill(client.name(), nowNanos);
     return connection;
   }
 
+  private @Nullable Connection borrow(String host, int attempts) {
+    Connection idle = pool(host).pollLast();
+    return idle != null ? idle : connect(Account.APP, host, attempts);
+  }
+
+  /** How many more connections a client's pool may open. It has closed the abandoned ones. */
+  private long room(String host) {
+    SizedPool pool = sized.get(host);
+    return pool == null || pool.limit == 0
+        ? Integer.MAX_VALUE
+        : pool.limit - ofHost(host).filter(each -> !each.isAbandoned).count();
+  }
+
+  /** Frees a connection for a simulated request. The request that had it waits for another. */
+  private void takeOverMirror(String host, long nowNanos) {
+    for (Connection each : ofHost(host).toList()) {
+      Connection original = each.original;
+      if (original != null && !each.isAbandoned) {
+        release(each, nowNanos);
+        original.arrived--;
+        awaitArrivals(original);
+        return;
+      }
+    }
+  }
+
+  /** Sets the timer if a statement is running, and some of its requests have not arrived. */
+  void awaitArrivals(Connection connection) {
+    if (!awaitsArrivals && connection.arrived < connection.weight.count()) {
+      awaitsArrivals = true;
+      context.setTimer(ReplicaTimer.Kind.ARRIVALS, 0, ARRIVALS_NANOS);
+    }
+  }
+
+  void onArrivals() {
+    awaitsArrivals = false;
+    long nowNanos = context.localNanos();
+    for (Connection each :
+        open.values().stream().filter(it -> it.arrived < it.weight.count()).toList()) {
+      if (nowNanos - each.sinceNanos >= ARRIVALS_NANOS) {
+        addMirrors(each, nowNanos);
+      }
+      awaitArrivals(each);
+    }
+    counters.raise(ServerCounter.MAX_RUNNING_STATEMENTS, running.size() + mirrors);
+  }
+
+  /** After a timeout the others time out too, which makes room in the pool for all of them. */
+  private void addMirrors(Connection original, long nowNanos) {
+    String host = original.host;
+    int due = original.weight.arrivedAfter(nowNanos - original.sinceNanos);
+    long free = original.isAbandoned ? due : pool(host).size() + Math.max(0, room(host));
+    for (; original.arrived < due && free > 0; free--) {
+      Connection mirror = borrow(host, due - original.arrived);
+      if (mirror == null) {
+        original.arrived = due;
+        return;
+      }
+      mirror.start(Objects.requireNonNull(original.statement), nowNanos);
+      mirror.original = original;
+      mirror.isAbandoned = original.isAbandoned;
+      original.mirrors.add(mirror);
+      original.arrived++;
+      mirrors++;
+    }
+  }
+
   /** Takes effect with the client's next statement. */
-  void sizePool(NodeId client, int size) {
-    sized.put(client.name(), new SizedPool(size, Long.MIN_VALUE));
+  void sizePool(NodeId client, int size, int limit) {
+    sized.put(client.name(), new SizedPool(size, limit, Long.MIN_VALUE));
   }
 
   /** Opens or closes connections until a pool has its size, at most once a second. */
@@ -150,7 +232,7 @@ final class Connections {
     if (pool == null || pool.size == 0 || nowNanos < pool.nextFillNanos) {
       return;
     }
-    sized.put(host, new SizedPool(pool.size, nowNanos + SWEEP_NANOS));
+    sized.put(host, new SizedPool(pool.size, pool.limit, nowNanos + SWEEP_NANOS));
     long count = ofHost(host).filter(each -> !each.isAbandoned).count();
     for (; count > pool.size && !pool(host).isEmpty(); count--) {
       close(pool(host).getFirst(), false);
@@ -171,6 +253,7 @@ final class Connections {
     }
     for (Connection each : ofHost(client.name()).toList()) {
       each.isAbandoned = true;
+      each.arrived = each.weight.count();
       if (each.statement == null) {
         close(each, true);
       }
@@ -187,16 +270,19 @@ final class Connections {
     return pool == null || pool.size == 0 ? POOL_SIZE : pool.size;
   }
 
-  /** Ends a statement, if it is running. */
-  void finish(NodeId client, long request) {
+  /** Ends a statement, if it is running, and returns how many requests it stood for. */
+  int finish(NodeId client, long request) {
     Connection connection = running.remove(new Request(client.name(), request));
-    if (connection != null) {
-      long nowNanos = context.localNanos();
-      if (nowNanos - connection.sinceNanos > context.variable(ServerVariable.LONG_QUERY_TIME)) {
-        counters.increment(ServerCounter.SLOW_QUERIES);
-      }
-      release(connection, nowNanos);
+    if (connection == null) {
+      return 1;
     }
+    int count = connection.weight.count();
+    long nowNanos = context.localNanos();
+    if (nowNanos - connection.sinceNanos > context.variable(ServerVariable.LONG_QUERY_TIME)) {
+      counters.add(ServerCounter.SLOW_QUERIES, count);
+    }
+    release(connection, nowNanos);
+    return count;
   }
 
   /** A client has timed out and closed its socket. The server notices when it responds. */
@@ -204,11 +290,23 @@ final class Connections {
     Connection connection = running.get(new Request(client.name(), request));
     if (connection != null) {
       connection.isAbandoned = true;
+      connection.mirrors.forEach(each -> each.isAbandoned = true);
     }
   }
 
-  private void release(Connection connection, long nowNanos) {
+  /** Ends the statement of a connection, and those of its mirrors. */
+  void release(Connection connection, long nowNanos) {
     check(connection.statement != null, "connection %d is released twice", connection.id);
+    while (!connection.mirrors.isEmpty()) {
+      release(connection.mirrors.get(0), nowNanos);
+    }
+    if (connection.original != null) {
+      connection.original.mirrors.remove(connection);
+      connection.original = null;
+      mirrors--;
+    }
+    connection.weight = Weight.ONE;
+    connection.arrived = 1;
     connection.state = State.SLEEPING;
     connection.sinceNanos = nowNanos;
     connection.statement = null;

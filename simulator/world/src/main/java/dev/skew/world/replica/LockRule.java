@@ -15,9 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockRule {
 
-  /** A statement that waits for the lock of a row. */
+  /** A statement that waits for the lock of a row, and stands for {@code count} real ones. */
   record Wait(
-      long thread, String key, long sinceNanos, Runnable onGranted, Consumer<SqlError> onFailed) {}
+      long thread,
+      int count,
+      String key,
+      long sinceNanos,
+      Runnable onGranted,
+      Consumer<SqlError> onFailed) {}
 
   private final ServerContext context;
   private final Connections connections;
@@ -83,9 +88,9 @@ final class LockRule {
     return holder != null && ((key.hashCode() * 0x9E3779B97F4A7C15L) >>> 11) * 0x1p-53 < rowRatio;
   }
 
-  void await(long thread, String key, Runnable onGranted, Consumer<SqlError> onFailed) {
-    waits.put(++lastWait, new Wait(thread, key, context.localNanos(), onGranted, onFailed));
-    context.counters.increment(ServerCounter.LOCK_WAITS);
+  void await(long thread, int count, String key, Runnable onGranted, Consumer<SqlError> onFailed) {
+    waits.put(++lastWait, new Wait(thread, count, key, context.localNanos(), onGranted, onFailed));
+    context.counters.add(ServerCounter.LOCK_WAITS, count);
     long timeout = context.variable(ServerVariable.INNODB_LOCK_WAIT_TIMEOUT);
     context.setTimer(ReplicaTimer.Kind.LOCK_WAIT, lastWait, timeout);
   }
@@ -113,13 +118,13 @@ final class LockRule {
 
   private void fail(Wait wait, SqlError error) {
     recordWaitTime(wait);
-    context.counters.increment(ServerCounter.ROLLBACKS);
+    context.counters.add(ServerCounter.ROLLBACKS, wait.count());
     wait.onFailed().accept(error);
   }
 
   private void recordWaitTime(Wait wait) {
     long millis = (context.localNanos() - wait.sinceNanos()) / SimTime.MILLISECOND;
-    context.counters.add(ServerCounter.LOCK_WAIT_MILLIS, millis);
+    context.counters.add(ServerCounter.LOCK_WAIT_MILLIS, millis * wait.count());
     context.counters.raise(ServerCounter.MAX_LOCK_WAIT_MILLIS, millis);
   }
 

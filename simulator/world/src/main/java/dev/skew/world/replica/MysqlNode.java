@@ -135,7 +135,7 @@ public final class MysqlNode {
   public List<ReplicaEffect> on(long nowNanos, ReplicaInput input) {
     context.begin(nowNanos);
     if (input instanceof ReplicaInput.Received received) {
-      context.counters.add(ServerCounter.BYTES_RECEIVED, received.message().sizeBytes());
+      context.counters.add(ServerCounter.BYTES_RECEIVED, received.message().weightedBytes());
       onReceived(received.from(), received.message());
     } else if (input instanceof ReplicaInput.Persisted persisted) {
       onCommitted(commits.onPersisted(persisted.index()));
@@ -146,7 +146,7 @@ public final class MysqlNode {
     } else if (input instanceof ReplicaInput.Cancelled cancelled) {
       statements.onCancelled(cancelled.client(), cancelled.request());
     } else if (input instanceof ReplicaInput.PoolSized pool) {
-      context.connections.sizePool(pool.client(), pool.size());
+      context.connections.sizePool(pool.client(), pool.size(), pool.limit());
     } else if (input instanceof ReplicaInput.Ordered ordered) {
       onOrder(ordered.order());
     } else if (input instanceof ReplicaInput.Administered administered) {
@@ -346,6 +346,7 @@ public final class MysqlNode {
       case HANDSHAKE -> statements.onHandshake(timer.number());
       case METADATA_WAIT -> metadata.onTimeout(timer.number());
       case SEMI_SYNC -> semiSync.onTimer(timer.number());
+      case ARRIVALS -> context.connections.onArrivals();
     }
   }
 

@@ -14,7 +14,8 @@ import java.util.List;
  */
 final class ReadRule {
 
-  private record WaitingRead(NodeId client, long request, String key, GtidSet required) {}
+  private record WaitingRead(
+      NodeId client, long request, int count, String key, GtidSet required) {}
 
   private final ServerContext context;
   private final ServerState state;
@@ -28,9 +29,9 @@ final class ReadRule {
   void onRead(NodeId client, ClientRequest request, String key) {
     GtidSet required = GtidSet.parse(request.context());
     if (state.executed.containsAll(required)) {
-      respond(client, request.id(), key);
+      respond(client, request.id(), request.weight().count(), key);
     } else {
-      waiting.add(new WaitingRead(client, request.id(), key, required));
+      waiting.add(new WaitingRead(client, request.id(), request.weight().count(), key, required));
     }
   }
 
@@ -57,18 +58,18 @@ final class ReadRule {
       WaitingRead each = waiting.get(i);
       if (state.executed.containsAll(each.required())) {
         waiting.remove(i);
-        respond(each.client(), each.request(), each.key());
+        respond(each.client(), each.request(), each.count(), each.key());
       } else {
         i++;
       }
     }
   }
 
-  private void respond(NodeId client, long request, String key) {
+  private void respond(NodeId client, long request, int count, String key) {
     String value = state.table.get(key);
-    context.counters.increment(ServerCounter.LOOKUPS);
-    context.counters.increment(ServerCounter.READ_ONLY_COMMITS);
-    context.counters.add(ServerCounter.ROWS_READ, value == null ? 0 : 1);
+    context.counters.add(ServerCounter.LOOKUPS, count);
+    context.counters.add(ServerCounter.READ_ONLY_COMMITS, count);
+    context.counters.add(ServerCounter.ROWS_READ, value == null ? 0 : count);
     context.respond(
         client,
         new ClientResponse(

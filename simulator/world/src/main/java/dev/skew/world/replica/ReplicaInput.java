@@ -18,8 +18,17 @@ public sealed interface ReplicaInput {
   /** A command of an administrator, or of a client that is not part of a workload. */
   record Administered(ServerOrder order) implements ReplicaInput {}
 
-  /** A client process has opened or resized its pool; at size 0 it connects on demand. */
-  record PoolSized(NodeId client, int size) implements ReplicaInput {}
+  /**
+   * A client process has opened or resized its pool; at size 0 it connects on demand.
+   *
+   * @param limit the most connections that it opens; 0 for no limit
+   */
+  record PoolSized(NodeId client, int size, int limit) implements ReplicaInput {
+
+    public PoolSized(NodeId client, int size) {
+      this(client, size, 0);
+    }
+  }
 
   /** A client request. */
   record Asked(NodeId client, ClientRequest request) implements ReplicaInput {}

@@ -20,6 +20,11 @@ public sealed interface ReplicaMessage extends WireMessage {
     return HEADER_BYTES;
   }
 
+  /** Its size if it also carried the transactions that its sampled ones stand for. */
+  default long weightedBytes() {
+    return sizeBytes();
+  }
+
   @Override
   default void describe(TraceFields fields) {
     fields.put("session", session());
@@ -201,6 +206,15 @@ public sealed interface ReplicaMessage extends WireMessage {
       int bytes = HEADER_BYTES;
       for (LoggedTransaction transaction : transactions) {
         bytes += transaction.bytes();
+      }
+      return bytes;
+    }
+
+    @Override
+    public long weightedBytes() {
+      long bytes = sizeBytes();
+      for (LoggedTransaction transaction : transactions) {
+        bytes += (transaction.count() - 1L) * (HEADER_BYTES + transaction.bytes());
       }
       return bytes;
     }

@@ -40,6 +40,8 @@ public record ReplicaTimer(Kind kind, long number) {
     /** A statement has waited too long for the metadata lock. */
     METADATA_WAIT,
     /** A commit may have waited too long for an acknowledgment. */
-    SEMI_SYNC
+    SEMI_SYNC,
+    /** More of the requests that sampled statements stand for have arrived. */
+    ARRIVALS
   }
 }

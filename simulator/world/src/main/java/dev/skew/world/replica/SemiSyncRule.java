@@ -13,11 +13,14 @@ final class SemiSyncRule {
 
   private static final long NANOS_PER_MICRO = 1_000;
 
+  /** A transaction that stands for {@code count} real ones. */
+  private record Wait(long sinceNanos, int count) {}
+
   private final ServerContext context;
   private final ServerState state;
 
-  /** When each transaction that is on disk and not committed began to wait. */
-  private final ArrayDeque<Long> waitingSince = new ArrayDeque<>();
+  /** The transactions that are on disk and not committed. */
+  private final ArrayDeque<Wait> waits = new ArrayDeque<>();
 
   private boolean isEnabled;
   private boolean isOn;
@@ -61,7 +64,7 @@ final class SemiSyncRule {
 
   /** Releases all synced transactions from waiting. */
   void releaseWaits() {
-    waitingSince.clear();
+    waits.clear();
     acknowledgedIndex = state.syncedIndex;
   }
 
@@ -71,12 +74,12 @@ final class SemiSyncRule {
   }
 
   /** Handles the sync of one more transaction. */
-  void onSynced() {
+  void onSynced(int count) {
     if (isOn) {
-      waitingSince.addLast(context.localNanos());
+      waits.addLast(new Wait(context.localNanos(), count));
       setTimer();
     } else if (isEnabled) {
-      context.counters.increment(ServerCounter.SEMI_SYNC_NO_TX);
+      context.counters.add(ServerCounter.SEMI_SYNC_NO_TX, count);
     }
   }
 
@@ -87,11 +90,12 @@ final class SemiSyncRule {
     }
     acknowledgedIndex = index;
     acknowledged = position;
-    while (waitingSince.size() > Math.max(0, state.syncedIndex - index)) {
-      long micros = (context.localNanos() - waitingSince.removeFirst()) / NANOS_PER_MICRO;
-      context.counters.increment(ServerCounter.SEMI_SYNC_YES_TX);
-      context.counters.increment(ServerCounter.SEMI_SYNC_TX_WAITS);
-      context.counters.add(ServerCounter.SEMI_SYNC_TX_WAIT_MICROS, micros);
+    while (waits.size() > Math.max(0, state.syncedIndex - index)) {
+      Wait wait = waits.removeFirst();
+      long micros = (context.localNanos() - wait.sinceNanos()) / NANOS_PER_MICRO;
+      context.counters.add(ServerCounter.SEMI_SYNC_YES_TX, wait.count());
+      context.counters.add(ServerCounter.SEMI_SYNC_TX_WAITS, wait.count());
+      context.counters.add(ServerCounter.SEMI_SYNC_TX_WAIT_MICROS, micros * wait.count());
     }
     if (!isOn && index >= state.syncedIndex) {
       isOn = true;
@@ -104,7 +108,7 @@ final class SemiSyncRule {
       return;
     }
     isTimerSet = false;
-    if (waitingSince.isEmpty()) {
+    if (waits.isEmpty()) {
       return;
     }
     if (remainingNanos() > 0) {
@@ -113,8 +117,8 @@ final class SemiSyncRule {
     }
     isOn = false;
     context.counters.increment(ServerCounter.SEMI_SYNC_NO_TIMES);
-    context.counters.add(ServerCounter.SEMI_SYNC_NO_TX, waitingSince.size());
-    waitingSince.clear();
+    waits.forEach(each -> context.counters.add(ServerCounter.SEMI_SYNC_NO_TX, each.count()));
+    waits.clear();
     LogPosition waitedFor = state.log.endOf(state.committedIndex + 1);
     context.record(new ReplicaEvent.SemiSyncSwitched(context.self, false, waitedFor, acknowledged));
   }
@@ -128,7 +132,7 @@ final class SemiSyncRule {
   }
 
   private long remainingNanos() {
-    return waitingSince.getFirst()
+    return waits.getFirst().sinceNanos()
         + context.variable(ServerVariable.RPL_SEMI_SYNC_SOURCE_TIMEOUT)
         - context.localNanos();
   }

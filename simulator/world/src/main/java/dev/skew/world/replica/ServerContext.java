@@ -147,14 +147,14 @@ final class ServerContext {
 
   void send(@Nullable NodeId to, ReplicaMessage message) {
     if (to != null) {
-      counters.add(ServerCounter.BYTES_SENT, message.sizeBytes());
+      counters.add(ServerCounter.BYTES_SENT, message.weightedBytes());
       effects.add(new ReplicaEffect.Send(to, message));
     }
   }
 
   void respond(NodeId client, ClientResponse response) {
-    connections.finish(client, response.id());
-    counters.add(ServerCounter.BYTES_SENT, response.sizeBytes());
+    long count = connections.finish(client, response.id());
+    counters.add(ServerCounter.BYTES_SENT, count * response.sizeBytes());
     effects.add(new ReplicaEffect.Respond(client, response));
   }
 

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** A read-only view for {@code SHOW} statements, valid until the next input. */
 public final class ServerView {
@@ -235,16 +237,37 @@ public final class ServerView {
   /** In the order of arrival. While there is one, any statement on the table would wait. */
   public List<MetadataWait> metadataWaits() {
     return rules.metadata().waits().stream()
-        .map(
+        .flatMap(
             each ->
-                new MetadataWait(each.thread(), each.isExclusive(), localNanos - each.sinceNanos()))
+                waiters(
+                    each.thread(),
+                    each.sinceNanos(),
+                    (id, nanos) -> new MetadataWait(id, each.isExclusive(), nanos)))
+        .sorted(Comparator.comparingLong(MetadataWait::nanos).reversed())
         .toList();
   }
 
   public List<LockWait> lockWaits() {
     return locks.waits().stream()
-        .map(each -> new LockWait(each.thread(), each.key(), localNanos - each.sinceNanos()))
+        .flatMap(
+            each ->
+                waiters(
+                    each.thread(),
+                    each.sinceNanos(),
+                    (id, nanos) -> new LockWait(id, each.key(), nanos)))
+        .sorted(Comparator.comparingLong(LockWait::nanos).reversed())
         .toList();
+  }
+
+  /** Describes a waiting thread and its mirrors, each by its ID and the length of its wait. */
+  private <T> Stream<T> waiters(long thread, long sinceNanos, BiFunction<Long, Long, T> describe) {
+    return Stream.concat(
+        Stream.of(describe.apply(thread, localNanos - sinceNanos)),
+        Stream.ofNullable(context.connections.withId(thread))
+            .flatMap(each -> each.mirrors.stream())
+            .map(
+                each ->
+                    describe.apply(each.id, localNanos - Math.max(sinceNanos, each.sinceNanos))));
   }
 
   /** Whether a commit waits for the disk. */

@@ -113,7 +113,8 @@ final class SessionRule {
     String key = write.key();
     if (locks.isLocked(key)) {
       session.connection().state = State.UPDATING;
-      locks.await(session.connection().id, key, () -> run(session), error -> fail(session, error));
+      locks.await(
+          session.connection().id, 1, key, () -> run(session), error -> fail(session, error));
       return;
     }
     boolean exists = commits.exists(Target.KV, key);

@@ -64,7 +64,8 @@ final class StatementRule {
           client, request.id(), context.connections.connectError(Account.APP, client.name()));
       return;
     }
-    context.counters.add(ServerCounter.BYTES_RECEIVED, request.sizeBytes());
+    context.counters.add(
+        ServerCounter.BYTES_RECEIVED, (long) request.weight().count() * request.sizeBytes());
     boolean isRefused = state.readOnly && !(request.operation() instanceof Operation.Get);
     if (metadata.blocks(false) && !isRefused) {
       connection.state = State.METADATA_LOCK;
@@ -77,13 +78,15 @@ final class StatementRule {
     } else {
       execute(connection, client, request);
     }
+    context.connections.awaitArrivals(connection);
   }
 
   private void execute(Connection connection, NodeId client, ClientRequest request) {
     Operation operation = request.operation();
+    int count = request.weight().count();
     if (operation instanceof Operation.Get get) {
       connection.state = State.EXECUTING;
-      context.counters.increment(ServerCounter.SELECTS);
+      context.counters.add(ServerCounter.SELECTS, count);
       reads.onRead(client, request, get.key());
       if (connection.isAbandoned) { // during its wait for a metadata lock
         stopWaitingRead(client, request.id());
@@ -91,14 +94,16 @@ final class StatementRule {
       return;
     }
     String key = operation.keys().get(0);
-    context.counters.increment(
+    context.counters.add(
         operation instanceof Operation.Delete
             ? ServerCounter.DELETES
-            : state.table.has(key) ? ServerCounter.UPDATES : ServerCounter.INSERTS);
+            : state.table.has(key) ? ServerCounter.UPDATES : ServerCounter.INSERTS,
+        count);
     if (locks.isLocked(key) && !state.readOnly) {
       connection.state = State.UPDATING;
       locks.await(
           connection.id,
+          count,
           key,
           () -> write(connection, client, request),
           error -> context.reject(client, request.id(), error));
@@ -132,7 +137,11 @@ final class StatementRule {
 
   /** {@code KILL QUERY}. A commit cannot be interrupted. */
   void interrupt(Connection connection) {
-    if (connection.state == State.UPDATING || connection.state == State.METADATA_LOCK) {
+    if (connection.original != null) {
+      if (connection.original.state != State.COMMITTING) {
+        context.connections.release(connection, context.localNanos());
+      }
+    } else if (connection.state == State.UPDATING || connection.state == State.METADATA_LOCK) {
       locks.interrupt(connection.id);
     } else if (connection.state == State.EXECUTING) {
       reads.interrupt(connection.host, connection.request);

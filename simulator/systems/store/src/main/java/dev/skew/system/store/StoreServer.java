@@ -33,6 +33,9 @@ final class StoreServer implements NodeProcess {
   private static final long IDLE_HEAP_BYTES = 128L << 20;
   private static final int IDLE_FILES = 100;
 
+  /** The mean of a quorum read and a write, with three replicas. */
+  private static final int MESSAGES_PER_REQUEST = 4;
+
   private final NodeContext context;
   private final StoreNode node;
   private final StoreSoftware software;
@@ -87,6 +90,8 @@ final class StoreServer implements NodeProcess {
       step(new StoreInput.Received(from, storeMessage));
     } else if (message instanceof ClientRequest request) {
       clients.set(from.index());
+      // Nodes take turns as coordinator, so it is also charged for the work of the replicas.
+      context.countMessages(MESSAGES_PER_REQUEST * (request.weight().count() - 1));
       step(new StoreInput.Asked(from, request));
     } else if (message instanceof StoreOrder order) {
       step(new StoreInput.Ordered(order));

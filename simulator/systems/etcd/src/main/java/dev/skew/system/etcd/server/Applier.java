@@ -82,6 +82,11 @@ final class Applier {
     KvStore.Applied result = machine.apply(entry, server.monotonicNanos());
     logBytes += entry.sizeBytes();
     if (entry.payload() instanceof EtcdCommand command) {
+      if (command instanceof EtcdCommand.Kv kv && kv.count() > 1) {
+        // A follower gets the entry and its commit index, and the leader both responses of each.
+        int followers = server.state().isLeader() ? server.counters().peers().size() : 1;
+        context.countMessages(2 * followers * (kv.count() - 1));
+      }
       server.backend().onApplied(entry.index(), command, result, versions);
       requests.onApplied(command, result);
     } else if (entry.payload() instanceof MembershipChange change) {

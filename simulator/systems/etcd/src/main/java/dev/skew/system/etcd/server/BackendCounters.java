@@ -30,14 +30,15 @@ final class BackendCounters {
     if (command instanceof EtcdCommand.Kv kv) {
       Operation operation = kv.operation();
       if (operation instanceof Operation.Delete) {
-        deletes++;
+        deletes += kv.count();
       } else if (isDone) {
-        int count = operation instanceof Operation.Transaction all ? all.puts().size() : 1;
+        int count =
+            kv.count() * (operation instanceof Operation.Transaction all ? all.puts().size() : 1);
         puts += count;
         putBytes += (long) count * kv.valueBytes();
-        transactions += operation instanceof Operation.Put ? 0 : 1;
+        transactions += operation instanceof Operation.Put ? 0 : kv.count();
       } else if (result.error().equals(KvStore.COMPARE_FAILED)) {
-        ranges++;
+        ranges += kv.count();
       }
     } else if (command instanceof EtcdCommand.DeleteRange) {
       deletes++;

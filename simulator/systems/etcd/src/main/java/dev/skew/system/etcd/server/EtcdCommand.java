@@ -35,6 +35,7 @@ sealed interface EtcdCommand extends Command {
    * @param request a digest of the client and its request ID
    * @param lease the lease to attach the written keys to, or 0 for none
    * @param ifRevision the revision that its key must have; negative for any
+   * @param count the real requests that it stands for in counters
    */
   record Kv(
       long id,
@@ -44,6 +45,7 @@ sealed interface EtcdCommand extends Command {
       long lease,
       int valueBytes,
       long ifRevision,
+      int count,
       long fingerprint)
       implements EtcdCommand {
 
@@ -54,12 +56,13 @@ sealed interface EtcdCommand extends Command {
         Operation operation,
         long lease,
         int valueBytes,
-        long ifRevision) {
+        long ifRevision,
+        int count) {
       TraceHash digest = new TraceHash();
       operation.describe(digest);
       digest.put("id", id);
       return new Kv(
-          id, proposer, request, operation, lease, valueBytes, ifRevision, digest.value());
+          id, proposer, request, operation, lease, valueBytes, ifRevision, count, digest.value());
     }
 
     @Override

@@ -95,7 +95,11 @@ final class EtcdRequests {
 
   /** Opens a call; false if it was refused because the server is stopping. */
   boolean begin(EtcdRpc rpc, NodeId client, long request, int bytes) {
-    calls.begin(rpc, client, request, bytes);
+    return begin(rpc, client, request, bytes, 1);
+  }
+
+  private boolean begin(EtcdRpc rpc, NodeId client, long request, int bytes, int count) {
+    calls.begin(rpc, client, request, bytes, count);
     if (closed) {
       fail(client, request, Outcome.FAILED, STOPPED);
     }
@@ -104,12 +108,16 @@ final class EtcdRequests {
 
   void onClientRequest(NodeId client, ClientRequest request) {
     Operation operation = request.operation();
-    if (!begin(EtcdRpc.of(operation), client, request.id(), request.sizeBytes())) {
+    int count = request.weight().count();
+    context.countMessages(count - 1);
+    if (!begin(EtcdRpc.of(operation), client, request.id(), request.sizeBytes(), count)) {
       return;
     }
     if (operation instanceof Operation.Get get) {
       Consistency level = get.consistency();
       boolean isLinearizable = level != Consistency.SERIALIZABLE && level != Consistency.ONE;
+      // The heartbeats that confirm the reads, and their responses, are all charged here.
+      context.countMessages(isLinearizable ? 2 * counters.peers().size() * (count - 1) : 0);
       read(client, request.id(), isLinearizable, store -> store.read(get.key()));
     } else {
       write(client, request.id(), operation, 0, request.valueBytes(), Coordination.ANY_REVISION);
@@ -129,7 +137,15 @@ final class EtcdRequests {
     }
     long key = RpcCalls.key(client, request);
     propose(
-        EtcdCommand.Kv.of(newId(), context.self(), key, operation, lease, valueBytes, ifRevision),
+        EtcdCommand.Kv.of(
+            newId(),
+            context.self(),
+            key,
+            operation,
+            lease,
+            valueBytes,
+            ifRevision,
+            calls.count(key)),
         client,
         request);
   }
@@ -151,7 +167,7 @@ final class EtcdRequests {
       blockedReads.remove(key);
       calls.end(key, calls.contextError());
     } else if (rpc != null) {
-      counters.proposalsFailed++;
+      counters.proposalsFailed += calls.count(key);
       calls.end(key, GrpcCode.UNKNOWN); // etcd has no status for "request cancelled"
     }
   }
@@ -274,7 +290,8 @@ final class EtcdRequests {
   }
 
   private void serve(Reader reader) {
-    server.backend().counters().ranges++;
+    server.backend().counters().ranges +=
+        calls.count(RpcCalls.key(reader.client(), reader.request()));
     calls.respond(reader.client(), reader.request(), reader.query().apply(server.store()));
   }
 
@@ -406,7 +423,7 @@ final class EtcdRequests {
     /** A call whose deadline has passed was already counted. */
     private void countFailure() {
       if (calls.find(request()) != null) {
-        counters.proposalsFailed++;
+        counters.proposalsFailed += calls.count(request());
       }
     }
   }

@@ -16,7 +16,7 @@ public final class RpcCalls {
 
   private static final int RPCS = EtcdRpc.values().length;
 
-  private record Call(EtcdRpc rpc, long startNanos) {}
+  private record Call(EtcdRpc rpc, long startNanos, int count) {}
 
   private final NodeContext context;
   private final GrpcCode contextError;
@@ -66,10 +66,17 @@ public final class RpcCalls {
     return contextError;
   }
 
-  void begin(EtcdRpc rpc, NodeId client, long request, int bytes) {
-    started[rpc.ordinal()]++;
-    receivedBytes += bytes;
-    open.put(key(client, request), new Call(rpc, context.nowNanos()));
+  /** Opens a call that stands for {@code count} real ones. */
+  void begin(EtcdRpc rpc, NodeId client, long request, int bytes, int count) {
+    started[rpc.ordinal()] += count;
+    receivedBytes += (long) count * bytes;
+    open.put(key(client, request), new Call(rpc, context.nowNanos(), count));
+  }
+
+  /** The real calls that a call stands for; 1 once it has ended. */
+  int count(long key) {
+    Call call = open.get(key);
+    return call == null ? 1 : call.count();
   }
 
   /** The method of a call that has not ended, or null. */
@@ -82,19 +89,20 @@ public final class RpcCalls {
   void end(long key, GrpcCode code) {
     Call call = open.remove(key);
     if (call != null) {
-      handled[call.rpc().ordinal()][code.ordinal()]++;
-      durations(call.rpc()).observeNanos(context.nowNanos() - call.startNanos());
+      handled[call.rpc().ordinal()][code.ordinal()] += call.count();
+      durations(call.rpc()).observeNanos(context.nowNanos() - call.startNanos(), call.count());
     }
   }
 
   /** Responds even to a client that has given up, so that the checkers learn the outcome. */
   void respond(NodeId client, long request, KvStore.Applied result) {
     GrpcCode code = GrpcCode.of(result.error());
+    long count = count(key(client, request));
     end(key(client, request), code == GrpcCode.DEADLINE_EXCEEDED ? contextError : code);
     ClientResponse response =
         new ClientResponse(
             request, result.outcome(), result.values(), "", result.revision(), result.error());
-    sentBytes += response.sizeBytes();
+    sentBytes += count * response.sizeBytes();
     context.send(client, Channel.CLIENT_REPLY, response);
   }
 

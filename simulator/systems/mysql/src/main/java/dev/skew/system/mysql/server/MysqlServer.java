@@ -110,11 +110,12 @@ public final class MysqlServer implements NodeProcess {
       }
       step(new ReplicaInput.Received(from, replicaMessage));
     } else if (message instanceof ClientRequest request) {
+      context.countMessages(request.weight().count() - 1);
       step(new ReplicaInput.Asked(from, request));
     } else if (message instanceof CancelRequest cancel) {
       step(new ReplicaInput.Cancelled(from, cancel.id()));
     } else if (message instanceof PoolOpened pool) {
-      step(new ReplicaInput.PoolSized(from, pool.size()));
+      step(new ReplicaInput.PoolSized(from, pool.size(), pool.limit()));
     } else if (message instanceof ReplicaOrder command) {
       step(new ReplicaInput.Ordered(command));
     } else if (message instanceof ServerOrder command) {
