@@ -43,8 +43,8 @@ final class ArrivalTable {
           Shapes.optional(Scalars.frequency(1_000_000)),
           Arrival.Open::sample,
           "For services: the part of the rate to simulate (default: all). Services count each"
-              + " simulated request as rate / sample requests, at most 10,000. Data stores see only"
-              + " the sample, and the client exports no request metrics. Ignored if above a fifth of the rate.");
+              + " simulated request as rate / sample requests, at most 10,000. So do built-in data"
+              + " stores from model 4. The client exports no request metrics. Ignored if above a fifth of the rate.");
 
   static final ObjectShape<Arrival.Open> OPEN =
       ObjectShape.of(

@@ -49,8 +49,21 @@ public record StoreUse(NodeId client, String store, String keyPrefix) {
     return stores.size() == 1 ? Optional.of(stores.get(0)) : Optional.empty();
   }
 
-  /** The roles of the stores that receive only a sample of their real load. */
+  /** The roles of the stores that count only a sample of their real requests. */
   public static List<String> sampledStores(Scenario scenario) {
+    return behindSamples(scenario).stream()
+        .filter(store -> !countsWeights(store, scenario.model()))
+        .toList();
+  }
+
+  /** Whether a store accounts for the weight of a request. Those of extensions ignore it. */
+  public static boolean countsWeights(String store, Model model) {
+    return ModelFeature.WEIGHTED_STORES.isIn(model)
+        && SystemSchema.of(store).getClass().getName().startsWith("dev.skew.system.");
+  }
+
+  /** The roles of the stores that sampled workloads reach. */
+  public static List<String> behindSamples(Scenario scenario) {
     return scenario.workloads().stream()
         .filter(Workload::isSampled)
         .flatMap(each -> behind(each, scenario).stream())

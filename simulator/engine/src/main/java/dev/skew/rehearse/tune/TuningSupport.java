@@ -21,6 +21,11 @@ public interface TuningSupport extends Plugin {
     return name() + "_.*";
   }
 
+  /** Those of them that show only the sample even if the system counts the weight of requests. */
+  default String unweightedMetrics() {
+    return loadMetrics();
+  }
+
   /** The components of a scenario that its {@linkplain IncidentRecipe incidents} can hit. */
   default List<IncidentTarget> incidentTargets(FaultScope scope) {
     return List.of();

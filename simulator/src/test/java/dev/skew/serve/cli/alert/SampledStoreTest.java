@@ -9,19 +9,24 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A data store behind a sampled workload does not get its real load. */
+/** Some series of a data store behind a sampled workload do not show its real load. */
 class SampledStoreTest {
 
   private final TuneFixture skew;
 
   SampledStoreTest(@TempDir Path directory) throws IOException {
     skew = new TuneFixture(directory);
+  }
+
+  private void writeScenario(int model) throws IOException {
     skew.write(
         "sampled.yaml",
         """
         name: sampled
+        model: %d
         duration: 1m
         topology:
           nodes: [{ role: service, service: web }, { role: mysql }, { role: client }]
@@ -30,12 +35,14 @@ class SampledStoreTest {
           edges: [{ from: web, to: mysql }]
         workloads: [{ name: users, target: services, open: { rate: 100/s, sample: 1/s } }]
         timeline: [{ at: 20s, fault: chaos node crash --nodes mysql-0 }]
-        """);
+        """
+            .formatted(model));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"check", "run"})
-  void aCommandWarnsOnce(String command) throws IOException {
+  void aCommandWarnsOnceUnderAFrozenModel(String command) throws IOException {
+    writeScenario(3);
     Answer answer = skew.run(command + " sampled.yaml");
 
     assertThat(answer.out() + answer.err())
@@ -43,18 +50,30 @@ class SampledStoreTest {
   }
 
   @Test
-  void tuneDoesNotJudgeARuleOnTheLoadOfTheStore() throws IOException {
+  void aStoreThatCountsWeightsNeedsNoWarning() throws IOException {
+    writeScenario(4);
+    Answer answer = skew.run("check sampled.yaml");
+
+    assertThat(answer.out() + answer.err()).doesNotContain("warning");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, Busy Large", "4, Large"})
+  void tuneDoesNotJudgeARuleOnASeriesThatShowsOnlyTheSample(int model, String names)
+      throws IOException {
+    writeScenario(model);
     skew.rules(
         "rules.yml",
         "alert: Down, expr: mysql_up == 0",
         "record: 'instance:queries:rate1m', expr: 'rate(mysql_global_status_queries[1m])'",
-        "alert: Busy, expr: 'instance:queries:rate1m > 50'");
+        "alert: Busy, expr: 'instance:queries:rate1m > 50'",
+        "alert: Large, expr: 'mysql_binlog_size_bytes > 1e9'");
 
     var untested = skew.json("tune rules.yml --scenario sampled.yaml --seeds 1..2").get("untested");
 
-    assertThat(untested)
-        .singleElement()
-        .asString()
-        .contains("Busy", "mysql_global_status_queries depends on the load of mysql");
+    assertThat(untested).hasSameSizeAs(names.split(" ", -1));
+    assertThat(untested.toString())
+        .contains(names.split(" ", -1))
+        .contains("mysql_binlog_size_bytes depends on the load of mysql");
   }
 }

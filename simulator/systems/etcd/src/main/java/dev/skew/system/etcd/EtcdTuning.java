@@ -22,6 +22,13 @@ interface EtcdTuning extends TuningSupport {
   }
 
   @Override
+  default String unweightedMetrics() {
+    return "etcd_(debugging_)?mvcc_(db_.*|.*_revision|(keys|.*events|slow_watcher)_total)"
+        + "|etcd_(disk|network_peer)_.*_bytes_total|etcd_disk_.*_(count|sum)"
+        + "|etcd_server_(proposals_(?!failed)|slow_|read_indexes_).*";
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     return List.of(PlannedSystem.ofCatalog(this, "etcd"));
   }

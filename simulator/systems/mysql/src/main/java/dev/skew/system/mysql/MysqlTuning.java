@@ -19,6 +19,12 @@ interface MysqlTuning extends TuningSupport {
   }
 
   @Override
+  default String unweightedMetrics() {
+    return "mysql_binlog_.*|mysql_slave_status_.*_log_(pos|space)"
+        + "|mysql_global_status_(.*buffer_pool_.*|.*_pending_fsyncs|.*_net_waits)";
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     return List.of(PlannedSystem.ofCatalog(this, "mysql"));
   }

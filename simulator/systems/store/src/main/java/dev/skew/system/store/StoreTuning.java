@@ -21,6 +21,11 @@ interface StoreTuning extends TuningSupport {
   }
 
   @Override
+  default String unweightedMetrics() {
+    return "cassandra_(?!(up|down)_endpoint_count|keyspace_repairjobs|client).*";
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     return List.of(PlannedSystem.ofCatalog(this, "store"));
   }

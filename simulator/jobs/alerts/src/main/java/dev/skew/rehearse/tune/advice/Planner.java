@@ -7,6 +7,7 @@ import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.tune.PlannedFault;
@@ -120,15 +121,18 @@ final class Planner {
         : PlannedScenario.BASE_RATE;
   }
 
-  /** A sample would leave the rules on the load of the application's database untested. */
+  /** Whether a sample would leave a rule on the load of the application's database untested. */
   private boolean monitorsSampledStore(int rate) {
     PlannedSystem system = SystemChoice.APPLICATION;
     Scenario sampled =
         new FaultSelection(system, rate).scenario(model, system.faults().subList(0, 1)).read();
-    return placements.stream()
-        .flatMap(each -> each.monitored.stream())
-        .map(PlannedSystem::job)
-        .anyMatch(StoreUse.sampledStores(sampled)::contains);
+    SampledRules rules = new SampledRules(List.of(sampled));
+    return ModelFeature.WEIGHTED_STORES.isIn(model)
+        ? placements.stream().anyMatch(each -> rules.reason(each.inputs).isPresent())
+        : placements.stream()
+            .flatMap(each -> each.monitored.stream())
+            .map(PlannedSystem::job)
+            .anyMatch(StoreUse.sampledStores(sampled)::contains);
   }
 
   private void aim(Placement rule) {

@@ -6,6 +6,8 @@ import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.compose.ServiceGraph;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.StoreUse;
 import dev.skew.rehearse.scenario.SystemSchema;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,9 +151,9 @@ record ApplicationText(
     return line(ServiceGraph.endpoint(name, null, calls));
   }
 
-  /** A data store would receive only the sample, so its callers run at the simulated rate. */
+  /** The callers of a data store that would count only the sample run at the simulated rate. */
   YamlFlow load(String simulatedRate) {
-    return inventory.systems().isEmpty()
+    return stores().stream().allMatch(store -> StoreUse.countsWeights(store, Model.DEFAULT))
         ? line(ServiceGraph.load(RATE + "/s", simulatedRate))
         : line(ServiceGraph.load(simulatedRate, null));
   }
