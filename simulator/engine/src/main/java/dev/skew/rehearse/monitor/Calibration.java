@@ -4,6 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.history.HealthyRun;
 import dev.skew.observe.history.Stationarity;
 import dev.skew.observe.telemetry.ScrapeTarget;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.simulation.Checkpoint;
@@ -254,9 +255,12 @@ public record Calibration(
       int slots,
       double load,
       UnaryOperator<Workload> change) {
-    Observer observer =
-        new Observer(
-            new HealthyRun(startMillis, key.join.toMillis(), key.started.toMillis(), slots, load));
+    HealthyRun run =
+        new HealthyRun(startMillis, key.join.toMillis(), key.started.toMillis(), slots, load);
+    if (ModelFeature.AGED_HOSTS.isIn(key.healthy.model())) {
+      run.keepAges();
+    }
+    Observer observer = new Observer(run);
     Scenario scenario =
         healthy(key.healthy, Instant.ofEpochMilli(startMillis), Math.max(slots, MAX_SLOTS), change);
     runner.run(RunRequest.of(scenario, key.seed), observer);

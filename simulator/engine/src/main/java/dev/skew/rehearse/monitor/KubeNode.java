@@ -185,7 +185,7 @@ public final class KubeNode {
     NodeHandle server = host.server();
     pod.setDesired(!cluster.isOutside(machine.id()), server, nowNanos);
     if (server.isPowered()) {
-      boolean isRebooted = server.poweredNanos() != bootNanos;
+      boolean isRebooted = server.poweredNanos() > bootNanos;
       bootNanos = server.poweredNanos();
       if (isRebooted || nowNanos % HEARTBEAT_NANOS == 0) {
         heartbeat(nowNanos, isRebooted);

@@ -7,6 +7,7 @@ import dev.skew.observe.table.Machine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.HostSettings;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Topology;
@@ -119,6 +120,11 @@ public final class Premises {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** Whether hosts and their first processes started before the run. */
+  public boolean hasAgedHosts() {
+    return ModelFeature.AGED_HOSTS.isIn(cluster.scenario().model());
   }
 
   public Tickets tickets() {

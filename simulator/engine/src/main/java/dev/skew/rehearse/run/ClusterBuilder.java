@@ -7,6 +7,7 @@ import dev.skew.kernel.pekko.VirtualActorSystem;
 import dev.skew.rehearse.cluster.ClientHost;
 import dev.skew.rehearse.cluster.LinkProfiles;
 import dev.skew.rehearse.scenario.HostSettings;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
@@ -24,6 +25,7 @@ import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.node.ServiceProfile;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +33,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** Builds the cluster of a scenario without starting its machines. */
 final class ClusterBuilder {
+
+  /** More than the longest history, and than the age of any object that a host runs. */
+  private static final Duration HOST_AGE = Scenario.MAX_HISTORY.plusDays(1).plusHours(2);
 
   private final Scenario scenario;
   private final Cluster cluster;
@@ -95,6 +100,9 @@ final class ClusterBuilder {
       cluster.standsBy(node.id());
     }
     NodeHandle handle = new NodeHandle();
+    if (ModelFeature.AGED_HOSTS.isIn(scenario.model())) {
+      handle.backdate(HOST_AGE.toNanos());
+    }
     MachineSetup setup =
         new MachineSetup(
             node.id(),

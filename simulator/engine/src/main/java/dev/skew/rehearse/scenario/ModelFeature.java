@@ -66,7 +66,9 @@ public enum ModelFeature {
    * Failed requests name their exception, presets have their corrected labels, and the interval of
    * an ingress's health checks starts when the last check has ended.
    */
-  RUNTIME_DETAILS(Model.V4);
+  RUNTIME_DETAILS(Model.V4),
+  /** Hosts and their first processes started before the run, and history keeps their ages. */
+  AGED_HOSTS(Model.V4);
 
   private final Model first;
 

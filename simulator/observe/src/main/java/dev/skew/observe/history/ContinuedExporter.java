@@ -151,7 +151,11 @@ final class ContinuedExporter implements Exporter {
       this.offsets = new double[reading.columns()];
       if (isCumulative()) {
         Arrays.setAll(
-            offsets, i -> history.value(i, joinMillis) - reading.value(HealthyRun.JOIN, i));
+            offsets,
+            i ->
+                history.isOld()
+                    ? 0
+                    : history.value(i, joinMillis) - reading.value(HealthyRun.JOIN, i));
         for (int i = 0; i < Math.max(1, offsets.length - 1); i++) {
           last += reading.value(HealthyRun.JOIN, i);
         }

@@ -34,6 +34,7 @@ public final class HealthyRun {
   private final double load;
   private final Map<Labels, Target> targets = new TreeMap<>();
   private int taken;
+  private boolean keepsAges;
 
   /**
    * @param startMillis the start of the run, since the epoch
@@ -49,6 +50,15 @@ public final class HealthyRun {
     offsetsMillis[JOIN] = joinMillis;
     offsetsMillis[STARTED] = startedMillis;
     this.taken = joinMillis == 0 ? STARTED : JOIN;
+  }
+
+  /** Lets history keep the start times and uptimes of what is older than it. */
+  public void keepAges() {
+    keepsAges = true;
+  }
+
+  boolean keepsAges() {
+    return keepsAges;
   }
 
   /** When the last snapshot of a run with this many slots is due, from its start. */

@@ -21,6 +21,9 @@ final class MetricHistory {
   private final Behavior behavior;
   private final Resampling resampling;
 
+  /** Whether it is the start time or uptime of something that is already older than history. */
+  private final boolean isOld;
+
   /** The value of each column of the reading by time; null where it is always 0. */
   private final @Nullable LongToDoubleFunction[] columns;
 
@@ -44,6 +47,7 @@ final class MetricHistory {
     this.behavior =
         scheduled.isPresent() && !isCounter ? Behavior.FLUCTUATING : Behavior.of(reading, run);
     this.resampling = resampling;
+    this.isOld = run.keepsAges() && startSeconds(run) <= resampling.millisAt(0) / 1e3;
     this.columns = new LongToDoubleFunction[reading.columns()];
 
     if (scheduled.isPresent()) {
@@ -56,7 +60,7 @@ final class MetricHistory {
     for (int i = 0; i < columns.length; i++) {
       columns[i] =
           switch (behavior) {
-            case CUMULATIVE -> total(i);
+            case CUMULATIVE -> isOld ? clock(run) : total(i);
             case START_TIME -> constant(reading.nearest(HealthyRun.STARTED) - ageSeconds());
             case CLOCK -> clock(run);
             case FLUCTUATING -> levels();
@@ -66,6 +70,16 @@ final class MetricHistory {
     if (reading.isHistogram()) {
       tieSumTo(this, columns.length - 1);
     }
+  }
+
+  /** The start that a start time or an uptime implies; infinite for other metrics. */
+  private double startSeconds(HealthyRun run) {
+    if (behavior == Behavior.START_TIME) {
+      return reading.nearest(HealthyRun.STARTED);
+    }
+    return reading.metric().name().contains("uptime") && !reading.isHistogram()
+        ? run.millisAt(HealthyRun.STARTED) / 1e3 - reading.nearest(HealthyRun.STARTED)
+        : Double.POSITIVE_INFINITY;
   }
 
   private static LongToDoubleFunction constant(double value) {
@@ -146,9 +160,13 @@ final class MetricHistory {
     return atMillis -> atMillis / 1e3 + leadSeconds;
   }
 
-  /** How much earlier than in the run everything started. */
+  /** How much earlier than in the run it started. */
   double ageSeconds() {
-    return (resampling.endMillis() - resampling.millisAt(0)) / 1e3;
+    return isOld ? 0 : (resampling.endMillis() - resampling.millisAt(0)) / 1e3;
+  }
+
+  boolean isOld() {
+    return isOld;
   }
 
   Reading reading() {

@@ -219,9 +219,7 @@ class TuningAnalysisTest {
 
   @Test
   void clusterStartupIsNotAFalsePositive() {
-    RuleSet ruleSet =
-        ruleSet(
-            "{alert: Restarted, expr: 'time() - process_start_time_seconds{job=\"etcd\"} < 90'}");
+    RuleSet ruleSet = ruleSet("{alert: New, expr: 'count_over_time(up{job=\"etcd\"}[2m]) < 3'}");
 
     Tuning tuning = tune(setup(ruleSet, OUTAGE, 2), "off");
 

@@ -65,6 +65,7 @@ final class Machine implements NodeContext {
 
   private Status status = Status.DOWN;
   private int incarnation;
+  private boolean startsWithRun;
   private long busyUntilNanos;
   private double slowdown = 1;
   private NodeActor.Pressure pressure = NodeActor.Pressure.NONE;
@@ -147,6 +148,7 @@ final class Machine implements NodeContext {
       return;
     }
     setStatus(Status.BOOTING);
+    startsWithRun = incarnation == 0 && nowNanos() == 0;
     Latency boot = incarnation == 0 ? setup.service().firstBoot() : setup.service().boot();
     setup.queue().schedule(nowNanos() + sampleNanos(boot), self, new NodeActor.Booted(incarnation));
   }
@@ -163,7 +165,7 @@ final class Machine implements NodeContext {
     NodeProcess booted = setup.software().boot(this, incarnation);
     process = booted;
     handle.setProcess(booted);
-    handle.onStarted(clock().monotonicNanos(nowNanos()));
+    handle.onStarted(clock().monotonicNanos(nowNanos()), startsWithRun);
     setStatus(Status.RUNNING);
     setup.network().processUp(self());
     booted.onStart();
@@ -305,6 +307,11 @@ final class Machine implements NodeContext {
     boolean isMessage = work instanceof NodeActor.Deliver;
     busyUntilNanos =
         shared.serve(nowNanos(), useCpu(Math.round(isMessage ? cost : cost / MESSAGE_PER_WAKE_UP)));
+  }
+
+  @Override
+  public long priorUptimeNanos() {
+    return handle.priorUptimeNanos();
   }
 
   @Override

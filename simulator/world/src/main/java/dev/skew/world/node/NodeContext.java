@@ -19,6 +19,11 @@ public interface NodeContext {
 
   NodeClock clock();
 
+  /** How long the process had been running before the run. Only its reports may depend on it. */
+  default long priorUptimeNanos() {
+    return 0;
+  }
+
   void send(NodeId to, Channel channel, WireMessage message);
 
   /** Closes the outgoing connection to a peer, dropping messages in flight. */

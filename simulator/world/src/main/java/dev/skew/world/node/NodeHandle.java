@@ -16,6 +16,7 @@ public final class NodeHandle {
   private long startedNanos;
   private boolean powered = true;
   private long poweredNanos;
+  private long priorUptimeNanos;
   private long overloadDrops;
   private long cpuNanos;
   private long cpuAtStartNanos;
@@ -71,7 +72,18 @@ public final class NodeHandle {
     return process;
   }
 
-  /** When the process started, by the machine's monotonic clock. */
+  /** Lets the machine and its first process appear to have started this long before the run. */
+  public void backdate(long nanos) {
+    poweredNanos = -nanos;
+    priorUptimeNanos = nanos;
+  }
+
+  /** How long the process had been running before the run; 0 after a restart. */
+  public long priorUptimeNanos() {
+    return priorUptimeNanos;
+  }
+
+  /** When the process started, by the machine's monotonic clock; negative before the run. */
   public long startedNanos() {
     return startedNanos;
   }
@@ -81,7 +93,7 @@ public final class NodeHandle {
     return powered;
   }
 
-  /** When the machine was last switched on, by its monotonic clock. */
+  /** When the machine was last switched on, by its monotonic clock; negative before the run. */
   public long poweredNanos() {
     return poweredNanos;
   }
@@ -133,8 +145,9 @@ public final class NodeHandle {
     }
   }
 
-  void onStarted(long monotonicNanos) {
-    startedNanos = monotonicNanos;
+  void onStarted(long monotonicNanos, boolean isFirst) {
+    priorUptimeNanos = isFirst ? priorUptimeNanos : 0;
+    startedNanos = monotonicNanos - priorUptimeNanos;
     cpuAtStartNanos = cpuNanos;
   }
 

@@ -350,6 +350,11 @@ public final class MysqlNode {
     }
   }
 
+  /** Adds to the uptime that it reports. */
+  public void backdate(long nanos) {
+    context.startedNanos -= nanos;
+  }
+
   public NodeId self() {
     return context.self;
   }

@@ -3,6 +3,7 @@ package dev.skew.system.host.tools;
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogRecord;
+import dev.skew.rehearse.monitor.Premises;
 import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.ToolProvider;
@@ -44,13 +45,22 @@ record JournalEntry(Origin source, String unit, String identifier, int pid, Stri
     int pid = os.serverPid() - (os.server().isDown() ? 1 : 0);
     for (int i = records.size() - 1; i >= 0; i--) {
       LogLine line = records.get(i).line();
-      of(records.get(i), system, os.unit(), pid).ifPresent(entries::add);
-      pid -= line.kind().equals("process-starting") ? 1 : 0;
+      boolean isStart = line.kind().equals("process-starting");
+      if (!isStart || !isBackdated(records.get(i), hosts)) {
+        of(records.get(i), system, os.unit(), pid).ifPresent(entries::add);
+      }
+      pid -= isStart ? 1 : 0;
     }
     Collections.reverse(entries);
     entries.addAll(hungTasks(hosts, node));
     entries.sort(Comparator.comparingLong(each -> each.source().ingestedNanos()));
     return entries;
+  }
+
+  /** Whether a start is that of the run itself, in a model whose processes are older. */
+  private static boolean isBackdated(LogRecord start, Hosts hosts) {
+    Premises site = hosts.premises();
+    return site.hasAgedHosts() && start.ingestedNanos() <= site.dateNanos(null) - site.nowNanos();
   }
 
   /** The kernel's warnings about a server that is still waiting for a stalled disk. */

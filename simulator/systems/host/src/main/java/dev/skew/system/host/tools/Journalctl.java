@@ -67,7 +67,7 @@ record Journalctl(Node node, Arguments args) {
     if (args.has("--vacuum-size") || args.has("--vacuum-time")) {
       return Turn.fail(0, "Vacuuming done, freed 0B of archived journals from /var/log/journal.");
     }
-    if (isEarlierBoot() && node.os().server().poweredNanos() == 0) {
+    if (isEarlierBoot() && node.os().server().poweredNanos() <= 0) {
       return Turn.fail(
           1, "Data from the specified boot (-1) is not available: No such boot ID in journal");
     }

@@ -84,10 +84,13 @@ record KernelFiles(Hosts hosts) implements FileSource {
   private void addProc(Map<String, Supplier<String>> files, OperatingSystem os) {
     Activity activity = os.activity();
     double uptime = (double) (hosts.premises().nowNanos() - os.server().poweredNanos()) / 1e9;
+    double idleBeforeRun = Math.max(0, -os.server().poweredNanos()) / 1e9 * os.spec().cores();
     parameters(os)
         .forEach(
             (key, value) -> files.put("/proc/sys/" + key.replace('.', '/'), () -> value + "\n"));
-    files.put("/proc/uptime", () -> Text.format("%.2f %.2f\n", uptime, activity.idleSeconds()));
+    files.put(
+        "/proc/uptime",
+        () -> Text.format("%.2f %.2f\n", uptime, idleBeforeRun + activity.idleSeconds()));
     files.put("/proc/cpuinfo", () -> processors(os.spec().cores()));
     files.put("/proc/mounts", () -> mounts(os));
     files.put("/proc/diskstats", () -> diskStatistics(os));

@@ -2,6 +2,7 @@ package dev.skew.system.host.tools;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Arguments;
+import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
@@ -125,7 +126,8 @@ final class Ps {
       case "tty" -> new Column(title, -8, task -> "?");
       case "stat", "state", "s" ->
           new Column(key.equals("stat") ? title : "S", -4, task -> String.valueOf(task.state()));
-      case "start", "stime" -> new Column(title, -5, task -> task.started(node, "%R"));
+      case "start", "stime" ->
+          new Column(title, -5, task -> task.started(node, startFormat(node, task)));
       case "lstart" -> new Column("STARTED", 24, task -> task.started(node, "%c"));
       case "bsdtime" ->
           new Column(
@@ -153,7 +155,16 @@ final class Ps {
 
   private static String clock(long nanos) {
     long seconds = nanos / SimTime.SECOND;
-    return Text.format("%02d:%02d:%02d", seconds / 3600, seconds / 60 % 60, seconds % 60);
+    return (seconds < 86_400 ? "" : seconds / 86_400 + "-")
+        + Text.format("%02d:%02d:%02d", seconds / 3600 % 24, seconds / 60 % 60, seconds % 60);
+  }
+
+  /** The time of a start today, the day of one this year, or the year. */
+  private static String startFormat(Node node, Task task) {
+    if (!task.started(node, "%Y").equals(Dates.format(node.dateNanos(), "%Y"))) {
+      return "%Y";
+    }
+    return task.started(node, "%F").equals(Dates.format(node.dateNanos(), "%F")) ? "%R" : "%b%d";
   }
 
   private static String row(List<Column> columns, Function<Column, String> text) {

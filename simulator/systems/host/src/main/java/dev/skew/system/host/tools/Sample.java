@@ -22,7 +22,8 @@ record Sample(
   static Sample of(Node node) {
     Activity cpu = node.os().activity();
     return new Sample(
-        (double) node.uptimeNanos() / 1e9,
+        // The counters begin with the run, even if the host is older.
+        (double) node.ageNanos(Math.max(0, node.os().server().poweredNanos())) / 1e9,
         cpu.userSeconds(),
         cpu.systemSeconds(),
         cpu.iowaitSeconds(),

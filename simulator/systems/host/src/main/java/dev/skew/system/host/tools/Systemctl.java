@@ -29,6 +29,9 @@ import java.util.function.Function;
 /** {@code systemctl}, for the server, the NTP daemon and the processes of host faults. */
 record Systemctl(Node node, Arguments args) {
 
+  /** A twelfth of a year, as systemd counts it. */
+  private static final long MONTH_SECONDS = 2_629_800;
+
   private static final Options OPTIONS =
       Options.gnu("systemctl")
           .flags("--failed", "-a --all", "--no-pager", "--no-legend", "--plain", "-l --full")
@@ -238,6 +241,14 @@ record Systemctl(Node node, Arguments args) {
   }
 
   private static String age(long seconds) {
+    long months = seconds / MONTH_SECONDS;
+    if (months > 0) {
+      long days = seconds % MONTH_SECONDS / 86_400;
+      return months
+          + (months == 1 ? " month " : " months ")
+          + days
+          + (days == 1 ? " day" : " days");
+    }
     if (seconds >= 3600) {
       return seconds / 3600 + "h " + seconds / 60 % 60 + "min";
     }

@@ -106,7 +106,7 @@ public final class Kubelet implements Tenants {
   /** Lets one second pass for the containers, which needs no kubelet. */
   public void runContainers() {
     NodeHandle server = host.server();
-    boolean isRebooted = server.isPowered() && server.poweredNanos() != poweredNanos;
+    boolean isRebooted = server.isPowered() && server.poweredNanos() > poweredNanos;
     poweredNanos = server.poweredNanos();
     if (isRebooted || !server.isPowered()) {
       processes().forEach(each -> each.onPowerLost(isRebooted));

@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes.node;
 import dev.skew.rehearse.placement.Instance;
 import dev.skew.rehearse.placement.Programs;
 import dev.skew.rehearse.placement.Seat;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.kubernetes.api.Container;
@@ -46,6 +47,9 @@ final class PodServer {
     ServiceProfile shared = cluster.machines().service(node.id(), 0, 1);
     Latency boot = Latency.constant(image.startup());
     NodeHandle handle = new NodeHandle();
+    if (services.isBeforeRun() && ModelFeature.AGED_HOSTS.isIn(cluster.scenario().model())) {
+      handle.backdate(-services.store().nowNanos());
+    }
     this.host = new Cluster.Host(address, cluster.machine(node.id()), handle, instance.software());
     cluster.guests().setServer(address, handle);
     this.machine =

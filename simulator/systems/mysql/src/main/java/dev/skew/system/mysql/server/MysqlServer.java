@@ -93,6 +93,7 @@ public final class MysqlServer implements NodeProcess {
   @Override
   public void onStart() {
     step(new ReplicaInput.Started());
+    node.backdate(context.priorUptimeNanos());
     if (leakIntervalNanos > 0) {
       step(new ReplicaInput.Administered(new ServerOrder.Leak(leakIntervalNanos)));
     }
@@ -107,6 +108,8 @@ public final class MysqlServer implements NodeProcess {
         attempts.put(from, new DumpAttempt(from, request, context.nowNanos()));
       } else if (message instanceof ReplicaMessage.DumpClosed) {
         attempts.remove(from);
+      } else if (message instanceof ReplicaMessage.BinlogEvents events) {
+        events.transactions().forEach(each -> context.countMessages(each.count() - 1));
       }
       step(new ReplicaInput.Received(from, replicaMessage));
     } else if (message instanceof ClientRequest request) {
