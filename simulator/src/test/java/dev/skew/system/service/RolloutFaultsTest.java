@@ -78,7 +78,8 @@ class RolloutFaultsTest {
   @ParameterizedTest
   @CsvSource({
     "address, mysql, connection to mysql failed: connection refused",
-    "credential, mysql, query to mysql failed: access denied",
+    "credential, mysql, query to mysql failed: ERROR 1045: Access denied for user 'app'@'orders-0'",
+    "route, mysql, query to mysql failed: ERROR 1049: Unknown database 'app_old'",
     "credential, payments, payments returned 401 Unauthorized",
     "route, payments, payments returned 404 Not Found"
   })
@@ -106,6 +107,7 @@ class RolloutFaultsTest {
               shop.value(
                   "rate(messages_received_total{service=\"orders\",destination=\"mysql\"}[30s]) / rate(messages_sent_total[30s])"))
           .isBetween(0.95, 1.05);
+      assertThat(shop.value("sum(mysql_global_status_aborted_connects)")).isGreaterThan(40);
     }
   }
 

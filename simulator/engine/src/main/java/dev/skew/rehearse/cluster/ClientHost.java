@@ -71,7 +71,8 @@ public final class ClientHost implements Endpoint {
   @Override
   public void onUnreachable(NodeId peer, Channel channel, WireMessage message) {
     for (ClientProtocol protocol : protocols) {
-      if (deliver(protocol.refusal(message))) {
+      ClientResponse timeout = protocol.timeout(self, peer, message);
+      if (deliver(timeout == null ? protocol.refusal(message) : timeout)) {
         break;
       }
     }

@@ -6,6 +6,7 @@ import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
+import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Invocation;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,12 @@ public interface ClientProtocol {
   /** The message for one attempt, whose response must carry {@code id}. */
   default WireMessage request(long id, ClientRequest request, Invocation invocation) {
     return new ClientRequest(
-        id, request.operation(), request.context(), request.valueBytes(), request.weight());
+        id,
+        request.operation(),
+        request.context(),
+        request.valueBytes(),
+        request.weight(),
+        request.login());
   }
 
   default WireMessage cancel(long id) {
@@ -38,6 +44,16 @@ public interface ClientProtocol {
    */
   default @Nullable ClientResponse refusal(WireMessage undelivered) {
     return null;
+  }
+
+  /** The same if the server's host has not answered; null if the {@link #refusal} applies. */
+  default @Nullable ClientResponse timeout(NodeId from, NodeId to, WireMessage undelivered) {
+    return null;
+  }
+
+  /** Whether its servers reject a request whose {@link ClientRequest#login} is not valid. */
+  default boolean checksLogins() {
+    return false;
   }
 
   /** Whether its clients are notified of closed connections and unsent requests, to fail over. */

@@ -97,6 +97,11 @@ public final class Premises {
     return cluster.isCordoned(node);
   }
 
+  /** The IP address of a pod; empty for a machine. */
+  public Optional<String> guestIp(NodeId node) {
+    return cluster.guests().ipOf(node);
+  }
+
   /** Whether a machine belongs to no group and therefore runs no server process. */
   public boolean isSpare(NodeId node) {
     return cluster.isOutside(node);

@@ -59,6 +59,11 @@ public enum ModelFeature {
   /** {@code skew drill} uses the rules and other files of a course beside any drill file. */
   FILES_BESIDE_DRILLS(Model.V4),
 
+  /** Statements that scan a table use the CPUs of their host. */
+  BUSY_SCANS(Model.V4),
+  /** Errors tell a timeout from a refusal, and a database itself rejects a wrong login. */
+  CONNECTION_ERRORS(Model.V4),
+
   /** Sampled requests reach data stores with their weight, and sessions name their application. */
   WEIGHTED_STORES(Model.V4),
 

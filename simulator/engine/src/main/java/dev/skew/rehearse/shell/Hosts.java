@@ -75,6 +75,11 @@ public final class Hosts {
     return "10.0.0." + (node.index() + 10);
   }
 
+  /** The same for a machine or a pod. */
+  public String addressOf(NodeId node) {
+    return premises.guestIp(node).orElseGet(() -> address(node));
+  }
+
   public static String podAddress(NodeId node) {
     return "10.244.0." + (node.index() + 10);
   }

@@ -27,6 +27,8 @@ public record UnitProcess(
     /** It has the CPU time, memory and descriptors of the node's server. At most one does. */
     WORKING,
     IDLE,
+    /** One of the workers that share {@link dev.skew.world.node.NodeProcess#busyWorkers}. */
+    BUSY,
     /** SIGSTOP has stopped it. Its ports accept connections, but do not answer. */
     STOPPED
   }

@@ -4,7 +4,10 @@ import dev.skew.rehearse.cluster.ClusterClocks;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ public final class Guests {
   private final int firstIndex;
   private final ClusterClocks clocks;
   private final List<Entry> entries = new ArrayList<>();
+  private final Map<NodeId, String> ips = new HashMap<>(); // never iterated
 
   /** The handle of an address without a server. */
   private final NodeHandle down = new NodeHandle();
@@ -44,6 +48,15 @@ public final class Guests {
     entries.set(
         address.index() - firstIndex,
         new Entry(entry.machine(), entry.role(), handle == null ? down : handle));
+  }
+
+  /** Sets the IP address at which others see a guest. */
+  public void setIp(NodeId address, String ip) {
+    ips.put(address, ip);
+  }
+
+  public Optional<String> ipOf(NodeId node) {
+    return Optional.ofNullable(ips.get(node));
   }
 
   public boolean contains(NodeId node) {

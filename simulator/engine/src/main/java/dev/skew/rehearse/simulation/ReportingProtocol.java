@@ -6,6 +6,7 @@ import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
+import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.List;
@@ -25,6 +26,11 @@ record ReportingProtocol(ClientProtocol store) implements ClientProtocol {
     return own == null && !store.failsOver() && undelivered instanceof ClientRequest request
         ? new ClientResponse(request.id(), Outcome.FAILED, List.of(), "", 0, REFUSED)
         : own;
+  }
+
+  @Override
+  public @Nullable ClientResponse timeout(NodeId from, NodeId to, WireMessage undelivered) {
+    return store.timeout(from, to, undelivered);
   }
 
   @Override

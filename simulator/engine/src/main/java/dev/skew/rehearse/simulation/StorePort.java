@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.Consistency;
+import dev.skew.world.kv.Login;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
@@ -33,6 +34,7 @@ import dev.skew.world.workload.RequestPolicy;
 import dev.skew.world.workload.TargetPolicy;
 import dev.skew.world.workload.WorkloadProfile;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,6 +58,10 @@ public final class StorePort {
 
   /** The pool that each connected server knows. */
   private final Map<NodeId, PoolOpened> announced = new HashMap<>(); // never iterated
+
+  /** The logins of the operations in flight that are not valid. */
+  private final IdentityHashMap<Operation, Login> logins =
+      new IdentityHashMap<>(); // never iterated
 
   private final Endpoints endpoints;
 
@@ -145,6 +151,16 @@ public final class StorePort {
     }
   }
 
+  /** Sets the login of an operation, and returns the callback with which to submit it. */
+  public Consumer<Completion> withLogin(
+      Operation operation, Login login, Consumer<Completion> done) {
+    if (login == Login.VALID) {
+      return done;
+    }
+    logins.put(operation, login);
+    return done.andThen(any -> logins.remove(operation));
+  }
+
   /** A value that no other write has, by which the checkers recognize a write. */
   public String uniqueValue() {
     return writer + "/" + ++valueCount;
@@ -182,7 +198,9 @@ public final class StorePort {
         if (protocol.countsConnections() && !pool.equals(announced.put(to, pool))) {
           context.send(to, protocol.channel(), pool);
         }
-        port.send(to, weights == null ? request : weights.apply(request), invocation);
+        ClientRequest sent = weights == null ? request : weights.apply(request);
+        Login login = logins.isEmpty() ? null : logins.get(request.operation());
+        port.send(to, login == null ? sent : sent.withLogin(login), invocation);
       }
 
       @Override
@@ -212,6 +230,7 @@ public final class StorePort {
 
   void onExit() {
     announced.clear();
+    logins.clear();
     if (weights != null) {
       weights.clear();
     }

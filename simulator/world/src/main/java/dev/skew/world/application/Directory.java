@@ -12,6 +12,11 @@ public interface Directory {
   /** For services that all have their own machines. */
   Directory NONE = new Directory() {};
 
+  /** Whether the servers of a data store themselves reject a wrong password or database. */
+  default boolean checksLogins(String store) {
+    return false;
+  }
+
   /** The instances that receive the traffic of a service; null if it has its own machines. */
   default @Nullable List<NodeId> endpoints(String service) {
     return null;

@@ -316,7 +316,7 @@ public final class OperatingSystem {
     activity.record(
         cpuNanos / 1e9,
         ioNanos / 1e9,
-        sum(Neighbor::threads) + tenants.cpuSeconds(),
+        sum(Neighbor::threads) + tenants.cpuSeconds() + server().busyWorkers(),
         readers,
         limits.shortage());
     if (hasFaults() || activity.faultsPerSecond() > 0) {

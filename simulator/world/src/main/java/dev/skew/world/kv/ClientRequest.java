@@ -11,21 +11,26 @@ import dev.skew.world.network.WireMessage;
  * @param context the session's opaque causal context; may be empty
  * @param valueBytes size of each value on the wire and on disk
  * @param weight the real requests that it stands for
+ * @param login a server rejects the request unless it is valid
  */
 public record ClientRequest(
-    long id, Operation operation, String context, int valueBytes, Weight weight)
+    long id, Operation operation, String context, int valueBytes, Weight weight, Login login)
     implements WireMessage {
 
   private static final int HEADER_BYTES = 120;
 
   /** A request that stands only for itself. */
   public ClientRequest(long id, Operation operation, String context, int valueBytes) {
-    this(id, operation, context, valueBytes, Weight.ONE);
+    this(id, operation, context, valueBytes, Weight.ONE, Login.VALID);
   }
 
   /** A copy that stands for several requests. */
   public ClientRequest withWeight(Weight other) {
-    return new ClientRequest(id, operation, context, valueBytes, other);
+    return new ClientRequest(id, operation, context, valueBytes, other, login);
+  }
+
+  public ClientRequest withLogin(Login other) {
+    return new ClientRequest(id, operation, context, valueBytes, weight, other);
   }
 
   @Override

@@ -108,6 +108,11 @@ public final class NodeHandle {
     return cpuNanos;
   }
 
+  /** See {@link NodeProcess#busyWorkers}. */
+  public double busyWorkers() {
+    return process == null || isPaused() ? 0 : process.busyWorkers();
+  }
+
   /** The CPU time that the current process has used. */
   public long processCpuNanos() {
     return cpuNanos - cpuAtStartNanos;

@@ -39,6 +39,11 @@ public interface NodeProcess {
     return ProcessUsage.MINIMAL;
   }
 
+  /** The mean number of its other processes that used or waited for a CPU in the last second. */
+  default double busyWorkers() {
+    return 0;
+  }
+
   /** The version that it runs, if deploys can change it. */
   default Optional<Version> deployedVersion() {
     return Optional.empty();

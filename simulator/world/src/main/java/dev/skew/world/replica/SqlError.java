@@ -1,6 +1,7 @@
 package dev.skew.world.replica;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.world.kv.Login;
 import java.util.List;
 
 /**
@@ -115,6 +116,16 @@ public record SqlError(int code, String text) {
         1045,
         "Access denied for user '%s'@'%s' (using password: %s)"
             .formatted(channel.user(), host, channel.hasPassword() ? "YES" : "NO"));
+  }
+
+  /** The same for the application, or {@code ER_BAD_DB_ERROR}. */
+  static SqlError rejectedLogin(Login login, String host) {
+    return login == Login.WRONG_DATABASE
+        ? new SqlError(1049, "Unknown database '" + Login.UNKNOWN_DATABASE + "'")
+        : new SqlError(
+            1045,
+            "Access denied for user '%s'@'%s' (using password: YES)"
+                .formatted(Account.APP.label(), host));
   }
 
   /** {@code CR_AUTH_PLUGIN_ERR}. */

@@ -1,6 +1,7 @@
 package dev.skew.world.replica;
 
 import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.Login;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.replica.ServerThread.State;
 import dev.skew.world.topology.NodeId;
@@ -42,7 +43,11 @@ final class StatementRule {
    * on a frozen server never sends its statement and uses no connection.
    */
   void onRequest(NodeId client, ClientRequest request) {
-    if (context.settings.server().legacyProtocol() || context.connections.hasIdle(client)) {
+    if (request.login() != Login.VALID) {
+      context.counters.add(ServerCounter.CONNECTS, request.weight().count());
+      context.counters.add(ServerCounter.CONNECTS_ABORTED, request.weight().count());
+      context.reject(client, request.id(), SqlError.rejectedLogin(request.login(), client.name()));
+    } else if (context.settings.server().legacyProtocol() || context.connections.hasIdle(client)) {
       begin(client, request);
     } else {
       handshakes.put(++lastHandshake, new Handshake(client, request));

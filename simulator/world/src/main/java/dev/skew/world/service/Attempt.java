@@ -4,6 +4,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.world.application.Defect;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.NameResolution;
+import dev.skew.world.kv.Login;
 import dev.skew.world.service.CallCounters.Counter;
 import dev.skew.world.topology.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +84,18 @@ final class Attempt {
       failAfter(REFUSAL_NANOS, Result.UNREACHABLE, "connection refused");
     } else if (to != null) {
       transmit(to, mistake);
-    } else if (mistake != null) {
+    } else if (mistake != null && !context.directory.checksLogins(dependency.peer())) {
       String error = mistake == Defect.Mistake.ROUTE ? "unknown database" : "access denied";
       failAfter(REFUSAL_NANOS, Result.ERROR, error);
     } else {
-      context.query(id, dependency.peer(), call.request, timeoutNanos, total);
+      Login wrong = mistake == Defect.Mistake.ROUTE ? Login.WRONG_DATABASE : Login.WRONG_PASSWORD;
+      context.query(
+          id,
+          dependency.peer(),
+          call.request,
+          timeoutNanos,
+          total,
+          mistake == null ? Login.VALID : wrong);
     }
   }
 

@@ -11,6 +11,7 @@ import dev.skew.world.application.Processor;
 import dev.skew.world.application.Server;
 import dev.skew.world.application.Surroundings;
 import dev.skew.world.clock.NodeClock;
+import dev.skew.world.kv.Login;
 import dev.skew.world.meter.Signals;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
@@ -155,8 +156,9 @@ final class ServiceContext {
     effects.add(new ServiceEffect.Ask(to, message));
   }
 
-  void query(long id, String store, ServiceRequest request, long timeoutNanos, int count) {
-    effects.add(new ServiceEffect.Query(id, store, request, timeoutNanos, count));
+  void query(
+      long id, String store, ServiceRequest request, long timeoutNanos, int count, Login login) {
+    effects.add(new ServiceEffect.Query(id, store, request, timeoutNanos, count, login));
   }
 
   /** Counts the response to some requests of a job, and sends it if the job has a caller. */

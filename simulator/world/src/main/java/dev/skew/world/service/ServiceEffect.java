@@ -1,5 +1,6 @@
 package dev.skew.world.service;
 
+import dev.skew.world.kv.Login;
 import dev.skew.world.topology.NodeId;
 
 /** An action that a service instance requests. Effects must be executed in list order. */
@@ -19,12 +20,13 @@ public sealed interface ServiceEffect {
    * @param request provides the key, and whether the operation writes
    * @param count the number of real attempts that it stands for
    */
-  record Query(long id, String store, ServiceRequest request, long timeoutNanos, int count)
+  record Query(
+      long id, String store, ServiceRequest request, long timeoutNanos, int count, Login login)
       implements ServiceEffect {
 
     /** A single attempt. */
     public Query(long id, String store, ServiceRequest request, long timeoutNanos) {
-      this(id, store, request, timeoutNanos, 1);
+      this(id, store, request, timeoutNanos, 1, Login.VALID);
     }
   }
 

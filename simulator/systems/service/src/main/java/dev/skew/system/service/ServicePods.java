@@ -2,6 +2,7 @@ package dev.skew.system.service;
 
 import dev.skew.rehearse.placement.Placement;
 import dev.skew.rehearse.placement.Seat;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.simulation.Cluster;
@@ -48,6 +49,12 @@ final class ServicePods implements Directory {
         Placed.ofRole(ServiceSystem.ROLE, Names.of(cluster.scenario())).stream()
             .map(Placed::program)
             .collect(Collectors.toSet());
+  }
+
+  @Override
+  public boolean checksLogins(String store) {
+    return ModelFeature.CONNECTION_ERRORS.isIn(cluster.scenario().model())
+        && cluster.deployment(store).protocol().checksLogins();
   }
 
   /** Whether a service runs there. */

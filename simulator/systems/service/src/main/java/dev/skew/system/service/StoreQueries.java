@@ -73,20 +73,25 @@ final class StoreQueries {
         new PoolOpened(
             node.keptConnections(query.store()), pool == null ? 0 : pool.size(), node.service()));
     String key = keyOf(request.key());
-    port.submit(
+    Operation operation =
         request.write()
             ? new Operation.Put(key, port.uniqueValue())
-            : new Operation.Get(key, consistency.orElseThrow()),
+            : new Operation.Get(key, consistency.orElseThrow());
+    port.submit(
+        operation,
         query.count(),
         request.critical(),
         query.timeoutNanos(),
-        result -> {
-          if (!result.error().equals(Completion.TIMED_OUT)) {
-            results.accept(
-                new ServiceInput.Queried(
-                    query.id(), errorOf(result), port.isConnectionFailure(result)));
-          }
-        });
+        port.withLogin(
+            operation,
+            query.login(),
+            result -> {
+              if (!result.error().equals(Completion.TIMED_OUT)) {
+                results.accept(
+                    new ServiceInput.Queried(
+                        query.id(), errorOf(result), port.isConnectionFailure(result)));
+              }
+            }));
   }
 
   /** Keeps the number at the end of a request's key, and with it the workload's skew. */

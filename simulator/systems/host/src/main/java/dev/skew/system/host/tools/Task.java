@@ -33,7 +33,7 @@ record Task(
     SYSTEM,
     TIME_DAEMON,
     SERVER,
-    /** An idle process of the server's system. */
+    /** Another process of the server's system. */
     HELPER,
     NEIGHBOR
   }
@@ -51,8 +51,11 @@ record Task(
       tasks.add(daemon(node, Kind.TIME_DAEMON, 430, time.program().name(), 4, List.of()));
     }
     OperatingSystem os = node.os();
-    units(node).values().forEach(all -> all.forEach(each -> tasks.add(ofSystem(os, each))));
     double cpuFraction = Math.min(1, os.spec().cores() / Math.max(1, os.activity().running()));
+    List<UnitProcess> own = units(node).values().stream().flatMap(List::stream).toList();
+    long workers = own.stream().filter(each -> each.state() == UnitProcess.State.BUSY).count();
+    double workerCpus = cpuFraction * os.server().busyWorkers() / Math.max(1, workers);
+    own.forEach(each -> tasks.add(ofSystem(os, each, workerCpus)));
     for (Neighbor each : os.neighbors()) {
       if (each.isProcess()) {
         long age = node.ageNanos(each.startedNanos());
@@ -94,9 +97,12 @@ record Task(
     return Map.of(os.unit(), os.server().isUp() ? List.of(server) : List.of());
   }
 
-  private static Task ofSystem(OperatingSystem os, UnitProcess process) {
+  private static Task ofSystem(OperatingSystem os, UnitProcess process, double workerCpus) {
     NodeHandle server = os.server();
     boolean isStopped = server.isPaused() || process.state() == UnitProcess.State.STOPPED;
+    if (process.state() == UnitProcess.State.BUSY && !isStopped) {
+      return new Task(Kind.HELPER, process, 'R', workerCpus, 0, HELPER_BYTES);
+    }
     if (process.state() != UnitProcess.State.WORKING) {
       return new Task(Kind.HELPER, process, isStopped ? 'T' : 'S', 0, 0, HELPER_BYTES);
     }

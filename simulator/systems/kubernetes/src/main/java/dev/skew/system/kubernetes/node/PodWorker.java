@@ -62,6 +62,7 @@ public final class PodWorker {
             services().cluster().guests().add(pod.name(), kubelet.machine().id(), role),
             ip,
             nowNanos());
+    services().cluster().guests().setIp(sandbox.address(), ip);
     this.mountNanos = nowNanos() + (services().isBeforeRun() ? 0 : SimTime.SECOND);
   }
 

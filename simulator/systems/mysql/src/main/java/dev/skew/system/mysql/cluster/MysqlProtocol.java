@@ -13,6 +13,11 @@ record MysqlProtocol() implements ClientProtocol {
 
   @Override
   public boolean isConnectionFailure(String error) {
-    return SqlError.refusesConnection(error);
+    return SqlError.refusesConnection(error) && !error.startsWith("ERROR 1045:");
+  }
+
+  @Override
+  public boolean checksLogins() {
+    return true;
   }
 }

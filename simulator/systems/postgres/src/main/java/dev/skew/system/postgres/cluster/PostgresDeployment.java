@@ -30,6 +30,7 @@ import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.system.postgres.server.PostgresSettings;
 import dev.skew.system.postgres.server.PostgresSoftware;
 import dev.skew.world.check.CheckOptions;
+import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Endpoints;
@@ -43,7 +44,7 @@ public final class PostgresDeployment extends Deployment {
 
   private final PostgresSettings settings;
   private final Servers servers;
-  private final Environment environment = new Environment();
+  private final Environment environment;
   private final boolean excusesRefusals;
   private boolean isFailoverRequested;
 
@@ -51,12 +52,24 @@ public final class PostgresDeployment extends Deployment {
     super(system, cluster);
     this.settings = cluster.scenario().machinery().section(PostgresSettings.class);
     this.servers = new Servers(cluster, members());
+    this.environment =
+        new Environment(
+            ModelFeature.BUSY_SCANS.isIn(cluster.scenario().model()),
+            ModelFeature.CONNECTION_ERRORS.isIn(cluster.scenario().model()) ? this::answer : null);
     this.excusesRefusals = ModelFeature.REFUSED_PROMOTIONS_EXCUSED.isIn(cluster.scenario().model());
     if (excusesRefusals) {
       cluster
           .trace()
           .on(PostgresEvent.class, (at, event) -> isFailoverRequested |= isManualFailover(event));
     }
+  }
+
+  private Environment.Answer answer(NodeId from, NodeId to) {
+    NodeHandle server = cluster.handle(to);
+    if (server == null || !server.isPowered() || !cluster.isLinked(from, to)) {
+      return Environment.Answer.SILENT;
+    }
+    return server.isUp() ? Environment.Answer.LISTENS : Environment.Answer.REFUSES;
   }
 
   /** Whether a member takes the leader key as the candidate of a requested failover. */
@@ -151,7 +164,7 @@ public final class PostgresDeployment extends Deployment {
 
   @Override
   public ClientProtocol protocol() {
-    return new PostgresProtocol();
+    return new PostgresProtocol(environment);
   }
 
   @Override

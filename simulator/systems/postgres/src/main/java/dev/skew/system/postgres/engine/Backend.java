@@ -2,9 +2,12 @@ package dev.skew.system.postgres.engine;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.world.topology.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A client's session: a row of {@code pg_stat_activity}. Its times are on the server's clock. */
@@ -51,7 +54,7 @@ public final class Backend {
 
   private final int pid;
   private final Role role;
-  private final String application;
+  private String application;
   private final @Nullable NodeId client;
   private final long startedNanos;
 
@@ -64,6 +67,16 @@ public final class Backend {
   long xid;
   long xmin;
   boolean isClosed;
+  boolean isScanning;
+
+  /** The real statements that its current one stands for. */
+  int weight = 1;
+
+  /** The sessions of those statements, in the order of their arrival. */
+  private final List<Backend> followers = new ArrayList<>(0);
+
+  /** The session whose statement it follows; null if it executes its own. */
+  @Nullable Backend first;
 
   /** Counts the ends of its statements, so that a callback can tell that it is out of date. */
   int ended;
@@ -92,6 +105,11 @@ public final class Backend {
     return application;
   }
 
+  /** A pooler passes on the name of the client that it serves. */
+  public void setApplication(String name) {
+    application = name;
+  }
+
   /** Empty for a program on the server's own host. */
   public Optional<NodeId> client() {
     return Optional.ofNullable(client);
@@ -102,7 +120,7 @@ public final class Backend {
   }
 
   public Wait waitsFor() {
-    return waitsFor;
+    return first == null ? waitsFor : first.waitsFor;
   }
 
   /** The current statement, or else the last one. */
@@ -130,16 +148,51 @@ public final class Backend {
 
   /** Its transaction ID; 0 unless it has written. */
   public long xid() {
-    return xid;
+    return first == null || first.xid == 0 ? xid : first.xid + 1 + first.followers.indexOf(this);
   }
 
   /** The oldest transaction that its snapshot needs; 0 without one. */
   public long xmin() {
-    return xmin;
+    return first == null ? xmin : first.xmin;
   }
 
   public boolean isClosed() {
     return isClosed;
+  }
+
+  public boolean isScanning() {
+    return first == null ? isScanning : first.isScanning;
+  }
+
+  /** Gives an idle session one of the statements that its own stands for. */
+  public void addFollower(Backend other, long wallNanos) {
+    other.first = this;
+    other.state = State.ACTIVE;
+    other.query = query;
+    other.stateNanos = wallNanos;
+    other.queryNanos = wallNanos;
+    other.transactionNanos = wallNanos;
+    followers.add(other);
+  }
+
+  /** Ends the statement of its latest follower, and returns that session. */
+  public Backend dismissFollower(long wallNanos) {
+    Backend other = followers.remove(followers.size() - 1);
+    other.first = null;
+    other.state = State.IDLE;
+    other.stateNanos = wallNanos;
+    other.transactionNanos = 0;
+    return other;
+  }
+
+  /** The number of sessions that have joined its statement, including those closed since. */
+  public int followerCount() {
+    return followers.size();
+  }
+
+  /** Itself, and the open sessions that follow its statement. */
+  public Stream<Backend> withFollowers() {
+    return Stream.concat(Stream.of(this), followers.stream().filter(each -> !each.isClosed));
   }
 
   /** Whether its commit is in the WAL, so that nothing can roll it back. */

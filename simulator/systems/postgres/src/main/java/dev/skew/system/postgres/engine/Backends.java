@@ -4,6 +4,7 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.system.postgres.engine.Statistics.Stat;
+import dev.skew.world.kv.Login;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,6 +81,13 @@ public final class Backends {
     return backend;
   }
 
+  /** Rejects the application's login, and returns the error. */
+  String reject(Login login) {
+    String error = login == Login.WRONG_PASSWORD ? Errors.WRONG_PASSWORD : Errors.NO_DATABASE;
+    program.logRepeated(Level.ERROR, server.newPid(), error);
+    return error;
+  }
+
   /** The client closes its connection. */
   public void disconnect(Backend backend) {
     close(backend, "");
@@ -93,7 +101,9 @@ public final class Backends {
 
   /** {@code pg_cancel_backend}. It has no effect between statements. */
   public void cancel(Backend backend) {
-    if (backend.waitsFor == Backend.Wait.STANDBY) {
+    if (backend.first != null) {
+      cancel(backend.first);
+    } else if (backend.waitsFor == Backend.Wait.STANDBY) {
       program.logRepeated(Level.WARN, backend.pid(), Errors.NOT_REPLICATED);
       server.commits().stopWaiting(backend);
     } else if (backend.state == Backend.State.ACTIVE && !backend.isCommitting()) {
@@ -179,7 +189,10 @@ public final class Backends {
       program.logRepeated(Level.ERROR, backend.pid(), error);
     }
     boolean isCommitting = backend.isCommitting();
-    if (backend.transactionNanos != 0 && !isCommitting && !program.hasEnded()) {
+    if (backend.transactionNanos != 0
+        && backend.first == null
+        && !isCommitting
+        && !program.hasEnded()) {
       endTransaction(backend, Stat.XACT_ROLLBACK);
     }
     if (onError != null) {
@@ -225,7 +238,9 @@ public final class Backends {
   }
 
   private void endTransaction(Backend backend, Stat result) {
-    server.statistics().add(result, 1);
+    server.statistics().add(result, backend.weight);
+    server.scans().setScanning(backend, false);
+    backend.weight = 1;
     backend.ended++;
     backend.onError = null;
     backend.transactionNanos = 0;

@@ -48,7 +48,7 @@ public final class Commits {
   void commit(Backend backend, WalRecord.Change change, int bytes, Runnable done) {
     backend.xid = server.nextXid();
     backend.waitsFor = Backend.Wait.WAL_SYNC;
-    write(change, bytes, 1, backend, done);
+    write(change, (long) bytes * backend.weight, backend.weight, backend, done);
   }
 
   void log(WalRecord.Change change) {

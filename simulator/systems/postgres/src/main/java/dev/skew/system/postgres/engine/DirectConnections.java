@@ -1,13 +1,17 @@
 package dev.skew.system.postgres.engine;
 
 import dev.skew.rehearse.shell.Call;
+import dev.skew.system.postgres.engine.Samples.Sample;
 import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.Login;
+import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +20,32 @@ public final class DirectConnections implements Frontend {
 
   private static final class Pool {
     final ArrayDeque<Backend> idle = new ArrayDeque<>();
-    int size;
+    final Overlap overlap = new Overlap();
+    final NodeId client;
+    PoolOpened settings = ON_DEMAND;
     int busy;
+
+    Pool(NodeId client) {
+      this.client = client;
+    }
+
+    int open() {
+      return idle.size() + busy;
+    }
+
+    int maxIdle() {
+      return settings.size() > 0 ? settings.size() : DEFAULT_IDLE_CONNECTIONS;
+    }
+
+    boolean isFull(int connections) {
+      return settings.limit() > 0 && connections >= settings.limit();
+    }
   }
 
   private final Program program;
   private final ServerControl control;
   private final long lifetimeNanos;
+  private final Samples<Pool> samples;
   private final Map<NodeId, Pool> pools = new HashMap<>(); // never iterated
   private final Map<Call, Backend> active = new LinkedHashMap<>();
 
@@ -33,21 +56,26 @@ public final class DirectConnections implements Frontend {
     this.program = program;
     this.control = control;
     this.lifetimeNanos = lifetimeNanos;
+    this.samples = new Samples<>(program, this::connectOther);
   }
 
   @Override
   public void onRequest(NodeId client, ClientRequest request) {
-    Pool pool = pools.computeIfAbsent(client, key -> new Pool());
+    Pool pool = pools.computeIfAbsent(client, Pool::new);
     Postgres server = control.running().orElse(null);
-    Backend backend = server == null ? null : take(server, client, pool);
+    if (server != null && request.login() != Login.VALID) {
+      refuse(client, request, server.backends().reject(request.login()));
+      return;
+    }
+    Backend backend = server == null ? null : takeOver(server, pool);
     if (server == null || backend == null) {
-      String error = control.refusal(Role.APP).orElseThrow();
-      program.send(client, Channel.CLIENT_REPLY, Statements.failure(request, error));
+      refuse(client, request, control.refusal(Role.APP).orElseThrow());
       return;
     }
     Call call = new Call(client, request.id());
+    Sample<Pool> sample = samples.begin(pool, request.weight());
+    sample.first = backend;
     active.put(call, backend);
-    pool.busy++;
     server
         .statements()
         .execute(
@@ -55,32 +83,88 @@ public final class DirectConnections implements Frontend {
             request,
             response -> {
               active.remove(call, backend);
-              pool.busy--;
-              giveBack(server, pool, backend);
+              finish(server, sample, backend);
               program.send(client, Channel.CLIENT_REPLY, response);
             });
+    samples.watch(sample);
+  }
+
+  private void refuse(NodeId client, ClientRequest request, String error) {
+    program.send(client, Channel.CLIENT_REPLY, Statements.failure(request, error));
+  }
+
+  /** A full pool gives a simulated request the session of one that a sample stands for. */
+  private @Nullable Backend takeOver(Postgres server, Pool pool) {
+    Sample<Pool> other = pool.isFull(pool.busy) ? samples.displace(pool) : null;
+    if (other != null) {
+      pool.busy--;
+      pool.idle.addFirst(Objects.requireNonNull(other.first).dismissFollower(program.wallNanos()));
+    }
+    return take(server, pool);
+  }
+
+  private boolean connectOther(Sample<Pool> sample) {
+    Pool pool = sample.client;
+    Postgres server = control.running().orElse(null);
+    Backend backend = server == null || !mayOpen(pool, pool.busy) ? null : take(server, pool);
+    if (backend != null) {
+      Objects.requireNonNull(sample.first).addFollower(backend, program.wallNanos());
+    }
+    return backend != null;
+  }
+
+  private boolean mayOpen(Pool pool, int open) {
+    return !pool.isFull(open) && pool.equals(pools.get(pool.client));
   }
 
   /** A pool of fixed size replaces the connections that it has lost. */
-  private static @Nullable Backend take(Postgres server, NodeId client, Pool pool) {
+  private static @Nullable Backend take(Postgres server, Pool pool) {
     pool.idle.removeIf(Backend::isClosed);
-    while (pool.idle.isEmpty() || pool.idle.size() + pool.busy < pool.size) {
-      Backend opened = server.backends().connect(Role.APP, Role.APP.label(), client);
-      if (opened == null) {
-        break;
-      }
-      pool.idle.addLast(opened);
+    boolean isAdmitted = true;
+    while (isAdmitted && (pool.idle.isEmpty() || pool.open() < pool.settings.size())) {
+      isAdmitted = open(server, pool);
     }
+    pool.busy += pool.idle.isEmpty() ? 0 : 1;
     return pool.idle.pollFirst();
   }
 
+  private static boolean open(Postgres server, Pool pool) {
+    Backend opened =
+        server.backends().connect(Role.APP, Frontend.applicationOf(pool.settings), pool.client);
+    return opened != null && pool.idle.add(opened);
+  }
+
+  private void finish(Postgres server, Sample<Pool> sample, Backend first) {
+    Pool pool = sample.client;
+    samples.end(sample);
+    while (first.followerCount() > 0) {
+      giveBack(server, pool, first.dismissFollower(program.wallNanos()));
+    }
+    giveBack(server, pool, first);
+    if (pool.idle.size() < pool.maxIdle()
+        && mayOpen(pool, pool.open())
+        && pool.overlap.add(
+            sample.weight.count(), samples.ageOf(sample), pool.open(), program.nowNanos())
+        && !server.isStopping()) {
+      open(server, pool);
+    }
+    catchUp();
+  }
+
   private void giveBack(Postgres server, Pool pool, Backend backend) {
+    pool.busy--;
     if (program.wallNanos() - backend.startedNanos() >= lifetimeNanos
-        || pool.idle.size() >= (pool.size > 0 ? pool.size : DEFAULT_IDLE_CONNECTIONS)) {
+        || pool.idle.size() >= pool.maxIdle()
+        || pool.isFull(pool.open())) {
       server.backends().disconnect(backend);
     } else {
       pool.idle.addFirst(backend);
     }
+  }
+
+  @Override
+  public void catchUp() {
+    samples.catchUp();
   }
 
   @Override
@@ -92,8 +176,8 @@ public final class DirectConnections implements Frontend {
   }
 
   @Override
-  public void onPoolOpened(NodeId client, int size) {
-    pools.computeIfAbsent(client, key -> new Pool()).size = size;
+  public void onPoolOpened(NodeId client, PoolOpened pool) {
+    pools.computeIfAbsent(client, Pool::new).settings = pool;
   }
 
   @Override

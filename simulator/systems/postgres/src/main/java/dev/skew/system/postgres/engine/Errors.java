@@ -1,9 +1,12 @@
 package dev.skew.system.postgres.engine;
 
+import dev.skew.world.kv.Login;
+
 /** The errors that clients get, in PostgreSQL's words. */
 public final class Errors {
 
   public static final String REFUSED = "connection refused";
+  public static final String TIMED_OUT = "connection timed out";
   public static final String STARTING_UP = "FATAL:  the database system is starting up";
   public static final String SHUTTING_DOWN = "FATAL:  the database system is shutting down";
   public static final String TOO_MANY_CLIENTS = "FATAL:  sorry, too many clients already";
@@ -17,6 +20,9 @@ public final class Errors {
       "ERROR:  database is not accepting commands to avoid wraparound data loss in database \"app\"";
 
   public static final String CLOSED = "server closed the connection unexpectedly";
+  static final String WRONG_PASSWORD = "FATAL:  password authentication failed for user \"app\"";
+  static final String NO_DATABASE =
+      "FATAL:  database \"" + Login.UNKNOWN_DATABASE + "\" does not exist";
   static final String STATEMENT_TIMEOUT = "ERROR:  canceling statement due to statement timeout";
   static final String LOCK_TIMEOUT = "ERROR:  canceling statement due to lock timeout";
   static final String IDLE_IN_TRANSACTION =
@@ -38,8 +44,16 @@ public final class Errors {
     return "ERROR:  cannot execute " + command + " in a read-only transaction";
   }
 
+  /** Whether PostgreSQL or PgBouncer has rejected a password or the name of a database. */
+  public static boolean rejectsLogin(String error) {
+    return error.contains("authentication failed") || error.contains(Login.UNKNOWN_DATABASE);
+  }
+
   /** Whether an error ends a connection or refuses one. */
   public static boolean isFatal(String error) {
-    return error.startsWith("FATAL:") || error.equals(REFUSED) || error.equals(CLOSED);
+    return error.startsWith("FATAL:")
+        || error.equals(REFUSED)
+        || error.equals(TIMED_OUT)
+        || error.equals(CLOSED);
   }
 }

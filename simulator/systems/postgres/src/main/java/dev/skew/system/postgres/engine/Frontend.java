@@ -1,6 +1,7 @@
 package dev.skew.system.postgres.engine;
 
 import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.topology.NodeId;
 
 /** Where the application's connections end: at PostgreSQL itself, or at a pooler. */
@@ -8,6 +9,14 @@ public interface Frontend {
 
   /** The idle connections that a client without a fixed pool keeps. */
   int DEFAULT_IDLE_CONNECTIONS = 10;
+
+  /** The pool of a client that has announced none. */
+  PoolOpened ON_DEMAND = new PoolOpened(0, 0, "");
+
+  /** The {@code application_name} of a pool's sessions. */
+  static String applicationOf(PoolOpened pool) {
+    return pool.application().isEmpty() ? Role.APP.label() : pool.application();
+  }
 
   /** Identifies a request among those of all clients. */
   record Call(NodeId client, long id) {}
@@ -17,8 +26,10 @@ public interface Frontend {
   /** The client has timed out, and cancels its statement. */
   void onCancel(Call call);
 
-  /** A client process keeps a number of connections open; 0 if it opens them on demand. */
-  void onPoolOpened(NodeId client, int size);
+  void onPoolOpened(NodeId client, PoolOpened pool);
+
+  /** Opens the connections that are due for the requests of samples. */
+  void catchUp();
 
   void onDisconnect(NodeId client);
 }

@@ -70,7 +70,7 @@ public final class Installation implements WalDisk.Image<Long> {
     return jobs;
   }
 
-  Environment environment() {
+  public Environment environment() {
     return environment;
   }
 

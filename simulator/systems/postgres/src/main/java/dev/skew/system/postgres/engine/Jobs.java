@@ -177,7 +177,10 @@ public final class Jobs {
                   server.backends().disconnect(session);
                 }
               });
-      server.locks().lockTable(session, Locks.Mode.ACCESS_SHARE, () -> {});
+      server
+          .locks()
+          .lockTable(
+              session, Locks.Mode.ACCESS_SHARE, () -> server.scans().setScanning(session, true));
     }
 
     @Override

@@ -69,6 +69,17 @@ public final class Locks {
   /** The locks on the table: those that are held, then the queue. */
   public List<TableLock> onTable() {
     List<TableLock> all = new ArrayList<>();
+    for (TableLock lock : requested()) {
+      lock.backend()
+          .withFollowers()
+          .forEach(each -> all.add(new TableLock(each, lock.mode(), lock.isGranted())));
+    }
+    return all;
+  }
+
+  /** The same for the statements that are executed. */
+  private List<TableLock> requested() {
+    List<TableLock> all = new ArrayList<>();
     granted.forEach((backend, mode) -> all.add(new TableLock(backend, mode, true)));
     queue.forEach((backend, request) -> all.add(new TableLock(backend, request.mode(), false)));
     return all;
@@ -81,6 +92,9 @@ public final class Locks {
 
   /** {@code pg_blocking_pids}. */
   public List<Backend> blockers(Backend backend) {
+    if (backend.first != null) {
+      return blockers(backend.first);
+    }
     RowWait row = rowWaits.get(backend);
     if (row != null) {
       return Stream.ofNullable(rowHolder(row.key())).toList();
@@ -91,7 +105,7 @@ public final class Locks {
 
   /** The backends that a request would wait for. */
   public List<Backend> blockers(@Nullable Backend requester, Mode mode) {
-    return onTable().stream()
+    return requested().stream()
         .takeWhile(each -> !each.backend().equals(requester))
         .filter(each -> each.mode().conflictsWith(mode))
         .map(TableLock::backend)

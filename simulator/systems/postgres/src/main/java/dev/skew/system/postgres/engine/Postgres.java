@@ -36,6 +36,7 @@ public final class Postgres {
   private final Checkpointer checkpointer;
   private final Archiver archiver;
   private final Vacuum vacuum;
+  private final Scans scans;
   private boolean isInRecovery;
   private boolean isSyncing;
   private boolean isStopping;
@@ -60,6 +61,7 @@ public final class Postgres {
     checkpointer = new Checkpointer(this);
     archiver = new Archiver(this);
     vacuum = new Vacuum(this);
+    scans = new Scans(this);
   }
 
   void start() {
@@ -77,6 +79,7 @@ public final class Postgres {
 
   private void onSecond() {
     data.wal.mergeApplied(data.replayed.lsn());
+    scans.onSecond();
     List<Runnable> processes =
         isStopping
             ? List.of(senders::onSecond)
@@ -310,6 +313,10 @@ public final class Postgres {
 
   public Archiver archiver() {
     return archiver;
+  }
+
+  public Scans scans() {
+    return scans;
   }
 
   public Vacuum vacuum() {

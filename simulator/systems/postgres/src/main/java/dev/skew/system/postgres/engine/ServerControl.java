@@ -287,12 +287,12 @@ public final class ServerControl {
   }
 
   /** The connection to or from another database host has closed, or could not be opened. */
-  public void onDisconnect(NodeId peer) {
+  public void onDisconnect(NodeId peer, boolean isTimeout) {
     process()
         .ifPresent(
             each -> {
               each.senders().close(peer);
-              each.receiver().onDisconnect(peer);
+              each.receiver().onDisconnect(peer, isTimeout);
             });
   }
 }

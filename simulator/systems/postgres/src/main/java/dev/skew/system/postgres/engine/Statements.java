@@ -51,6 +51,7 @@ public final class Statements {
   public void execute(Backend backend, ClientRequest request, Consumer<ClientResponse> done) {
     Operation operation = request.operation();
     backends.begin(backend, queryOf(operation), error -> done.accept(failure(request, error)));
+    backend.weight = request.weight().count();
     Locks locks = server.locks();
     if (!operation.isWrite()) {
       locks.lockTable(
@@ -89,14 +90,21 @@ public final class Statements {
   private void find(Backend backend, Runnable next) {
     long scanNanos = server.environment().scanNanos();
     if (scanNanos == 0) {
-      countLookups(1);
+      countLookups(backend.weight);
       next.run();
       return;
     }
-    server.statistics().add(Stat.SEQ_SCAN, 1);
-    countScan(server.data().tableBytes() / Database.PAGE_BYTES);
+    server.statistics().add(Stat.SEQ_SCAN, backend.weight);
+    countScan(server.data().tableBytes() / Database.PAGE_BYTES * backend.weight);
     backend.waitsFor = uncachedShare() > 0 ? Backend.Wait.DATA_FILE : Backend.Wait.NONE;
-    backends.after(backend, scanNanos, next);
+    server.scans().setScanning(backend, true);
+    backends.after(
+        backend,
+        scanNanos,
+        () -> {
+          server.scans().setScanning(backend, false);
+          next.run();
+        });
   }
 
   private void read(Backend backend, ClientRequest request, Consumer<ClientResponse> done) {
@@ -125,7 +133,9 @@ public final class Statements {
     server
         .statistics()
         .add(value == null ? Stat.TUP_DELETED : change, value == null ? old.size() : 1);
-    server.statistics().add(Stat.DEAD_TUPLES, old.size());
+    int others = backend.weight - 1; // they add no rows, so they are updates
+    server.statistics().add(Stat.TUP_UPDATED, others);
+    server.statistics().add(Stat.DEAD_TUPLES, (long) old.size() + others);
     server
         .commits()
         .commit(

@@ -137,9 +137,12 @@ public final class WalReceiver {
     }
   }
 
-  void onDisconnect(NodeId peer) {
+  void onDisconnect(NodeId peer, boolean isTimeout) {
     if (peer.equals(upstream) && pid != 0) {
-      fail(isStreaming ? LOST : cannotConnect(peer, "Connection refused"));
+      fail(
+          isStreaming
+              ? LOST
+              : cannotConnect(peer, isTimeout ? "Connection timed out" : "Connection refused"));
     }
   }
 

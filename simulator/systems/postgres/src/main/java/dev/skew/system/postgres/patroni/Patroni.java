@@ -59,7 +59,7 @@ public final class Patroni {
     this.control = control;
     this.resetHost = resetHost;
     this.dcs = new Dcs(program, host);
-    this.peers = new Peers(program, host);
+    this.peers = new Peers(program, host, control.installation().environment());
     this.server = new ManagedServer(program, host, control, this::wakeUp);
     this.election = new Election(this);
     this.cycle = new HaCycle(this);

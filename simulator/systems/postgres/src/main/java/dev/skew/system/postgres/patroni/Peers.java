@@ -2,6 +2,7 @@ package dev.skew.system.postgres.patroni;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.log.LogLine.Level;
+import dev.skew.system.postgres.engine.Environment;
 import dev.skew.system.postgres.engine.Program;
 import dev.skew.world.network.Channel;
 import dev.skew.world.topology.NodeId;
@@ -23,9 +24,11 @@ final class Peers {
 
   private final Program program;
   private final PatroniHost host;
+  private final Environment environment;
   private final Map<Long, Pending> pending = new TreeMap<>();
 
-  Peers(Program program, PatroniHost host) {
+  Peers(Program program, PatroniHost host, Environment environment) {
+    this.environment = environment;
     this.program = program;
     this.host = host;
   }
@@ -48,6 +51,7 @@ final class Peers {
             .filter(each -> !each.equals(program.self()))
             .toList();
     List<Optional<RestMessage.Reply>> results = new ArrayList<>();
+    long sentNanos = program.nowNanos();
     for (NodeId peer : peers) {
       long id = host.newRequestId();
       pending.put(
@@ -56,7 +60,7 @@ final class Peers {
               peer,
               result -> {
                 results.add(result);
-                log(peer, isFailsafe, result);
+                log(peer, isFailsafe, program.nowNanos() - sentNanos > TIMEOUT_NANOS / 2, result);
                 if (results.size() == peers.size()) {
                   next.accept(results.stream().flatMap(Optional::stream).toList());
                 }
@@ -95,12 +99,37 @@ final class Peers {
     }
   }
 
-  private void log(NodeId peer, boolean isFailsafe, Optional<RestMessage.Reply> result) {
+  private void log(
+      NodeId peer, boolean isFailsafe, boolean isTimeout, Optional<RestMessage.Reply> result) {
     if (result.isEmpty()) {
       program.log(
           Level.WARN,
-          "Request failed to %s: %s %s"
-              .formatted(peer.name(), isFailsafe ? "POST" : "GET", Patroni.apiUrl(peer.name())));
+          "Request failed to %s: %s %s%s"
+              .formatted(
+                  peer.name(),
+                  isFailsafe ? "POST" : "GET",
+                  Patroni.apiUrl(peer.name()),
+                  environment.namesCauses()
+                      ? " (" + cause(peer, isFailsafe, isTimeout) + ")"
+                      : ""));
     }
+  }
+
+  /** The message of urllib3, without the address of its connection object. */
+  private String cause(NodeId peer, boolean isFailsafe, boolean isTimeout) {
+    String pool = "HTTPConnectionPool(host='%s', port=%s): ".formatted(peer.name(), Patroni.PORT);
+    String error;
+    if (environment.isCut(program.self(), peer)) {
+      error =
+          "ConnectTimeoutError('Connection to " + peer.name() + " timed out. (connect timeout=2)')";
+    } else if (isTimeout) {
+      error = "ReadTimeoutError(\"" + pool + "Read timed out. (read timeout=2)\")";
+    } else {
+      error =
+          "NewConnectionError('Failed to establish a new connection: [Errno 111] Connection refused')";
+    }
+    return pool
+        + "Max retries exceeded with url: /%s (Caused by %s)"
+            .formatted(isFailsafe ? "failsafe" : "patroni", error);
   }
 }

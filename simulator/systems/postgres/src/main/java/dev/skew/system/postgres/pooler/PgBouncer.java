@@ -7,15 +7,21 @@ import dev.skew.observe.log.LogLine.Level;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.system.postgres.engine.Backend;
 import dev.skew.system.postgres.engine.Frontend;
+import dev.skew.system.postgres.engine.Overlap;
 import dev.skew.system.postgres.engine.Postgres;
 import dev.skew.system.postgres.engine.Program;
 import dev.skew.system.postgres.engine.Role;
+import dev.skew.system.postgres.engine.Samples;
+import dev.skew.system.postgres.engine.Samples.Sample;
 import dev.skew.system.postgres.engine.ServerControl;
 import dev.skew.system.postgres.engine.Statements;
 import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.Login;
+import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -38,17 +43,28 @@ public final class PgBouncer implements Frontend {
   public static final String WAIT_TIMEOUT = "FATAL:  query_wait_timeout";
   public static final String LOGIN_FAILING =
       "FATAL:  server login has been failing, try again later (server_login_retry)";
+  private static final String WRONG_PASSWORD = "FATAL:  password authentication failed";
+  private static final String NO_DATABASE = "FATAL:  no such database: " + Login.UNKNOWN_DATABASE;
   private static final long SERVER_IDLE_NANOS = 600 * SimTime.SECOND;
   private static final long SERVER_LIFETIME_NANOS = 3_600 * SimTime.SECOND;
 
   /** The connections of one client process. */
   private static final class Client {
-    int poolSize;
+    final NodeId node;
+    PoolOpened pool = ON_DEMAND;
     int open;
     int busy;
+
+    Client(NodeId node) {
+      this.node = node;
+    }
+
+    boolean isFull() {
+      return pool.limit() > 0 && busy >= pool.limit();
+    }
   }
 
-  private record Waiting(ClientRequest request, Client client, long sinceNanos) {}
+  private record Waiting(ClientRequest request, Sample<Client> sample) {}
 
   /** The counters of {@code SHOW STATS}. */
   public record Totals(
@@ -60,9 +76,15 @@ public final class PgBouncer implements Frontend {
   private final Map<Call, Waiting> waiting = new LinkedHashMap<>();
   private final Map<Call, Backend> active = new LinkedHashMap<>();
   private final ArrayDeque<Backend> idle = new ArrayDeque<>();
+  private final Samples<Client> samples;
+  private final Overlap overlap = new Overlap();
   private PoolerSettings settings;
   private Totals totals = new Totals(0, 0, 0, 0, 0);
   private int clientCount;
+
+  /** The server connections of the other requests of samples. */
+  private int followers;
+
   private long reconnectedNanos;
   private boolean isPaused;
   private boolean isDispatching;
@@ -71,20 +93,73 @@ public final class PgBouncer implements Frontend {
     this.program = program;
     this.control = control;
     this.settings = settings;
+    this.samples = new Samples<>(program, this::connectOther);
     program.every(SimTime.SECOND, this::onSecond);
   }
 
   @Override
   public void onRequest(NodeId from, ClientRequest request) {
-    Client client = clients.computeIfAbsent(from, key -> new Client());
-    resize(client, Math.max(client.open, Math.max(client.poolSize, client.busy + 1)));
-    if (client.busy == client.open) {
+    if (request.login() != Login.VALID) {
+      refuse(from, request, request.login() == Login.WRONG_PASSWORD ? WRONG_PASSWORD : NO_DATABASE);
+      return;
+    }
+    Client client = clients.computeIfAbsent(from, Client::new);
+    Sample<Client> other = client.isFull() ? samples.displace(client) : null;
+    if (other != null) {
+      client.busy--;
+      dismissFollowers(other);
+    }
+    if (!take(client)) {
       refuse(from, request, TOO_MANY_CLIENTS);
       return;
     }
-    client.busy++;
-    waiting.put(new Call(from, request.id()), new Waiting(request, client, program.nowNanos()));
+    Sample<Client> sample = samples.begin(client, request.weight());
+    waiting.put(new Call(from, request.id()), new Waiting(request, sample));
     dispatch();
+    samples.watch(sample);
+  }
+
+  private boolean take(Client client) {
+    resize(client, Math.max(client.open, Math.max(client.pool.size(), client.busy + 1)));
+    boolean isFree = client.busy != client.open;
+    client.busy += isFree ? 1 : 0;
+    return isFree;
+  }
+
+  private boolean connectOther(Sample<Client> sample) {
+    Client client = sample.client;
+    if (client.isFull() || !client.equals(clients.get(client.node)) || !take(client)) {
+      return false;
+    }
+    seat(sample, sample.others + 1);
+    return true;
+  }
+
+  /** Gives server connections to some of the other requests of a sample that is executed. */
+  private void seat(Sample<Client> sample, int count) {
+    Backend first = sample.first;
+    idle.removeIf(Backend::isClosed);
+    while (first != null
+        && first.followerCount() < count
+        && control.running().isPresent()
+        && hasServer()) {
+      followers++;
+      first.addFollower(link(sample.client), program.wallNanos());
+    }
+  }
+
+  /** Frees the server connections for which a sample no longer has requests. */
+  private void dismissFollowers(Sample<Client> sample) {
+    Backend first = sample.first;
+    while (first != null && first.followerCount() > sample.others) {
+      followers--;
+      giveBack(first.dismissFollower(program.wallNanos()));
+    }
+  }
+
+  @Override
+  public void catchUp() {
+    samples.catchUp();
   }
 
   @Override
@@ -92,15 +167,15 @@ public final class PgBouncer implements Frontend {
     Waiting withdrawn = waiting.remove(call);
     Backend backend = active.get(call);
     if (withdrawn != null) {
-      release(withdrawn.client());
+      release(withdrawn.sample());
     } else if (backend != null) {
       control.running().ifPresent(server -> server.backends().cancel(backend));
     }
   }
 
   @Override
-  public void onPoolOpened(NodeId from, int size) {
-    clients.computeIfAbsent(from, key -> new Client()).poolSize = size;
+  public void onPoolOpened(NodeId from, PoolOpened pool) {
+    clients.computeIfAbsent(from, Client::new).pool = pool;
   }
 
   @Override
@@ -108,6 +183,12 @@ public final class PgBouncer implements Frontend {
     Client client = clients.remove(from);
     if (client != null) {
       resize(client, 0);
+      waiting.forEach(
+          (call, each) -> {
+            if (call.client().equals(from)) {
+              samples.end(each.sample());
+            }
+          });
       waiting.keySet().removeIf(call -> call.client().equals(from));
     }
   }
@@ -134,7 +215,7 @@ public final class PgBouncer implements Frontend {
 
   private void onSecond() {
     long timeoutNanos = settings.queryWaitTimeout().toNanos();
-    while (timeoutNanos > 0 && maxWaitNanos() >= timeoutNanos) {
+    while (timeoutNanos > 0 && firstWaitNanos() >= timeoutNanos) {
       failFirst(WAIT_TIMEOUT);
     }
     for (Backend each : List.copyOf(idle)) {
@@ -153,16 +234,27 @@ public final class PgBouncer implements Frontend {
     }
     isDispatching = true;
     idle.removeIf(Backend::isClosed);
-    while (!isPaused && !waiting.isEmpty() && (!idle.isEmpty() || openServer())) {
-      execute(control.running().orElseThrow(), idle.removeFirst());
+    samples.open().forEach(each -> seat(each, each.others));
+    while (!waiting.isEmpty() && hasServer()) {
+      execute(control.running().orElseThrow());
       idle.removeIf(Backend::isClosed);
     }
     isDispatching = false;
   }
 
+  private boolean hasServer() {
+    return !isPaused && (!idle.isEmpty() || openServer());
+  }
+
+  private Backend link(Client client) {
+    Backend backend = idle.removeFirst();
+    backend.setApplication(Frontend.applicationOf(client.pool));
+    return backend;
+  }
+
   /** Clients wait for a connection that is in use, but not for a server that refuses all. */
   private boolean openServer() {
-    if (active.size() >= settings.serverLimit()) {
+    if (serverCount() >= settings.serverLimit()) {
       return false;
     }
     Optional<Backend> opened =
@@ -174,10 +266,14 @@ public final class PgBouncer implements Frontend {
     return opened.isPresent();
   }
 
-  private void execute(Postgres server, Backend backend) {
+  private void execute(Postgres server) {
     Call call = waiting.keySet().iterator().next();
     Waiting next = Objects.requireNonNull(waiting.remove(call));
     long startNanos = program.nowNanos();
+    Sample<Client> sample = next.sample();
+    Backend backend = link(sample.client);
+    long count = sample.weight.count();
+    sample.first = backend;
     active.put(call, backend);
     server
         .statements()
@@ -187,27 +283,47 @@ public final class PgBouncer implements Frontend {
             response -> {
               totals =
                   new Totals(
-                      totals.transactions() + 1,
-                      totals.receivedBytes() + next.request().sizeBytes(),
-                      totals.sentBytes() + response.sizeBytes(),
-                      totals.queryNanos() + program.nowNanos() - startNanos,
-                      totals.waitNanos() + startNanos - next.sinceNanos());
+                      totals.transactions() + count,
+                      totals.receivedBytes() + count * next.request().sizeBytes(),
+                      totals.sentBytes() + count * response.sizeBytes(),
+                      totals.queryNanos() + count * (program.nowNanos() - startNanos),
+                      totals.waitNanos() + count * (startNanos - sample.sinceNanos));
               active.remove(call, backend);
-              release(next.client());
+              release(sample);
               program.send(call.client(), Channel.CLIENT_REPLY, response);
-              idle.addFirst(backend);
-              if (isSurplus(backend)) {
-                close(idle.removeFirst());
-              }
+              giveBack(backend);
               if (control.running().isPresent()) {
+                grow(sample, program.nowNanos() - startNanos);
                 dispatch();
+                catchUp();
               }
             });
+    seat(sample, sample.others);
+  }
+
+  private void grow(Sample<Client> sample, long tookNanos) {
+    if (overlap.add(sample.weight.count(), tookNanos, serverCount(), program.nowNanos())
+        && waiting.isEmpty()
+        && !isPaused
+        && openServer()) {
+      idle.addLast(link(sample.client));
+    }
+  }
+
+  private void giveBack(Backend backend) {
+    idle.addFirst(backend);
+    if (isSurplus(backend)) {
+      close(idle.removeFirst());
+    }
+  }
+
+  private int serverCount() {
+    return active.size() + followers + idle.size();
   }
 
   private boolean isSurplus(Backend backend) {
     return isPaused
-        || active.size() + idle.size() > settings.serverLimit()
+        || serverCount() > settings.serverLimit()
         || backend.startedNanos() < reconnectedNanos
         || program.wallNanos() - backend.startedNanos() >= SERVER_LIFETIME_NANOS;
   }
@@ -219,7 +335,7 @@ public final class PgBouncer implements Frontend {
   private void failFirst(String error) {
     Call call = waiting.keySet().iterator().next();
     Waiting first = Objects.requireNonNull(waiting.remove(call));
-    release(first.client());
+    release(first.sample());
     refuse(call.client(), first.request(), error);
   }
 
@@ -228,9 +344,13 @@ public final class PgBouncer implements Frontend {
     program.send(client, Channel.CLIENT_REPLY, Statements.failure(request, error));
   }
 
-  private void release(Client client) {
-    client.busy--;
-    int kept = client.poolSize > 0 ? client.poolSize : DEFAULT_IDLE_CONNECTIONS;
+  private void release(Sample<Client> sample) {
+    Client client = sample.client;
+    client.busy -= 1 + sample.others;
+    sample.others = 0;
+    samples.end(sample);
+    dismissFollowers(sample);
+    int kept = client.pool.size() > 0 ? client.pool.size() : DEFAULT_IDLE_CONNECTIONS;
     resize(client, Math.min(client.open, Math.max(kept, client.busy)));
   }
 
@@ -262,25 +382,44 @@ public final class PgBouncer implements Frontend {
     return open;
   }
 
-  /** {@code cl_active}: the clients that do not wait for a server, including idle ones. */
-  public int activeClients() {
-    return clientCount - waiting.size();
+  /** The {@code application_name} of one of those processes. */
+  public String applicationOf(NodeId client) {
+    return Frontend.applicationOf(Objects.requireNonNull(clients.get(client)).pool);
   }
 
-  /** The requests that wait for a server connection, oldest first. */
-  public Set<Call> waiting() {
-    return Collections.unmodifiableSet(waiting.keySet());
+  /** {@code cl_active}: the clients that do not wait for a server, including idle ones. */
+  public int activeClients() {
+    return clientCount - waiting().size();
+  }
+
+  /** The client of each request that waits for a server connection. */
+  public List<NodeId> waiting() {
+    List<NodeId> all = new ArrayList<>();
+    waiting.keySet().forEach(call -> all.add(call.client()));
+    samples
+        .open()
+        .forEach(each -> all.addAll(Collections.nCopies(unseated(each), each.client.node)));
+    return all;
+  }
+
+  private static int unseated(Sample<Client> sample) {
+    return sample.others - (sample.first == null ? 0 : sample.first.followerCount());
   }
 
   /** How long the oldest of them has waited. */
   public long maxWaitNanos() {
-    return waiting.isEmpty()
-        ? 0
-        : program.nowNanos() - waiting.values().iterator().next().sinceNanos();
+    return samples.open().stream()
+        .filter(each -> unseated(each) > 0)
+        .mapToLong(samples::ageOf)
+        .reduce(firstWaitNanos(), Math::max);
+  }
+
+  private long firstWaitNanos() {
+    return waiting.isEmpty() ? 0 : samples.ageOf(waiting.values().iterator().next().sample());
   }
 
   public Collection<Backend> activeServers() {
-    return Collections.unmodifiableCollection(active.values());
+    return active.values().stream().flatMap(Backend::withFollowers).toList();
   }
 
   public List<Backend> idleServers() {

@@ -133,7 +133,7 @@ record ActivityViews(Snapshot snapshot) {
   }
 
   Row client(Row row, int pid, NodeId client, long startedNanos) {
-    return row.put("client_addr", Identifiers.address(client, own().node()))
+    return row.put("client_addr", own().addressOf(client))
         .put("client_port", Identifiers.clientPort(pid))
         .time("backend_start", startedNanos);
   }
@@ -200,7 +200,10 @@ record ActivityViews(Snapshot snapshot) {
             each ->
                 blockers.put(
                     each.pid(),
-                    server().locks().blockers(each).stream().map(Backend::pid).toList()));
+                    server().locks().blockers(each).stream()
+                        .flatMap(Backend::withFollowers)
+                        .map(Backend::pid)
+                        .toList()));
     blockers.values().removeIf(List::isEmpty);
     return blockers;
   }

@@ -57,6 +57,11 @@ final class Connection {
     return node;
   }
 
+  /** The address at which the server sees one of its clients. */
+  String addressOf(NodeId client) {
+    return client.equals(node) ? Identifiers.LOOPBACK : connector.hosts().addressOf(client);
+  }
+
   /** A copy of its parameters, with only this server. */
   ConnectionString parameters() {
     ConnectionString copy = new ConnectionString(connector.parameters());
@@ -119,8 +124,7 @@ final class Connection {
     if (pooler != null && !isConsole()) {
       return Optional.of(Identifiers.LOOPBACK);
     }
-    return serverAddress()
-        .map(to -> client == null ? Identifiers.BASTION : Identifiers.address(client, node));
+    return serverAddress().map(to -> client == null ? Identifiers.BASTION : addressOf(client));
   }
 
   /** The end of the message of {@code \conninfo}. */

@@ -1,10 +1,8 @@
 package dev.skew.system.postgres.psql;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.shell.Hosts;
 import dev.skew.system.postgres.engine.Database;
 import dev.skew.system.postgres.engine.Role;
-import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,10 +57,6 @@ final class Identifiers {
   /** A transaction ID without its epoch; null for none. */
   static @Nullable Long xid(long withEpoch) {
     return withEpoch == 0 ? null : withEpoch & 0xFFFF_FFFFL;
-  }
-
-  static String address(NodeId client, NodeId server) {
-    return client.equals(server) ? LOOPBACK : Hosts.address(client);
   }
 
   static int clientPort(int pid) {

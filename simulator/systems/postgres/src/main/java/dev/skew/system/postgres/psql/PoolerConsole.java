@@ -2,7 +2,6 @@ package dev.skew.system.postgres.psql;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Dates;
-import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.postgres.engine.Backend;
 import dev.skew.system.postgres.engine.Database;
@@ -198,13 +197,17 @@ record PoolerConsole(Session session, Statement sql, Function<Result, Turn> outp
         .clients()
         .forEach(
             (node, open) -> {
-              long waiting =
-                  pooler().waiting().stream().filter(call -> call.client().equals(node)).count();
+              long waiting = pooler().waiting().stream().filter(node::equals).count();
               for (int i = 0; i < open; i++) {
                 String state = i < waiting ? "waiting" : "active";
                 rows.add(
                     List.of(
-                        "C", Role.APP.label(), Database.NAME, state, Hosts.address(node), "app"));
+                        "C",
+                        Role.APP.label(),
+                        Database.NAME,
+                        state,
+                        own.addressOf(node),
+                        pooler().applicationOf(node)));
               }
             });
     rows.add(

@@ -116,7 +116,12 @@ public final class DatabaseHost implements NodeProcess {
       program.every(RESTART_NANOS, this::restartAfterCrash);
     }
     connectAgents();
-    program.every(SimTime.SECOND, this::connectAgents);
+    program.every(
+        SimTime.SECOND,
+        () -> {
+          connectAgents();
+          frontend.catchUp();
+        });
     tickJobs();
   }
 
@@ -167,7 +172,7 @@ public final class DatabaseHost implements NodeProcess {
     } else if (message instanceof CancelRequest cancel) {
       frontend.onCancel(new Frontend.Call(from, cancel.id()));
     } else if (message instanceof PoolOpened pool) {
-      frontend.onPoolOpened(from, pool.size());
+      frontend.onPoolOpened(from, pool);
     } else if (message instanceof RestMessage rest && patroni != null) {
       patroni.onMessage(from, rest);
     } else if (message instanceof LocalCommand command) {
@@ -190,13 +195,17 @@ public final class DatabaseHost implements NodeProcess {
     if (channel == Channel.CLIENT_REQUEST) {
       frontend.onDisconnect(peer);
     }
-    onUnreachable(peer, channel);
+    onLost(peer, channel, false);
   }
 
   @Override
   public void onUnreachable(NodeId peer, Channel channel) {
+    onLost(peer, channel, control.installation().environment().timesOut(context.self(), peer));
+  }
+
+  private void onLost(NodeId peer, Channel channel, boolean isTimeout) {
     if (channel == Channel.CLIENT_REQUEST || channel == Channel.CLIENT_REPLY) {
-      control.onDisconnect(peer);
+      control.onDisconnect(peer, isTimeout);
     } else if (channel == Channel.SERVICE_REQUEST && patroni != null) {
       patroni.onUnreachable(peer);
     }
@@ -238,6 +247,11 @@ public final class DatabaseHost implements NodeProcess {
     long buffers =
         Math.min(server.parameters().amount(Parameter.SHARED_BUFFERS), server.data().tableBytes());
     return new ProcessUsage(BASE_BYTES + buffers + sessions * BACKEND_BYTES, OPEN_FILES, sessions);
+  }
+
+  @Override
+  public double busyWorkers() {
+    return postgres().map(server -> server.scans().runnable()).orElse(0.0);
   }
 
   @Override

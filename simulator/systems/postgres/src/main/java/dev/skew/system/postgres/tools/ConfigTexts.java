@@ -19,7 +19,7 @@ final class ConfigTexts {
   static final String PATRONI = "/etc/patroni/config.yml";
   static final String PGBOUNCER = "/etc/pgbouncer/pgbouncer.ini";
   static final String HBA =
-      "local all all trust\nhost all all all trust\nhost replication all all trust\n";
+      "local all all trust\nhost all app all md5\nhost all all all trust\nhost replication all all trust\n";
 
   private ConfigTexts() {}
 
@@ -66,7 +66,7 @@ final class ConfigTexts {
         listen_addr = *
         listen_port = %s
         logfile = %s
-        auth_type = trust
+        auth_type = md5
         admin_users = postgres, pgbouncer
         pool_mode = transaction
         """

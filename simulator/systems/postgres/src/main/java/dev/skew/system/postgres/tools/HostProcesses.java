@@ -6,6 +6,7 @@ import dev.skew.rehearse.shell.UnitProcess.State;
 import dev.skew.system.postgres.engine.Backend;
 import dev.skew.system.postgres.engine.DataDirectory;
 import dev.skew.system.postgres.engine.Postgres;
+import dev.skew.system.postgres.engine.Role;
 import dev.skew.system.postgres.engine.Wal;
 import dev.skew.system.postgres.engine.WalSender;
 import dev.skew.system.postgres.fault.PostgresAction;
@@ -19,6 +20,7 @@ import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,8 +106,23 @@ record HostProcesses(Site site, NodeId node) {
               .formatted(Hosts.address(each.standby()), Wal.format(each.sentLsn()));
       processes.add(child(server, each.pid(), each.startedNanos(), title));
     }
-    server.backends().all().forEach(each -> processes.add(session(server, each)));
+    List<Backend> busy = busy(server);
+    server
+        .backends()
+        .all()
+        .forEach(each -> processes.add(session(server, each, busy.contains(each))));
     return processes;
+  }
+
+  /** The sessions that scan now, and as many of the latest as the last second's scans needed. */
+  private static List<Backend> busy(Postgres server) {
+    long scanning = server.backends().all().stream().filter(Backend::isScanning).count();
+    return server.backends().all().stream()
+        .filter(each -> each.role() == Role.APP || each.isScanning())
+        .sorted(
+            Comparator.comparing(Backend::isScanning).thenComparing(Backend::stateNanos).reversed())
+        .limit(Math.max(scanning, (long) Math.ceil(server.scans().runnable())))
+        .toList();
   }
 
   private UnitProcess patroni(Patroni patroni) {
@@ -122,7 +139,7 @@ record HostProcesses(Site site, NodeId node) {
   }
 
   /** As in PostgreSQL, SIGINT cancels its statement and SIGTERM ends it. */
-  private UnitProcess session(Postgres server, Backend backend) {
+  private UnitProcess session(Postgres server, Backend backend, boolean isBusy) {
     String activity =
         backend.state() != Backend.State.ACTIVE
             ? backend.state().label()
@@ -139,7 +156,7 @@ record HostProcesses(Site site, NodeId node) {
             backend
                 .client()
                 .filter(client -> !client.equals(node))
-                .map(Hosts::address)
+                .map(site.hosts()::addressOf)
                 .orElse("127.0.0.1"),
             activity + waiting);
     List<Integer> pids = List.of(backend.pid());
@@ -156,7 +173,7 @@ record HostProcesses(Site site, NodeId node) {
         USER,
         TITLE + title,
         age(backend.startedNanos()),
-        State.IDLE,
+        isBusy ? State.BUSY : State.IDLE,
         List.of(),
         signals);
   }
