@@ -1,0 +1,134 @@
+package dev.skew.conformance.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.opentest4j.TestAbortedException;
+
+/** Compares Skew with new runs of the real applications; {@code -Dupdate=true} records them. */
+@Tag("soak")
+@Isolated // Other work would cause latency alerts.
+class RealApplicationTest {
+
+  private static final int LABS = Integer.getInteger("labs", 12);
+  private static final boolean UPDATE = Boolean.getBoolean("update");
+
+  private final ExecutorService startPool = Executors.newFixedThreadPool(2);
+  private final ExecutorService runPool = Executors.newFixedThreadPool(LABS);
+  private final Map<Stack, Map<String, Outcome>> outcomes = new LinkedHashMap<>();
+  private final List<DynamicTest> tests = new ArrayList<>();
+
+  @TestFactory
+  List<DynamicTest> skewPredictsTheRealAlerts() throws Exception {
+    List<Trial> trials = new ArrayList<>();
+    for (Stack stack : Stack.selected()) {
+      try {
+        String versions = stack.prepare();
+        Fault.selected(stack, "").forEach(fault -> trials.add(new Trial(stack, fault, versions)));
+      } catch (TestAbortedException missing) {
+        report(stack.toString(), missing);
+      }
+    }
+    // Each batch mixes the stacks. A JVM without free heap uses a whole core, so that comes last.
+    trials.sort(
+        Comparator.comparing((Trial each) -> each.fault().name().equals("memory-leak"))
+            .thenComparing(each -> each.fault().name()));
+    for (int from = 0; from < trials.size(); from += LABS) {
+      runTogether(trials.subList(from, Math.min(from + LABS, trials.size())));
+    }
+    outcomes.forEach(
+        (stack, real) -> tests.add(dynamicTest(stack.toString(), () -> check(stack, real))));
+    return tests;
+  }
+
+  /** Starting a lab would cause latency alerts in others, so all start before any is monitored. */
+  private void runTogether(List<Trial> trials) throws Exception {
+    List<ApplicationLab> labs = new ArrayList<>();
+    try {
+      List<Callable<ApplicationLab>> starts = new ArrayList<>();
+      for (Trial trial : trials) {
+        ApplicationLab lab = new ApplicationLab(trial.stack(), trial.fault().name());
+        labs.add(lab);
+        starts.add(
+            () -> {
+              lab.startServers();
+              return lab;
+            });
+      }
+      List<Callable<Outcome>> runs = new ArrayList<>();
+      for (Future<ApplicationLab> lab : startPool.invokeAll(starts)) {
+        Trial trial = trials.get(runs.size());
+        runs.add(() -> trial.run(lab.get()));
+      }
+      List<Future<Outcome>> results = runPool.invokeAll(runs);
+      for (int i = 0; i < trials.size(); i++) {
+        collect(trials.get(i), results.get(i));
+      }
+    } finally {
+      for (ApplicationLab lab : labs) {
+        try {
+          lab.close();
+        } catch (IOException | RuntimeException e) {
+          report("closing " + lab.logs(), e);
+        }
+      }
+    }
+  }
+
+  private void collect(Trial trial, Future<Outcome> result) throws Exception {
+    try {
+      Map<String, Outcome> one = Map.of(trial.fault().name(), result.get());
+      outcomes.computeIfAbsent(trial.stack(), stack -> new TreeMap<>()).putAll(one);
+      Outcome.merge(Stack.LOGS.resolve(trial.stack() + "/real.txt"), one);
+      if (UPDATE) {
+        Outcome.merge(trial.stack().recorded(), one);
+      }
+    } catch (ExecutionException e) {
+      report(trial.toString(), e);
+    }
+  }
+
+  /** Fails or skips a test of its own, so that the other labs go on. */
+  private void report(String name, Exception problem) {
+    tests.add(
+        dynamicTest(
+            name,
+            () -> {
+              throw problem;
+            }));
+  }
+
+  private static void check(Stack stack, Map<String, Outcome> real) throws Exception {
+    real.forEach(
+        (fault, outcome) ->
+            assertThat(outcome.alerts())
+                .as("the alerts of %s, of which none may precede the fault", fault)
+                .allSatisfy((name, firing) -> assertThat(firing.from()).as(name).isNotNegative()));
+    if (!UPDATE) {
+      Comparison.of(real, Prediction.of(stack, Fault.selected(stack, ""))).assertWithinBounds();
+    }
+  }
+
+  @AfterEach
+  void stopThreads() {
+    startPool.shutdownNow();
+    runPool.shutdownNow();
+  }
+}
