@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
@@ -126,7 +127,8 @@ final class ApplicationLab {
             DriverManager.getConnection(
                     "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=lab")
                 .close();
-        case "redis", "exporter", "haproxy" -> new Socket("127.0.0.1", port).close();
+        case "redis", "exporter", "haproxy" ->
+            new Socket(InetAddress.getLoopbackAddress(), port).close();
         case "prometheus" -> http(name, "/-/ready", "");
         case "worker" -> {
           String log = Files.readString(processes.log(name));

@@ -3,6 +3,7 @@ package dev.skew.conformance.application;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -31,7 +32,7 @@ final class Users {
   private volatile int rate;
 
   Users(int port) {
-    address = new InetSocketAddress("127.0.0.1", port);
+    address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
   void start(int perSecond) {
@@ -103,7 +104,7 @@ final class Users {
       if (key.isReadable()) {
         if (request.channel().read(response) <= 0) {
           boolean hasStatus = response.position() >= "HTTP/1.1 200".length();
-          finish(request, hasStatus ? new String(response.array(), 9, 3, US_ASCII) : "reset");
+          finish(request, hasStatus ? US_ASCII.decode(response.slice(9, 3)).toString() : "reset");
         }
       } else if (request.channel().finishConnect()) {
         String line =
