@@ -67,7 +67,7 @@ class RunHistoryTest {
         "sum(resets(" + REQUESTS + "[1h])) | 0 | 0",
         "sum(changes(process_start_time_seconds[1h])) | 0 | 0",
         "min(time() - process_start_time_seconds) / 86400 | 31.08 | 31.09",
-        "min(envoy_server_uptime) / 86400 | 2.99 | 3.01",
+        "min(envoy_server_uptime) / 86400 | 31.08 | 31.09",
         "max(abs(node_time_seconds - timestamp(node_time_seconds))) | 0 | 0.1",
         "min(predict_linear(node_filesystem_avail_bytes[1h], 86400) / node_filesystem_avail_bytes) | 0.99 | 1.01",
         "all:rate | 17 | 23",

@@ -58,6 +58,8 @@ class WeightedStoresTest {
           """
           timeout: 1m, pool: { size: 8, wait: 1s }  | mysql long-transaction --nodes mysql-0
           timeout: 2s, pool: { size: 8, wait: 1s }  | mysql long-transaction --nodes mysql-0
+          timeout: 1m, pool: { size: 8 }            | mysql long-transaction --nodes mysql-0 --duration 20s
+          timeout: 1m, pool: { size: 8 }            | mysql long-transaction --nodes mysql-0
           timeout: 1m, pool: { size: 8, wait: 1s }  | mysql metadata-lock --nodes mysql-0
           timeout: 2s, pool: { size: 60, wait: 1s } | service release --service web --version v1.1.0 --leak-connections 5%
           timeout: 2s, pool: { size: 8, wait: 1s }  | workload --factor 3

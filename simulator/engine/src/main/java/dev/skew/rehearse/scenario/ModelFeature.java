@@ -58,18 +58,16 @@ public enum ModelFeature {
   NAMED_PLACES(Model.V4),
   /** {@code skew drill} uses the rules and other files of a course beside any drill file. */
   FILES_BESIDE_DRILLS(Model.V4),
-
   /** Statements that scan a table use the CPUs of their host. */
   BUSY_SCANS(Model.V4),
   /** Errors tell a timeout from a refusal, and a database itself rejects a wrong login. */
   CONNECTION_ERRORS(Model.V4),
-
   /** Sampled requests reach data stores with their weight, and sessions name their application. */
   WEIGHTED_STORES(Model.V4),
-
   /**
-   * Failed requests name their exception, presets have their corrected labels, and the interval of
-   * an ingress's health checks starts when the last check has ended.
+   * Failed requests name their exception, presets have their corrected labels, sampled traffic
+   * recovers at once from a stall, and the interval of an ingress's health checks starts when the
+   * last check has ended.
    */
   RUNTIME_DETAILS(Model.V4),
   /** Hosts and their first processes started before the run, and history keeps their ages. */

@@ -2,6 +2,7 @@ package dev.skew.world.service;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.world.application.Pool;
+import dev.skew.world.kv.Login;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import java.util.List;
@@ -164,7 +165,7 @@ final class ConnectionPool {
     private void connect() {
       queryId = context.nextCallId();
       timer = context.after(MAX_PAUSE_NANOS, () -> retry("connection timed out"));
-      context.query(queryId, peer, request, MAX_PAUSE_NANOS, 1);
+      context.query(queryId, peer, request, MAX_PAUSE_NANOS, 1, Login.VALID);
     }
   }
 

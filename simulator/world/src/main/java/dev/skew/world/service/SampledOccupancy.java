@@ -32,6 +32,11 @@ final class SampledOccupancy implements Occupancy {
    */
   private static final int CREDIT_SAMPLES = 24;
 
+  /**
+   * A stall is over after a window of holding times that are shorter than the mean by this factor.
+   */
+  private static final int RECOVERY_FACTOR = 20;
+
   private static final double MAX_UTILIZATION = 0.98;
 
   private final ServiceContext context;
@@ -41,6 +46,7 @@ final class SampledOccupancy implements Occupancy {
   private double gapNanos = 10 * SimTime.MILLISECOND;
   private int gaps;
   private int held;
+  private int fastInARow;
 
   /** The mean time for which the held units have been held. */
   private double heldAgeNanos;
@@ -126,6 +132,10 @@ final class SampledOccupancy implements Occupancy {
     double remainingAgeNanos = Math.max(0, heldAgeNanos * held - (double) count * heldNanos);
     held -= count;
     heldAgeNanos = held == 0 ? 0 : remainingAgeNanos / held;
+    fastInARow = RECOVERY_FACTOR * heldNanos < finishedHoldNanos() ? fastInARow + 1 : 0;
+    if (fastInARow >= WINDOW_SAMPLES && held == 0 && context.conditions().detailed()) {
+      forgetStall(count, heldNanos);
+    }
     completions += count;
     holds += count;
     holdNanos += (double) count * heldNanos;
@@ -145,6 +155,16 @@ final class SampledOccupancy implements Occupancy {
   @Override
   public long pollNanos() {
     return (long) Math.min(Math.max(gapNanos, 10 * SimTime.MILLISECOND), SimTime.SECOND / 4);
+  }
+
+  /** The averages would otherwise hold back the backlog long after the resource has become fast. */
+  private void forgetStall(int count, long heldNanos) {
+    busyNanos = (double) count * heldNanos;
+    completions = 0;
+    load = 0;
+    holds = 0;
+    holdNanos = 0;
+    squaredHoldNanos = 0;
   }
 
   /** Whether units are held across so many samples that their number is a fair measure. */

@@ -21,6 +21,11 @@ interface PostgresTuning extends TuningSupport, TargetSchema {
   }
 
   @Override
+  default String unweightedMetrics() {
+    return "pg_stat_user_tables_n_(live_tup|tup_ins)|pg_stat_database_tup_inserted";
+  }
+
+  @Override
   default List<PlannedSystem> plans() {
     PlannedSystem own = PlannedSystem.ofCatalog(this, name());
     List<String> otherJobs = jobs().stream().skip(1).map(ScrapeJob::label).toList();

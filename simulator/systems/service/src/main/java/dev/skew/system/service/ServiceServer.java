@@ -66,7 +66,7 @@ final class ServiceServer implements NodeProcess {
     this.disk = disk;
     this.queries = queries;
     this.connections = new Connections(node::serviceOf);
-    this.startedNanos = monotonicNanos();
+    this.startedNanos = monotonicNanos() - context.priorUptimeNanos();
   }
 
   /** The instance's state, for external observers. */

@@ -48,7 +48,7 @@ public final class Postgres {
     this.data = data;
     this.pid = pid;
     program.setPid(pid);
-    startedNanos = program.wallNanos();
+    startedNanos = program.wallNanos() - control.takePriorUptimeNanos();
     isInRecovery = data.isStandby();
     parameters = new Parameters(data);
     backends = new Backends(this);

@@ -36,6 +36,7 @@ public final class ServerControl {
       new HashMap<>(); // never iterated
   private final List<Runnable> onStopped = new ArrayList<>();
   private @Nullable Postgres server;
+  private boolean hasLaunched;
   private boolean isStarting;
   private int stops;
 
@@ -104,6 +105,13 @@ public final class ServerControl {
     int pid = installation.newPid();
     tools.setPid(pid);
     return pid;
+  }
+
+  /** How long a new postmaster had been running before the run; 0 except for the first. */
+  long takePriorUptimeNanos() {
+    boolean isFirst = !hasLaunched;
+    hasLaunched = true;
+    return isFirst ? context.priorUptimeNanos() : 0;
   }
 
   private void launch(int pid) {
