@@ -10,9 +10,8 @@ import java.util.stream.Stream;
  *
  * @param startMillis the true time at the start of the run, since the epoch
  * @param sampled whether some simulated requests stand for several real ones
- * @param detailed whether failed requests name their exception, sampled traffic recovers at once
- *     from a stall, and an ingress counts the interval of its health checks from the end of the
- *     last one
+ * @param detailed whether failed requests name their exception, sampled traffic keeps within a pool
+ *     and recovers at once from a stall, and an ingress pauses after a health check has timed out
  * @param defects in the order of their rollout
  * @param lookupFailures by the name of the service or data store that cannot be resolved
  * @param certificateExpiries by ingress: the virtual time at which a replaced certificate expires

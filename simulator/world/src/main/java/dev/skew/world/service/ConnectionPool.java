@@ -7,6 +7,7 @@ import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** An instance's connections to one dependency, each of which carries one call at a time. */
@@ -25,11 +26,21 @@ final class ConnectionPool {
   /** Present while the pool has lost its connections and tries to open new ones. */
   private @Nullable Reconnection reconnection;
 
-  ConnectionPool(ServiceContext context, String peer, Pool settings) {
+  /**
+   * @param attempts the simulated attempts in flight, each of which has a session at a data store
+   */
+  ConnectionPool(ServiceContext context, String peer, Pool settings, IntSupplier attempts) {
     this.context = context;
     this.peer = peer;
     this.settings = settings;
-    this.connections = new WaitingLine<>(context, this::usable);
+    this.connections =
+        new WaitingLine<>(
+            context,
+            this::usable,
+            () ->
+                context.isSampled()
+                    && context.conditions().detailed()
+                    && attempts.getAsInt() >= usable());
     context.signals.add(Signal.POOL_TIMEOUTS, 0, peer);
   }
 

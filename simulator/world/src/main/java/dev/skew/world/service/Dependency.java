@@ -156,7 +156,7 @@ public final class Dependency {
     if (size != null && pool != null) {
       pool.configure(size);
     } else {
-      pool = size == null ? null : new ConnectionPool(context, peer(), size);
+      pool = size == null ? null : new ConnectionPool(context, peer(), size, attempts::size);
     }
   }
 

@@ -19,7 +19,7 @@ final class RequestAdmission {
   RequestAdmission(ServiceContext context, ObjIntConsumer<Job> start) {
     this.context = context;
     this.start = start;
-    this.workers = new WaitingLine<>(context, () -> context.service().concurrency());
+    this.workers = new WaitingLine<>(context, () -> context.service().concurrency(), () -> false);
   }
 
   int queueLength() {

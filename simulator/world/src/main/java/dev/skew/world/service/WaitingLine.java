@@ -3,6 +3,7 @@ package dev.skew.world.service;
 import static dev.skew.kernel.Checks.check;
 
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class WaitingLine<T extends WaitingLine.Waiter> {
   private final ServiceContext context;
   private final IntSupplier limit;
+  private final BooleanSupplier isExhausted;
   private final Occupancy occupancy;
   private final ArrayDeque<T> line = new ArrayDeque<>();
   private int length;
@@ -38,8 +40,12 @@ final class WaitingLine<T extends WaitingLine.Waiter> {
     void onTurn() {}
   }
 
-  WaitingLine(ServiceContext context, IntSupplier limit) {
+  /**
+   * @param isExhausted whether nothing may start, whatever the occupancy estimates
+   */
+  WaitingLine(ServiceContext context, IntSupplier limit, BooleanSupplier isExhausted) {
     this.context = context;
+    this.isExhausted = isExhausted;
     this.limit = limit;
     this.occupancy = Occupancy.of(context);
   }
@@ -108,10 +114,10 @@ final class WaitingLine<T extends WaitingLine.Waiter> {
       return;
     }
     isServing = true;
-    while (length > 0 && occupancy.available(limit.getAsInt()) > 0) {
+    while (length > 0 && available() > 0) {
       T head = line.getFirst();
       head.onTurn();
-      int count = Math.min(head.waiting, occupancy.available(limit.getAsInt()));
+      int count = Math.min(head.waiting, available());
       length -= count;
       if (count == head.waiting && line.peekFirst() == head) {
         line.removeFirst();
@@ -122,9 +128,13 @@ final class WaitingLine<T extends WaitingLine.Waiter> {
     check(length >= 0, "%d requests wait", length);
   }
 
+  private int available() {
+    return isExhausted.getAsBoolean() ? 0 : occupancy.available(limit.getAsInt());
+  }
+
   private void enter(T waiter, int maxLength) {
     if (length == 0) {
-      start(waiter, Math.min(waiter.waiting, occupancy.available(limit.getAsInt())));
+      start(waiter, Math.min(waiter.waiting, available()));
     }
     overflow(waiter, waiter.waiting - Math.max(0, maxLength - length));
     if (waiter.waiting > 0) {

@@ -20,7 +20,12 @@ final class ApplicationRun implements AutoCloseable {
    * @param workload the keys of the only workload, besides its name and target
    */
   ApplicationRun(String nodes, String services, String workload) {
-    run = new LiveRun(scenario(nodes, services, workload));
+    this(nodes, services, workload, "");
+  }
+
+  /** The same with further sections of the scenario. */
+  ApplicationRun(String nodes, String services, String workload, String sections) {
+    run = new LiveRun(scenario(nodes, services, workload) + sections);
   }
 
   static String scenario(String nodes, String services, String workload) {
