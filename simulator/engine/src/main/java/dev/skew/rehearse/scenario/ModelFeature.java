@@ -66,8 +66,8 @@ public enum ModelFeature {
   WEIGHTED_STORES(Model.V4),
   /**
    * Failed requests name their exception, presets have their corrected labels, sampled traffic
-   * recovers at once from a stall, and the interval of an ingress's health checks starts when the
-   * last check has ended.
+   * keeps within a pool and recovers at once from a stall, and an ingress pauses after a health
+   * check has timed out.
    */
   RUNTIME_DETAILS(Model.V4),
   /** Hosts and their first processes started before the run, and history keeps their ages. */

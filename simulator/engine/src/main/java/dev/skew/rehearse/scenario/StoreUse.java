@@ -56,10 +56,14 @@ public record StoreUse(NodeId client, String store, String keyPrefix) {
         .toList();
   }
 
-  /** Whether a store accounts for the weight of a request. Those of extensions ignore it. */
+  /** Whether a store accounts for the weight of a request. */
   public static boolean countsWeights(String store, Model model) {
     return ModelFeature.WEIGHTED_STORES.isIn(model)
-        && SystemSchema.of(store).getClass().getName().startsWith("dev.skew.system.");
+        && SystemSchema.of(store)
+            .target()
+            .orElseThrow()
+            .features()
+            .contains(WorkloadTarget.Feature.WEIGHTS);
   }
 
   /** The roles of the stores that sampled workloads reach. */

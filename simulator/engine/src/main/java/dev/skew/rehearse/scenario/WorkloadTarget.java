@@ -34,7 +34,9 @@ public record WorkloadTarget(
     /** Writes go to a primary and reads to its replicas, without a way to wait for them. */
     SPLIT_READS,
     /** Applications reach it through the connection pool of their runtime. */
-    POOLED
+    POOLED,
+    /** Its servers count a sampled request with its weight. */
+    WEIGHTS
   }
 
   public WorkloadTarget(

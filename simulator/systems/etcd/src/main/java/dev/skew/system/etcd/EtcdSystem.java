@@ -114,7 +114,8 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
             Workload.Target.CONSENSUS.reads(),
             Feature.LEADER_ROUTE,
             Feature.TRANSACTIONS,
-            Feature.DELETE));
+            Feature.DELETE,
+            Feature.WEIGHTS));
   }
 
   @Override

@@ -125,7 +125,8 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
             Feature.LEADER_ROUTE,
             Feature.DELETE,
             Feature.READ_REPLICAS,
-            Feature.POOLED));
+            Feature.POOLED,
+            Feature.WEIGHTS));
   }
 
   @Override

@@ -89,7 +89,8 @@ public final class PostgresSystem
             WorkloadTarget.Feature.LEADER_ROUTE,
             WorkloadTarget.Feature.DELETE,
             WorkloadTarget.Feature.SPLIT_READS,
-            WorkloadTarget.Feature.POOLED));
+            WorkloadTarget.Feature.POOLED,
+            WorkloadTarget.Feature.WEIGHTS));
   }
 
   @Override

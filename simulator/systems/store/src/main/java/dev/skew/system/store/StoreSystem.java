@@ -106,7 +106,8 @@ public final class StoreSystem
             Workload.Target.STORE.reads(),
             Feature.DELETE,
             Feature.KEYSPACES,
-            Feature.OWN_WRITE_LOG));
+            Feature.OWN_WRITE_LOG,
+            Feature.WEIGHTS));
   }
 
   @Override
