@@ -3602,6 +3602,7 @@ components:
         findings: { $ref: "#/components/schemas/LintFindings" }
         lintNotes: { $ref: "#/components/schemas/LintFindings" }
         notes: { $ref: "#/components/schemas/Notes" }
+        runtime: { type: string, description: Says which runtime the metric names give the planned application. }
         alerts:
           type: array
           description: Whether the simulation can exercise each alert.

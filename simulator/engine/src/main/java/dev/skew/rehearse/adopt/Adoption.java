@@ -5,7 +5,10 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.monitor.Stack;
 import dev.skew.rehearse.scenario.MetricPresets;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.ArrayList;
@@ -30,6 +33,8 @@ import java.util.stream.Stream;
 public final class Adoption {
   private final MonitoringProfile declared;
   private final IdentityHashMap<Rule.Alerting, RuleTracer> tracers = new IdentityHashMap<>();
+  private final boolean adopts;
+  private final boolean hasRuntimes;
   private final Labels rulerLabels;
   private final MetricChoice choice;
   private final NamedExamples.Shared shared;
@@ -39,12 +44,12 @@ public final class Adoption {
 
   /** Adopts the metric names and label values that the rules select and the profile leaves open. */
   public static Adoption of(List<RuleGroup> groups, MonitoringProfile declared) {
-    return new Adoption(groups, List.of(), declared, true);
+    return new Adoption(groups, List.of(), declared, true, Model.DEFAULT);
   }
 
   /** Adopts nothing. */
   public static Adoption asWritten(List<RuleGroup> groups, MonitoringProfile declared) {
-    return new Adoption(groups, List.of(), declared, false);
+    return new Adoption(groups, List.of(), declared, false, Model.DEFAULT);
   }
 
   /**
@@ -52,8 +57,14 @@ public final class Adoption {
    *     #of(Rule.Alerting)} and {@link #views} know its alerts.
    */
   public Adoption(
-      List<RuleGroup> groups, List<RuleGroup> earlier, MonitoringProfile declared, boolean adopts) {
+      List<RuleGroup> groups,
+      List<RuleGroup> earlier,
+      MonitoringProfile declared,
+      boolean adopts,
+      Model model) {
     this.declared = declared;
+    this.adopts = adopts;
+    this.hasRuntimes = ModelFeature.RUNTIME_DETAILS.isIn(model);
     this.rulerLabels = adopts ? RulerLabels.of(groups) : Labels.EMPTY;
     List<Rule.Alerting> rules = new ArrayList<>();
     List<RuleTracer.Trace> traces = new ArrayList<>();
@@ -72,12 +83,9 @@ public final class Adoption {
 
     Predicate<String> isRead =
         SelectorCoverage.metricsReadBy(groups).or(SelectorCoverage.metricsReadBy(earlier));
-    KnownSeries asDeclared = new KnownSeries(declared, isRead);
+    KnownSeries asDeclared = new KnownSeries(declared, isRead, hasRuntimes);
     Set<String> metrics = ReferenceSeries.metrics(declared);
-    Set<String> spellings = new TreeSet<>(metrics);
-    MetricPresets.NAMES.forEach(
-        name ->
-            MetricPresets.bindingsOf(name).forEach(each -> spellings.addAll(each.sampleNames())));
+    Set<String> spellings = withPresets(metrics);
     this.choice =
         new MetricChoice(
             asDeclared,
@@ -86,7 +94,7 @@ public final class Adoption {
     MonitoringProfile profile = choice.profile();
     this.shared =
         new NamedExamples.Shared(
-            profile.equals(declared) ? asDeclared : new KnownSeries(profile, isRead),
+            profile.equals(declared) ? asDeclared : new KnownSeries(profile, isRead, hasRuntimes),
             ReferenceSeries.scrapeMillisByJob(profile),
             adopts ? spellings : metrics,
             choice.assumed().stream()
@@ -105,6 +113,13 @@ public final class Adoption {
     }
     alerts.forEach(each -> byRule.put(each.rule(), each));
     alerts.subList(AlertingConfig.of(groups).alerts().size(), alerts.size()).clear();
+  }
+
+  private static Set<String> withPresets(Set<String> metrics) {
+    Set<String> all = new TreeSet<>(metrics);
+    MetricPresets.NAMES.forEach(
+        name -> MetricPresets.bindingsOf(name).forEach(each -> all.addAll(each.sampleNames())));
+    return all;
   }
 
   private boolean hasSeveralGroups() {
@@ -218,6 +233,31 @@ public final class Adoption {
         .distinct()
         .sorted(Comparator.comparing(AssumedBinding::metric))
         .toList();
+  }
+
+  /** The stack that the metric names of the rules show, or else those of the user's profile. */
+  public Optional<Stack.Match> stack() {
+    return StackChoice.of(alerts).or(this::declaredStack);
+  }
+
+  private Optional<Stack.Match> declaredStack() {
+    return Stack.ofBindings(declared.metrics().allBindings(Model.DEFAULT));
+  }
+
+  /** The stack whose runtime the planned application has. */
+  public Optional<Stack.Match> plannedStack() {
+    return !hasRuntimes ? Optional.empty() : adopts ? stack() : declaredStack();
+  }
+
+  /** What a report says about the runtime of the planned application. */
+  public Optional<String> runtimeNote() {
+    return plannedStack()
+        .map(
+            each ->
+                ("The verdicts assume the runtime %s for the application, because of the metric %s."
+                        + " To change it, edit runtime in the plan that skew tune --save-plan DIR"
+                        + " writes, and pass that file to --scenario.")
+                    .formatted(each.stack().runtime(), each.text()));
   }
 
   /** The labels that Thanos Ruler is assumed to add to the series that it records. */

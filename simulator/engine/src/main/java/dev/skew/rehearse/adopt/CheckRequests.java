@@ -1,6 +1,7 @@
 package dev.skew.rehearse.adopt;
 
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.monitor.Stack;
 import java.util.regex.Pattern;
 
 /** Recognizes the requests that come from probes and scrapers instead of users. */
@@ -15,10 +16,15 @@ public final class CheckRequests {
 
   /** Whether a series counts health checks or scrapes. */
   public static boolean areCountedBy(Labels series) {
-    return series.toMap().values().stream()
-        .anyMatch(
-            value ->
-                (value.startsWith("/") || value.startsWith("grpc"))
-                    && CHECK.matcher(value).matches());
+    return series.toMap().values().stream().anyMatch(CheckRequests::isCheck);
+  }
+
+  /** Whether a series counts the health checks of a runtime. */
+  public static boolean areOfRuntime(Labels series) {
+    return series.toMap().values().stream().anyMatch(Stack::isHealthPath);
+  }
+
+  static boolean isCheck(String value) {
+    return (value.startsWith("/") || value.startsWith("grpc")) && CHECK.matcher(value).matches();
   }
 }

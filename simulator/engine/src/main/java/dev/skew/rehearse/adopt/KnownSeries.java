@@ -55,17 +55,20 @@ final class KnownSeries {
 
   /**
    * @param isRead selects the metrics to keep
+   * @param hasRuntimes whether services can count their health checks
    */
-  KnownSeries(MonitoringProfile profile, Predicate<String> isRead) {
+  KnownSeries(MonitoringProfile profile, Predicate<String> isRead, boolean hasRuntimes) {
     this.profile = profile;
     ReferenceSeries.byTarget(profile, isRead)
         .forEach(
             (target, series) ->
-                series.forEach(
-                    each ->
-                        byMetric
-                            .computeIfAbsent(each.metric(), key -> new ArrayList<>())
-                            .add(new Example(each, target))));
+                series.stream()
+                    .filter(each -> hasRuntimes || !CheckRequests.areOfRuntime(each))
+                    .forEach(
+                        each ->
+                            byMetric
+                                .computeIfAbsent(each.metric(), key -> new ArrayList<>())
+                                .add(new Example(each, target))));
   }
 
   private static Set<String> skewsOwn() {

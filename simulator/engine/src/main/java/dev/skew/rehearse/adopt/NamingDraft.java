@@ -6,6 +6,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.ExampleSignals;
 import dev.skew.rehearse.monitor.ScrapedTarget;
+import dev.skew.rehearse.monitor.Stack;
 import dev.skew.rehearse.scenario.JobSettings;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ScrapeJob;
@@ -211,11 +212,13 @@ final class NamingDraft {
       List<KnownSeries.Example> examples) {
     String own = label.startsWith(EXPORTED) ? label.substring(EXPORTED.length()) : label;
     List<String> values =
-        examples.stream()
-            .map(each -> each.labels().get(each.labels().has(label) ? label : own))
-            .filter(each -> !each.isEmpty())
-            .distinct()
-            .toList();
+        ofSameKind(
+            wanted,
+            examples.stream()
+                .map(each -> each.labels().get(each.labels().has(label) ? label : own))
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .toList());
     Optional<Subjects> listed =
         Subjects.of(source, use.metric(), own).filter(each -> !each.isTargetLabel());
     if (listed.isEmpty() && !isNamed(use.metric(), own)) {
@@ -253,6 +256,14 @@ final class NamingDraft {
           .filter(step -> isValid(listed, step))
           .ifPresent(this::add);
     }
+  }
+
+  /** A health check and a route of users never stand for each other. */
+  private static List<String> ofSameKind(WantedValue wanted, List<String> values) {
+    boolean wantsCheck =
+        values.stream().anyMatch(Stack::isHealthPath)
+            && wanted.constant().filter(CheckRequests::isCheck).isPresent();
+    return values.stream().filter(each -> Stack.isHealthPath(each) == wantsCheck).toList();
   }
 
   private boolean isQueue(Selection use) {

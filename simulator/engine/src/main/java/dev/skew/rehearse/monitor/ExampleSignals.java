@@ -80,6 +80,17 @@ public final class ExampleSignals {
       signals.addCalls(List.of(CALLEE), STATUSES);
       signals.addQueries(stores);
     }
+    Stack.ofBindings(bindings)
+        .map(match -> match.stack().healthPath())
+        .filter(path -> !path.isEmpty() && has.test(Signal.REQUEST_DURATION))
+        .ifPresent(
+            path ->
+                signals.add(
+                    Signal.REQUEST_DURATION,
+                    List.of("GET"),
+                    List.of(path),
+                    List.of("200", "503"),
+                    List.of("")));
     for (Signal signal : Signal.values()) {
       Function<String, Collection<String>> values =
           attribute ->

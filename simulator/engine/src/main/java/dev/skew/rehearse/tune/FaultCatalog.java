@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code name}, {@code description}, {@code command}, {@code hurtsUsers} and {@code family},
  *       as in {@link PlannedFault}. The command lasts for the fault period, unless the entry has
  *       {@code every} or {@code once: true}.
- *   <li>{@code aims}, {@code choice}, {@code always}, {@code blindSpotOf} and {@code buildUp}, as
- *       in {@link FaultUse}. Each aim has the keys of an {@link Aim}.
+ *   <li>{@code aims}, {@code choice}, {@code always}, {@code blindSpotOf}, {@code buildUp} and
+ *       {@code runtime}, as in {@link FaultUse}. Each aim has the keys of an {@link Aim}.
  *   <li>{@code incident}, a map with the keys of an {@link IncidentRecipe}, if {@code skew train}
  *       can generate an incident from the fault.
  *   <li>{@code variants} and {@code sizes}, two lists of maps. The entry gives one fault for each
@@ -44,7 +44,7 @@ public final class FaultCatalog {
   private static final YamlTree.Kind KIND = new YamlTree.Kind("fault catalog", "a list of faults");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
   private static final String[] KEYS =
-      "name description command once every hurtsUsers family variants sizes aims choice always blindSpotOf buildUp incident"
+      "name description command once every hurtsUsers family variants sizes aims choice always blindSpotOf buildUp runtime incident"
           .split(" ", -1);
   private static final String[] AIM_KEYS =
       "metric signal job part when selects rejects fallback growsPerSecond growsPerRequest"
@@ -126,7 +126,8 @@ public final class FaultCatalog {
         text("choice"),
         isSet("always"),
         text("blindSpotOf"),
-        Durations.parse(values.getOrDefault("buildUp", "0s")));
+        Durations.parse(values.getOrDefault("buildUp", "0s")),
+        text("runtime"));
   }
 
   private Aim aim(YamlValue aim) {

@@ -12,11 +12,22 @@ import java.util.List;
  * @param blindSpotOf it also runs if this fault is aimed at a rule, unless one of its own aims fits
  *     a rule
  * @param buildUpMillis the time that it takes to reach its size
+ * @param runtime it is aimed only in a plan whose application has this runtime; empty for any plan
  */
 public record FaultUse(
-    List<Aim> aims, String choice, boolean isAlways, String blindSpotOf, long buildUpMillis) {
+    List<Aim> aims,
+    String choice,
+    boolean isAlways,
+    String blindSpotOf,
+    long buildUpMillis,
+    String runtime) {
 
   public FaultUse {
     aims = List.copyOf(aims);
+  }
+
+  public FaultUse(
+      List<Aim> aims, String choice, boolean isAlways, String blindSpotOf, long buildUpMillis) {
+    this(aims, choice, isAlways, blindSpotOf, buildUpMillis, "");
   }
 }

@@ -4,6 +4,7 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.plugin.Plugin;
 import java.util.List;
+import java.util.Optional;
 
 /** The faults and routine operations with which {@code skew tune} exercises a system. */
 public interface TuningSupport extends Plugin {
@@ -24,6 +25,15 @@ public interface TuningSupport extends Plugin {
   /** Those of them that show only the sample even if the system counts the weight of requests. */
   default String unweightedMetrics() {
     return loadMetrics();
+  }
+
+  /**
+   * The topology of the planned application, if it is this system's, with a runtime for its server.
+   *
+   * @param rate its requests per second
+   */
+  default Optional<String> withRuntime(String topology, String runtime, int rate) {
+    return Optional.empty();
   }
 
   /** The components of a scenario that its {@linkplain IncidentRecipe incidents} can hit. */

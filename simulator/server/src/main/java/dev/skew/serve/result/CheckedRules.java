@@ -17,6 +17,7 @@ import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.adopt.Basis;
 import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.io.PrintStream;
@@ -75,12 +76,13 @@ public final class CheckedRules {
   /**
    * @param adopts whether the names that the rules select are adopted
    */
-  public CheckedRules(List<RuleFile> files, MonitoringProfile profile, boolean adopts) {
+  public CheckedRules(
+      List<RuleFile> files, MonitoringProfile profile, boolean adopts, Model model) {
     this.all = RuleFile.merge("", files);
     this.alerts = alertsOf(all);
     this.profile = profile;
     this.adopts = adopts;
-    this.adoption = new Adoption(all.groups(), List.of(), profile, adopts);
+    this.adoption = new Adoption(all.groups(), List.of(), profile, adopts, model);
     this.testable = adoption.alerts().stream().filter(each -> each.coverage().isTestable()).count();
   }
 
@@ -133,9 +135,15 @@ public final class CheckedRules {
     }
     lines.values().forEach(group -> printLimited(out, group, verbose));
     printAdoption(out, verbose);
+    runtimeNote().ifPresent(note -> out.printf("%n%s%n", note.replace(". ", ".\n")));
     if (!adopts) {
       proposal().ifPresent(proposed -> print(out, proposed));
     }
+  }
+
+  /** Without adoption, the rules may be meant for a scenario, which has its own runtimes. */
+  private Optional<String> runtimeNote() {
+    return adopts && testable > 0 ? adoption.runtimeNote() : Optional.empty();
   }
 
   private void printAdoption(PrintStream out, boolean verbose) {
@@ -242,6 +250,7 @@ public final class CheckedRules {
         file.skipped(),
         (out, rule) ->
             out.put("rule", rule.name()).put("place", rule.place()).put("reason", rule.reason()));
+    runtimeNote().ifPresent(note -> json.put("runtime", note));
     Optional<ProfileProposal> proposed = proposal();
     if (proposed.isPresent()) {
       json.putObject("proposedProfile")

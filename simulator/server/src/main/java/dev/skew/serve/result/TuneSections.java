@@ -120,6 +120,7 @@ public final class TuneSections {
               .formatted(each.name(), start, each.description())
               .strip());
     }
+    plan.runtimeNote().ifPresent(section::addParagraph);
     if (plan.scenarios().isEmpty()) {
       section.addParagraph(
           "No rule can be tested; skew check shows which selectors match nothing.");

@@ -48,6 +48,7 @@ public final class TuneSummary {
               .formatted(
                   Sentences.count(assumed, "verdict") + (assumed == 1 ? " rests" : " rest")));
     }
+    lines.addAll(tuning.runtimes());
     Assumptions.paragraph(tuning.assumptions()).ifPresent(lines::add);
     return lines;
   }

@@ -64,7 +64,11 @@ class PlannedFaultsTest {
         .containsAll(
             Plans.ALL.stream()
                 .flatMap(each -> each.faults().stream())
-                .filter(each -> each.use().filter(use -> !use.aims().isEmpty()).isPresent())
+                .filter(
+                    each ->
+                        each.use()
+                            .filter(use -> !use.aims().isEmpty() && use.runtime().isEmpty())
+                            .isPresent())
                 .map(each -> withoutStatus(each.name()))
                 .toList());
   }

@@ -86,7 +86,7 @@ final class TuneScenarios {
       Experiment experiment =
           isPerEntry ? Experiment.byEntry(scenario) : Experiment.byClass(scenario);
       if (experiment.faults().isEmpty()) {
-        throw new BadInputException(file + ": no faults to detect; add a fault to the timeline");
+        throw new BadInputException(file + ": " + experiment.whyNoFaults());
       }
       for (Experiment earlier : experiments) {
         requireCompatible(file, scenario, earlier.scenario());

@@ -11,6 +11,7 @@ import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
@@ -25,6 +26,7 @@ import dev.skew.serve.result.CheckedRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -117,7 +119,8 @@ public final class CheckCommand extends CliCommand {
         new CheckedRules(
             checked.stream().flatMap(each -> each.rules().stream()).toList(),
             profile,
-            adoption.adopts() && !hasScenario);
+            adoption.adopts() && !hasScenario,
+            Objects.requireNonNullElse(model.value(), Model.DEFAULT));
     inputs.notes(drills::hasRead).forEach(console::note);
     if (format.isJson()) {
       checked.forEach(

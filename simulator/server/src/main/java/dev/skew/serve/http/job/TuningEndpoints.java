@@ -78,8 +78,7 @@ public record TuningEndpoints(
     Inputs inputs = Inputs.read(request, scenario, scenario.model());
     Experiment experiment = Experiment.byClass(scenario);
     if (experiment.faults().isEmpty()) {
-      throw HttpProblem.badRequest(
-          "the scenario has no faults to detect; add a fault to its timeline");
+      throw HttpProblem.badRequest("the scenario has " + experiment.whyNoFaults());
     }
     return inputs.toSpec(
         Tuner.Setup.of(inputs.book(), List.of(experiment), request.seeds()),

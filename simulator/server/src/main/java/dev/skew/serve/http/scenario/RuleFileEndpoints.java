@@ -46,7 +46,8 @@ public record RuleFileEndpoints(Executor blocking) {
     Scenario reference = request.referenceScenario();
     MonitoringSetup setup = request.read(reference);
     MonitoringProfile profile = reference.monitoring();
-    CheckedRules checked = new CheckedRules(List.of(setup.rules()), profile, adopts);
+    CheckedRules checked =
+        new CheckedRules(List.of(setup.rules()), profile, adopts, reference.model());
     return Bodies.json(
         json -> {
           CheckedRules.writeFindings(

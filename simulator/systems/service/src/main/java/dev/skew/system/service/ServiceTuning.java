@@ -14,6 +14,7 @@ import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Mitigation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** How {@code skew tune} exercises services. */
 interface ServiceTuning extends TuningSupport {
@@ -28,6 +29,33 @@ interface ServiceTuning extends TuningSupport {
             ScrapeJob.BLACKBOX.label(),
             "/dev/skew/system/service/application-plan.yaml",
             FaultCatalog.read(ServiceTuning.class, "application-faults.yaml")));
+  }
+
+  /**
+   * The plan keeps its timeout for calls to services, and sizes the workers for its rate. Workers
+   * that are processes share a pool with a connection for each, of which the idle ones are closed,
+   * so that no rate exceeds the limit of the database.
+   */
+  @Override
+  default Optional<String> withRuntime(String topology, String runtime, int rate) {
+    ServiceRuntime defaults =
+        ServiceRuntime.ALL.stream()
+            .filter(each -> each.name().equals(runtime))
+            .findFirst()
+            .orElseThrow();
+    boolean hasProcesses = defaults.pool().perWorker().orElse(false);
+    int workers =
+        Math.max(defaults.server().concurrency().orElse(1), (hasProcesses ? 2 : 30) * rate);
+    String server = "    - name: web\n";
+    return Optional.of(
+        topology
+            .replace(
+                server,
+                server + "      runtime: " + runtime + "\n      concurrency: " + workers + "\n")
+            .replace(
+                "timeout: 3s, pool: { size: 10, wait: 2s }",
+                "timeout: none, pool: "
+                    + (hasProcesses ? "{ size: " + workers + ", perWorker: false }" : "10")));
   }
 
   @Override

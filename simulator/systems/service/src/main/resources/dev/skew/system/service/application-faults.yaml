@@ -239,6 +239,18 @@
   aims:
     - { signal: query_duration, selects: { error: timeout }, rejects: { error: "" } }
     - { signal: query_duration, selects: { error: connection }, rejects: { error: "" } }
+- name: app-database-refusing
+  description: the database refuses connections
+  command: chaos node crash --kind kill --nodes mysql-0,mysql-1
+  hurtsUsers: true
+  runtime: spring-boot
+  buildUp: 1m
+  aims:
+    - { signal: pool_(pending|timeouts) }
+    - { signal: pool_(active|idle), when: falls }
+    - { signal: request_duration, part: count, selects: { route: &health /actuator/health, status: 503 }, rejects: &users { route: / } }
+    - { signal: request_duration, part: count, selects: { route: *health, status: 200 }, rejects: *users, when: falls }
+    - { signal: request_duration, part: duration, selects: { route: *health }, rejects: *users }
 - name: app-cache-cold
   description: the cache is flushed every 2m
   command: chaos service flush --service pages

@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.adopt.CheckRequests;
 import dev.skew.rehearse.adopt.Reading;
 import dev.skew.rehearse.tune.Aim;
 import dev.skew.rehearse.tune.FaultUse;
@@ -59,6 +60,11 @@ final class Aiming {
               .anyMatch(this::hasSeries);
     }
 
+    /** Whether it reads only health checks, which the faults of requests do not affect. */
+    boolean isOfHealthChecks() {
+      return reading.series().stream().allMatch(CheckRequests::areOfRuntime);
+    }
+
     private boolean hasSeries(Map<String, String> labels) {
       return reading.series().stream()
           .anyMatch(
@@ -96,8 +102,14 @@ final class Aiming {
 
   private final List<Target> targets = new ArrayList<>();
 
-  /** Takes the bindings of all services. */
-  Aiming(AdoptedAlert alert, List<Binding> bindings) {
+  private final String runtime;
+
+  /**
+   * @param bindings those of all services
+   * @param runtime that of the planned application; empty for none
+   */
+  Aiming(AdoptedAlert alert, List<Binding> bindings, String runtime) {
+    this.runtime = runtime;
     List<Trigger> triggers = Triggers.of(alert.rule(), alert.groups());
     for (Reading reading : alert.readings()) {
       String metric = reading.series().get(0).metric();
@@ -143,6 +155,7 @@ final class Aiming {
         continue;
       }
       hit(fault, use, isFallback)
+          .filter(hit -> use.runtime().isEmpty() || use.runtime().equals(runtime))
           .filter(
               hit ->
                   use.choice().isEmpty()
@@ -184,6 +197,9 @@ final class Aiming {
         && target.reading.job().matches(aim.job())
         && (aim.part() == Aim.Part.ANY || aim.part() == target.part())
         && target.selects(aim.selects())
+        && (!target.isOfHealthChecks()
+            || trend == Trend.ABSENT
+            || aim.selects().containsKey("route"))
         && (aim.rejects().isEmpty() || !target.selects(aim.rejects()));
   }
 

@@ -4,6 +4,7 @@ import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.Basis;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.RuleRuns;
@@ -15,12 +16,14 @@ import dev.skew.rehearse.tune.verdict.Judge;
 import dev.skew.rehearse.tune.verdict.RuleShape;
 import dev.skew.rehearse.tune.verdict.Verdict;
 import dev.skew.world.meter.Signal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The alerts of a rule set with their verdicts, by index.
@@ -32,7 +35,8 @@ record JudgedRules(
     List<RuleRuns> runs,
     List<AlertFacts> facts,
     List<RuleShape> shapes,
-    List<Verdict> verdicts) {
+    List<Verdict> verdicts,
+    Runtimes runtimes) {
 
   static JudgedRules of(RuleSet ruleSet, List<RuleRuns> all, Tuner.Setup setup) {
     Adoption adoption =
@@ -43,15 +47,26 @@ record JudgedRules(
     List<AlertFacts> facts =
         all.stream()
             .map(each -> facts(each, adoption.of(each.rule()), context, setup.plan()))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
     List<RuleShape> shapes = RuleShape.of(ruleSet);
     List<Verdict> verdicts =
         all.stream()
             .map(each -> Judge.of(each, facts.get(each.index()), shapes.get(each.index())))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
     List<RuleRuns> runs =
         all.stream().map(each -> each.with(verdicts.get(each.index()).credit())).toList();
-    return new JudgedRules(ruleSet, runs, facts, shapes, verdicts);
+    Runtimes runtimes = Runtimes.of(setup, adoption);
+    for (int i = 0; i < all.size(); i++) {
+      Verdict verdict = verdicts.get(i);
+      if (verdict.kind() == Verdict.Kind.NOT_REACHED
+          && runtimes.leavesOpen(adoption.of(all.get(i).rule()))) {
+        facts.set(i, facts.get(i).withBasis(Basis.ASSUMED));
+        String reason = verdict.reason() + "; a runtime could change this";
+        verdicts.set(i, new Verdict(verdict.kind(), reason, verdict.detected(), verdict.credit()));
+      }
+    }
+    return new JudgedRules(
+        ruleSet, runs, List.copyOf(facts), shapes, List.copyOf(verdicts), runtimes);
   }
 
   /** Nothing is assumed or adopted for an alert that the runs did not evaluate. */

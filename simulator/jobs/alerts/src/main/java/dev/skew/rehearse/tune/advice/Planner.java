@@ -14,10 +14,12 @@ import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.Plans;
+import dev.skew.rehearse.tune.TuningSupport;
 import dev.skew.rehearse.tune.advice.UntestedRule.Cause;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -31,6 +33,7 @@ final class Planner {
 
   private final Adoption adoption;
   private final Model model;
+  private final String runtime;
   private final int rate;
   private final List<Binding> bindings;
   private final List<Placement> placements = new ArrayList<>();
@@ -56,6 +59,7 @@ final class Planner {
   Planner(Adoption adoption, Model model, List<RuleSet> ruleSets) {
     this.adoption = adoption;
     this.model = model;
+    this.runtime = adoption.plannedStack().map(each -> each.stack().runtime()).orElse("");
     this.bindings = adoption.profile().metrics().allBindings(model);
     for (RuleSet rules : ruleSets) {
       List<String> names = rules.names();
@@ -98,9 +102,12 @@ final class Planner {
       untested.put(rule, new UntestedRule(name, Cause.NO_SERIES, reason));
     } else {
       List<PlannedSystem> monitored =
-          SystemChoice.monitored(alert).stream().filter(possible::contains).toList();
+          SystemChoice.monitored(alert, !runtime.isEmpty()).stream()
+              .filter(possible::contains)
+              .toList();
       placements.add(
-          new Placement(name, alert, inputs, new Aiming(alert, bindings), possible, monitored));
+          new Placement(
+              name, alert, inputs, new Aiming(alert, bindings, runtime), possible, monitored));
     }
   }
 
@@ -221,10 +228,22 @@ final class Planner {
               system.faults().stream().filter(each -> names.contains(each.name())).toList();
           if (!faults.isEmpty()) {
             PlannedScenario planned = selection.scenario(model, faults);
-            scenarios.add(
-                isApplication ? ServiceNames.adapt(planned, adoption.profile()) : planned);
+            scenarios.add(isApplication ? adapted(planned) : planned);
           }
         });
     return List.copyOf(scenarios);
+  }
+
+  private PlannedScenario adapted(PlannedScenario planned) {
+    String topology =
+        Plugins.of(TuningSupport.class).stream()
+            .filter(each -> !runtime.isEmpty())
+            .flatMap(each -> each.withRuntime(planned.topology(), runtime, rate).stream())
+            .findFirst()
+            .orElse(planned.topology());
+    return ServiceNames.adapt(
+        planned.rewrite(text -> text.equals(planned.topology()) ? topology : text),
+        adoption.profile(),
+        !runtime.isEmpty());
   }
 }

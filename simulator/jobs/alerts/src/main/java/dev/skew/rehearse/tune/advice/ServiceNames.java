@@ -1,6 +1,8 @@
 package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.binding.Binding;
+import dev.skew.rehearse.monitor.ExampleSignals;
+import dev.skew.rehearse.monitor.Stack;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -23,14 +25,34 @@ final class ServiceNames {
 
   private ServiceNames() {}
 
-  /** Each name goes to the first free service of the kind that its own bindings suggest. */
-  static PlannedScenario adapt(PlannedScenario planned, MonitoringProfile profile) {
+  /**
+   * Each name goes to the first free service of the kind that its own bindings suggest.
+   *
+   * @param hasRuntime whether the server has one. A name whose bindings show a stack then goes to
+   *     it, even if another service of the plan happens to have that name.
+   */
+  static PlannedScenario adapt(
+      PlannedScenario planned, MonitoringProfile profile, boolean hasRuntime) {
     CallGraph graph = planned.read().machinery().services();
     List<String> free = new ArrayList<>(graph.serviceNames());
     free.removeAll(profile.namedServices());
     Map<String, String> names = new HashMap<>(); // never iterated
+    profile.namedServices().stream()
+        .filter(name -> hasRuntime && free.contains(ExampleSignals.SERVER) && !isRole(name))
+        .filter(
+            name ->
+                Stack.ofBindings(profile.metrics().bindingsOf(name, planned.model())).isPresent())
+        .filter(name -> kindOf(name, profile, planned.model()) == Kind.Plain.class)
+        .findFirst()
+        .ifPresent(
+            name -> {
+              names.put(ExampleSignals.SERVER, name);
+              if (graph.serviceNames().contains(name)) {
+                names.put(name, name + "-api");
+              }
+            });
     for (String name : profile.namedServices()) {
-      if (graph.serviceNames().contains(name) || isRole(name)) {
+      if (graph.serviceNames().contains(name) || isRole(name) || names.containsValue(name)) {
         continue;
       }
       Class<? extends Kind> kind = kindOf(name, profile, planned.model());

@@ -61,13 +61,17 @@ final class SystemChoice {
         : job.equals("service");
   }
 
-  /** The systems whose faults can be aimed at the alert. */
-  static Set<PlannedSystem> monitored(AdoptedAlert alert) {
+  /**
+   * The systems whose faults can be aimed at the alert.
+   *
+   * @param hasRuntime whether the application has one, which the other plans lack
+   */
+  static Set<PlannedSystem> monitored(AdoptedAlert alert, boolean hasRuntime) {
     Set<PlannedSystem> systems = new TreeSet<>();
     alert.readings().stream()
         .collect(Collectors.groupingBy(Reading::selector, LinkedHashMap::new, Collectors.toList()))
         .forEach((selector, readings) -> systems.addAll(systemsOf(selector, readings)));
-    if (needsApplication(alert)) {
+    if (needsApplication(alert, hasRuntime)) {
       systems.removeIf(each -> each.subject() == Subject.SERVERS && each.job().equals("service"));
       systems.add(APPLICATION);
     }
@@ -85,12 +89,12 @@ final class SystemChoice {
    * A team's own names stand for the subject of the application. Only its faults saturate a
    * service, which gauges show.
    */
-  private static boolean needsApplication(AdoptedAlert alert) {
+  private static boolean needsApplication(AdoptedAlert alert, boolean hasRuntime) {
     boolean hasOwnNames = alert.basis() != Basis.KNOWN || !alert.names().isEmpty();
     return alert.readings().stream()
         .filter(Reading::isOfApplication)
         .flatMap(each -> each.signal().stream())
-        .anyMatch(each -> hasOwnNames || each.type() == Signal.Type.GAUGE);
+        .anyMatch(each -> hasRuntime || hasOwnNames || each.type() == Signal.Type.GAUGE);
   }
 
   private static Set<PlannedSystem> systemsOf(VectorSelector selector, List<Reading> readings) {

@@ -202,8 +202,7 @@ public final class Tuner {
     }
     for (Experiment each : setup.experiments) {
       if (each.faults().isEmpty()) {
-        throw new IllegalArgumentException(
-            each.scenario().name() + ": no faults to detect; add a fault to the timeline");
+        throw new IllegalArgumentException(each.scenario().name() + ": " + each.whyNoFaults());
       }
     }
   }

@@ -35,6 +35,7 @@ import java.util.Optional;
  * @param baseline the routine events that were run
  * @param notes caveats about the result as a whole
  * @param assumptions those of the scenarios
+ * @param runtimes sentences on the runtimes that the verdicts assume
  */
 public record Tuning(
     String scenario,
@@ -53,7 +54,8 @@ public record Tuning(
     Score paged,
     List<Routine> baseline,
     List<String> notes,
-    List<String> assumptions) {
+    List<String> assumptions,
+    List<String> runtimes) {
 
   /** A routine event of a scenario, its weekly rate, and the number of runs that contained it. */
   public record Routine(String scenario, String event, double perWeek, int runs) {}

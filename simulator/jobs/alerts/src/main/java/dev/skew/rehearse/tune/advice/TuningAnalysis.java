@@ -118,7 +118,8 @@ final class TuningAnalysis {
         setup.experiments().stream()
             .flatMap(each -> each.scenario().assumptions().stream())
             .distinct()
-            .toList());
+            .toList(),
+        judged.runtimes().sentences());
   }
 
   private Comparison comparison(Score overall, JudgedRules old) {

@@ -56,7 +56,11 @@ public final class TuningPlan {
       boolean adopts) {
     Adoption adoption =
         new Adoption(
-            ruleSet.groups(), against.map(RuleSet::groups).orElse(List.of()), profile, adopts);
+            ruleSet.groups(),
+            against.map(RuleSet::groups).orElse(List.of()),
+            profile,
+            adopts,
+            model);
     Planner planner =
         new Planner(adoption, model, Stream.concat(against.stream(), Stream.of(ruleSet)).toList());
     return new TuningPlan(planner, adoption, List.of());
@@ -65,6 +69,14 @@ public final class TuningPlan {
   /** The names under which the rules are tested. */
   public Adoption adoption() {
     return adoption;
+  }
+
+  /** What a report says about the runtime of the application, if that runs and has one. */
+  public Optional<String> runtimeNote() {
+    String application = SystemChoice.APPLICATION.label();
+    return adoption
+        .runtimeNote()
+        .filter(note -> scenarios.stream().anyMatch(each -> each.name().equals(application)));
   }
 
   public List<PlannedScenario> scenarios() {

@@ -2,7 +2,11 @@ package dev.skew.rehearse.tune.trial;
 
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.UnitAct;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.time.Duration;
@@ -64,6 +68,25 @@ public record Experiment(
     return entry.script().steps().stream()
         .flatMap(step -> FaultTypes.classify(step.command().fault()).stream())
         .findFirst();
+  }
+
+  /** Why it has no faults, and what to do about it. */
+  public String whyNoFaults() {
+    String start = "no faults to detect; ";
+    List<TimelineEntry> timeline = scenario.timeline();
+    for (int i = 0; i < timeline.size(); i++) {
+      TimelineEntry entry = timeline.get(i);
+      for (FaultScript.Step step : entry.script().steps()) {
+        FaultCommand command = step.command();
+        if (!entry.benign() && command.fault() instanceof UnitAct.Stop) {
+          return start
+              + ("timeline entry %d (%s) is an operator's action, which is not scored; for a server"
+                      + " that refuses connections, use chaos node crash --kind kill on the same nodes")
+                  .formatted(i + 1, FaultGrammar.render(command));
+        }
+      }
+    }
+    return start + "add a fault to the timeline";
   }
 
   /** The runs of a seed range: for each seed, its faults and an idle run. Every fault occurs. */

@@ -38,6 +38,10 @@ public record AlertFacts(
     return !isPlanned || aimed.stream().anyMatch(each -> each.name().equals(fault.label()));
   }
 
+  public AlertFacts withBasis(Basis other) {
+    return new AlertFacts(group, other, names, assumed, signals, findings, isPlanned, aimed);
+  }
+
   public List<String> assumedMetrics() {
     return assumed.stream().map(AssumedBinding::metric).toList();
   }

@@ -168,6 +168,7 @@ class RuleFileUpdaterTest {
         NOTHING,
         List.of(),
         List.of(),
+        List.of(),
         List.of());
   }
 }
