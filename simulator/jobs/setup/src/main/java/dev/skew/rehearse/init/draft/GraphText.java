@@ -7,9 +7,12 @@ import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.metrics.Traffic;
 import dev.skew.rehearse.meter.Units;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the section {@code services}. */
 final class GraphText {
@@ -18,6 +21,7 @@ final class GraphText {
 
   private static final int DEFAULT_WORKERS = 200;
   private static final int MAX_WORKERS = 100_000;
+  private static final int MIN_PROCESSES = 4;
   private static final int MIN_POOL = 10;
   private static final int MAX_PARTITIONS = 256;
 
@@ -46,15 +50,25 @@ final class GraphText {
 
   void write(YamlWriter yaml) {
     notes.assume(
-        "A request makes each call of its service once, with a timeout of %ds and no retry"
-            .formatted(timeoutSeconds()));
+        "A request makes each call of its service once, with a timeout of %ds and no retry%s"
+            .formatted(
+                timeoutSeconds(), hasRuntimes() ? ", unless its runtime has no timeout" : ""));
     yaml.begin("services");
     yaml.comment("Without work, a service takes 2ms for a request, besides its calls.");
-    Object defaults = ServiceGraph.defaultEdge(timeoutSeconds() + "s");
+    Map<String, Object> defaults = ServiceGraph.defaultEdge(timeoutSeconds() + "s");
+    if (hasRuntimes()) {
+      defaults.remove("timeout"); // it would override theirs
+    }
     yaml.source(YamlText.compact(Entries.of("defaultEdge", defaults)));
     yaml.comment("A service can call only those after it.").begin("graph");
     for (Node node : order) {
       if (node.role != Node.Role.SYSTEM) {
+        node.runtime.ifPresent(
+            each ->
+                yaml.comment(
+                    YamlWriter.oneLine(
+                        "The runtime of %s follows from %s.".formatted(node.name, each.evidence()),
+                        200)));
         yaml.source(YamlText.compactItems(List.of(service(node))));
         if (node.role == Node.Role.STAND_IN) {
           yaml.remark("stands in for " + node.product.orElseThrow().title());
@@ -81,20 +95,51 @@ final class GraphText {
     yaml.end();
   }
 
-  private Map<String, Object> service(Node node) {
+  private boolean hasRuntimes() {
+    return order.stream().anyMatch(each -> each.runtime.isPresent());
+  }
+
+  /** Null for the default. A runtime keeps its own unless that is one, or too few for the load. */
+  private @Nullable Integer workers(Node node) {
     double busy = load.rate(node) * load.seconds(node) / node.instances();
-    int workers = size(busy, DEFAULT_WORKERS, MAX_WORKERS);
+    if (node.runtime.isEmpty()) {
+      int workers = size(busy, DEFAULT_WORKERS, MAX_WORKERS);
+      return workers == DEFAULT_WORKERS ? null : workers;
+    }
+    RuntimeDraft runtime = node.runtime.get();
+    long threads = runtime.stated("threads").orElse(1);
+    Optional<Integer> stated = runtime.stated("workers");
+    int least = runtime.hasProcesses() ? MIN_PROCESSES : runtime.stack().workers();
+    int workers = stated.orElse(size(busy / threads, least, MAX_WORKERS));
+    if (stated.isEmpty() && workers == runtime.stack().workers()) {
+      return null;
+    }
+    if (stated.isEmpty()) {
+      notes.assume(
+          "Workers per instance, which the inputs do not state; correct concurrency",
+          "%s (%d)".formatted(node.name, workers));
+    }
+    return (int) Math.min(MAX_WORKERS, workers * threads);
+  }
+
+  private Map<String, Object> service(Node node) {
+    // A process with several threads stays responsive, so it is not replaced.
+    boolean hasThreads = node.runtime.flatMap(each -> each.stated("threads")).orElse(1) > 1;
     List<String> callees = node.calls.stream().map(each -> each.to.name).toList();
     Map<String, Object> service =
         Entries.of(
             "name",
             node.name,
+            "runtime",
+            node.runtime.map(each -> each.stack().runtime()).orElse(null),
             "work",
             load.work(node).map(GraphText::distribution).orElse(null),
             "errors",
             load.errors(node) < 1e-5 ? null : Units.percent(load.errors(node)),
             "concurrency",
-            workers == DEFAULT_WORKERS ? null : workers);
+            workers(node),
+            "workerTimeout",
+            hasThreads ? "none" : null);
     switch (node.role) {
       case INGRESS -> service.put("ingress", ingress(node));
       case CACHE -> service.put("cache", Entries.of("hitRatio", "90%"));
@@ -150,13 +195,38 @@ final class GraphText {
     return ServiceGraph.ingress(node.host, node.hasTls ? "90d" : null, routes);
   }
 
-  private Map<String, Object> edge(Node caller, Node.Call call) {
-    Integer pool = null;
-    if (call.to.isDatabase()) {
-      double busy = load.rate(caller) * call.share * load.seconds(call.to) / caller.instances();
-      pool = size(busy, MIN_POOL, MAX_WORKERS);
-      notes.assume("The sizes of the connection pools");
+  /** The runtime that sets the defaults of a call: one to a service or an SQL database. */
+  private static Optional<RuntimeDraft> runtimeOf(Node caller, Node callee) {
+    boolean isPooled =
+        callee.role == Node.Role.SYSTEM
+            && WorkloadTarget.all().stream()
+                .anyMatch(
+                    each ->
+                        each.role().equals(callee.name)
+                            && each.features().contains(WorkloadTarget.Feature.POOLED));
+    return caller.runtime.filter(
+        any ->
+            isPooled || callee.role == Node.Role.APPLICATION || callee.role == Node.Role.EXTERNAL);
+  }
+
+  /** Null for the default. */
+  private @Nullable Integer pool(Node caller, Node.Call call) {
+    double busy = load.rate(caller) * call.share * load.seconds(call.to) / caller.instances();
+    int needed = size(busy, MIN_POOL, MAX_WORKERS);
+    RuntimeDraft runtime = runtimeOf(caller, call.to).orElse(null);
+    if (runtime != null) {
+      Optional<Integer> stated = runtime.stated("pool");
+      int usual = runtime.stack().pool();
+      if (stated.isPresent() || usual == 0 || runtime.hasProcesses() || needed <= usual) {
+        return stated.orElse(null);
+      }
     }
+    notes.assume("The sizes of the connection pools");
+    return needed;
+  }
+
+  private Map<String, Object> edge(Node caller, Node.Call call) {
+    boolean needsTimeout = hasRuntimes() && runtimeOf(caller, call.to).isEmpty();
     return Entries.of(
         "from",
         caller.name,
@@ -168,7 +238,9 @@ final class GraphText {
         call.isOptional() ? true : null,
         "cachedIn",
         call.cache == null ? null : call.cache.name,
+        "timeout",
+        needsTimeout ? timeoutSeconds() + "s" : null,
         "pool",
-        pool);
+        call.to.isDatabase() ? pool(caller, call) : null);
   }
 }

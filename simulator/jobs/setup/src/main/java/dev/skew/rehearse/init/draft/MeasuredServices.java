@@ -53,14 +53,8 @@ final class MeasuredServices {
     List<Program> services =
         measurements.programs().stream().filter(each -> each.traffic().isPresent()).toList();
     for (Program program : services) {
-      String name = Nodes.plain(program.name());
       Optional<Node> node =
-          applications.stream()
-              .filter(
-                  each ->
-                      Nodes.plain(each.component.name()).equals(name)
-                          || each.component.listener().hosts().contains(name))
-              .findFirst();
+          applications.stream().filter(each -> isNamedAfter(program, each)).findFirst();
       if (node.isEmpty() && services.size() == 1 && program.job().isEmpty()) {
         notes.assume(
             "The metrics page is that of " + main.name + "; else name it after its service");
@@ -74,5 +68,24 @@ final class MeasuredServices {
       }
     }
     return matched;
+  }
+
+  /** Gives each application its runtime. A program that counts no requests can show one too. */
+  static void chooseRuntimes(
+      Measurements measurements, List<Node> applications, Map<Node, Program> matched, Notes notes) {
+    for (Node node : applications) {
+      List<String> signs =
+          measurements.programs().stream()
+              .filter(each -> each.equals(matched.get(node)) || isNamedAfter(each, node))
+              .flatMap(each -> each.signs().stream())
+              .toList();
+      node.runtime = RuntimeDraft.of(node, signs, notes);
+    }
+  }
+
+  private static boolean isNamedAfter(Program program, Node node) {
+    String name = Nodes.plain(program.name());
+    return Nodes.plain(node.component.name()).equals(name)
+        || node.component.listener().hosts().contains(name);
   }
 }

@@ -75,6 +75,8 @@ final class Node {
   /** Whether the servers of another system need it, so that it can do without callers. */
   boolean isUsedBySystem;
 
+  Optional<RuntimeDraft> runtime = Optional.empty();
+
   Role role;
   int replicas;
   String host = "";

@@ -53,6 +53,14 @@ final class PlanDraft {
             each -> notes.omit("Other plans for these rules, which skew tune runs", each.name()));
     notes.assume(
         "Rules do not describe a topology, so this is that of the automatic plan " + chosen.name());
+    plan.adoption()
+        .plannedStack()
+        .filter(each -> chosen.topology().contains("runtime: "))
+        .ifPresent(
+            each ->
+                notes.assume(
+                    "The runtime is %s, because of the metric %s; the workers and the pool are guesses"
+                        .formatted(each.stack().runtime(), each.text())));
     PlannedFault fault =
         chosen.faults().stream()
             .max(

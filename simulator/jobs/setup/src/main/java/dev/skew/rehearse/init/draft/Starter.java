@@ -99,6 +99,8 @@ public record Starter(String scenario, String profile, List<String> calls) {
     Node main = ingresses.get(0).calls.get(0).to;
     Map<Node, Program> programs =
         MeasuredServices.match(measurements, nodes.with(Node.Role.APPLICATION), main, notes);
+    MeasuredServices.chooseRuntimes(
+        measurements, nodes.with(Node.Role.APPLICATION), programs, notes);
     Map<Node, Traffic> traffic = new HashMap<>(); // never iterated
     programs.forEach((node, program) -> traffic.put(node, program.traffic().orElseThrow()));
     Load load = new Load(order, traffic, notes);

@@ -6,6 +6,7 @@ import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.monitor.Stack;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +41,11 @@ public final class Measurements {
   private int series;
 
   /** What the series of a name tell. */
-  private record Use(boolean isKept, Optional<Product> product, Optional<String> exporter) {}
+  private record Use(
+      boolean isKept,
+      Optional<Product> product,
+      Optional<String> exporter,
+      Optional<String> sign) {}
 
   /** The scrape job of each metric that only one exporter has. */
   private static final class Exporters {
@@ -94,13 +99,14 @@ public final class Measurements {
     return use(sample).isKept;
   }
 
-  /** Of a server's metrics, those to ask for: the kept ones, and one of each exporter. */
+  /** Of a server's metrics, those to ask for: the kept ones, and one of each exporter and sign. */
   public List<String> select(List<String> names) {
     Set<Object> seen = new HashSet<>();
     List<String> selected = new ArrayList<>(List.of("up"));
     for (String name : names) {
       Use use = use(name);
       boolean isFirst = use.product.filter(seen::add).isPresent();
+      isFirst |= use.sign.filter(seen::add).isPresent();
       if (use.exporter.filter(seen::add).isPresent() || isFirst || use.isKept) {
         selected.add(name);
       }
@@ -117,7 +123,16 @@ public final class Measurements {
                 Labels.isLegacyName(name) && Family.isOfInterest(name),
                 Products.byMetric(name),
                 Optional.ofNullable(Exporters.BY_METRIC.get(name))
-                    .filter(job -> !Family.isOfInterest(name))));
+                    .filter(job -> !Family.isOfInterest(name)),
+                signOf(name)));
+  }
+
+  /** The first two words of a metric that is a sign of a stack, which its relatives share. */
+  private static Optional<String> signOf(String metric) {
+    return Stack.ALL.stream()
+        .flatMap(each -> each.matchMetrics(List.of(metric)).stream())
+        .findFirst()
+        .map(match -> metric.replaceFirst("^([^_]*_[^_]*).*", "$1"));
   }
 
   static void requireRoom(int count) {
@@ -156,6 +171,7 @@ public final class Measurements {
     Use use = use(labels.metric());
     use.product.ifPresent(program.products::add);
     use.exporter.ifPresent(program.exporters::add);
+    use.sign.ifPresent(any -> program.signs.add(labels.metric()));
     if (!job.isEmpty() && (use.isKept || labels.metric().equals("up"))) {
       Optional.of(labels.get("instance"))
           .filter(each -> !each.isEmpty())

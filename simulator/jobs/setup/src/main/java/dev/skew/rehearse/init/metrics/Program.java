@@ -24,6 +24,10 @@ public final class Program {
   final Set<String> exporters = new TreeSet<>();
 
   final Set<Product> products = new LinkedHashSet<>();
+
+  /** Its metrics that are signs of a stack. */
+  final Set<String> signs = new TreeSet<>();
+
   boolean hasRates = true;
   private boolean isAnalyzed;
   private Optional<Traffic> traffic = Optional.empty();
@@ -53,6 +57,10 @@ public final class Program {
 
   public List<String> exporters() {
     return List.copyOf(exporters);
+  }
+
+  public List<String> signs() {
+    return List.copyOf(signs);
   }
 
   public List<Product> products() {
