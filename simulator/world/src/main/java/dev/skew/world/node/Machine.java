@@ -311,7 +311,7 @@ final class Machine implements NodeContext {
 
   @Override
   public long priorUptimeNanos() {
-    return handle.priorUptimeNanos();
+    return startsWithRun ? handle.priorUptimeNanos() : 0; // also while a later process boots
   }
 
   @Override

@@ -53,7 +53,7 @@ class IngressTest {
   @Test
   void aFrozenInstanceCausesTimeoutsUntilItsChecksFail() {
     run.perform("chaos node pause --nodes web-0 --duration 20s");
-    assertThat(run.increase(20, "edge", INGRESS_DURATION, "504")).isPositive();
+    assertThat(run.increase(25, "edge", INGRESS_DURATION, "504")).isPositive();
     assertThat(run.value("edge", INGRESS_SERVERS_UP, "web")).isEqualTo(1);
 
     assertThat(run.increase(29, "edge", INGRESS_DURATION, "504")).isZero();
