@@ -22,12 +22,16 @@ import java.util.regex.Pattern;
 record Trial(Stack stack, Fault fault, String versions) {
 
   private static final int EVALUATION_SECONDS = 5;
+
+  /** The first requests of a process are slow enough for a latency alert. */
+  private static final int WARM_UP_SECONDS = 20;
   private static final Pattern METRIC = Pattern.compile("\\w+(?=\\{)");
 
   /** Monitors a lab whose servers have started, before, during and after the fault. */
   Outcome run(ApplicationLab lab) throws IOException, InterruptedException {
-    lab.start("prometheus");
     lab.users().start(stack.rate);
+    sleepUntil(System.currentTimeMillis(), WARM_UP_SECONDS);
+    lab.start("prometheus");
     long beginMillis = System.currentTimeMillis() + Fault.HEALTHY_SECONDS * 1000L;
     sleepUntil(beginMillis, -10);
     lab.dumpMetrics("before");
