@@ -14,6 +14,7 @@ services:
       ingress: { routes: [{ path: /, to: orders }], healthCheck: { interval: 2s, fall: 3, rise: 2 } }
     - name: orders
       runtime: go
+      memory: 16MiB  # as measured while it is healthy
       health: { calls: [postgres] }
       work: 100ms
       endpoints:

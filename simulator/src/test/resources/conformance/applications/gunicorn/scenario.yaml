@@ -17,6 +17,7 @@ services:
     - name: orders
       runtime: gunicorn
       concurrency: 4
+      memory: 263MiB  # as measured while it is healthy
       work: 100ms
       endpoints:
         - { name: 'GET /orders/{id}', calls: [postgres] }

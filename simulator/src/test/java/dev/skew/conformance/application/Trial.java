@@ -25,6 +25,7 @@ record Trial(Stack stack, Fault fault, String versions) {
 
   /** The first requests of a process are slow enough for a latency alert. */
   private static final int WARM_UP_SECONDS = 20;
+
   private static final Pattern METRIC = Pattern.compile("\\w+(?=\\{)");
 
   /** Monitors a lab whose servers have started, before, during and after the fault. */

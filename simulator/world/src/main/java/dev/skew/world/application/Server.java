@@ -10,11 +10,21 @@ import java.util.Optional;
  * @param runtime the name of the stack whose defaults it has; empty for none
  * @param scrapesNeedWorker whether the workers also serve the metrics
  * @param workerTimeout the time after which a worker is replaced, and its request is dropped
+ * @param timesQueue whether the duration of a request includes its wait for a worker
+ * @param cancelsWaits whether a request stops waiting for a connection when its caller gives up
+ * @param idleBytes the resident memory of the idle process
  */
 public record Server(
-    String runtime, Health health, boolean scrapesNeedWorker, Optional<Duration> workerTimeout) {
+    String runtime,
+    Health health,
+    boolean scrapesNeedWorker,
+    Optional<Duration> workerTimeout,
+    boolean timesQueue,
+    boolean cancelsWaits,
+    long idleBytes) {
 
-  public static final Server DEFAULT = new Server("", Health.DEFAULT, false, Optional.empty());
+  public static final Server DEFAULT =
+      new Server("", Health.DEFAULT, false, Optional.empty(), true, false, 128L << 20);
 
   /**
    * The health endpoint. Any check needs a worker.

@@ -129,7 +129,8 @@ final class Attempt {
   }
 
   private void onTimeout() {
-    if (context.graph().propagation().cancellation()) {
+    if (context.graph().propagation().cancellation()
+        || context.application().serverOf(dependency.peer()).cancelsWaits()) {
       sendCancel();
     }
     fail(Result.TIMEOUT, "");

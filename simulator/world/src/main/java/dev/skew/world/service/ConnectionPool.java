@@ -61,16 +61,14 @@ final class ConnectionPool {
    *
    * @param acquired receives the number of calls that have got one, possibly in parts
    * @param timedOut receives the number of calls that gave up
-   * @return an action that withdraws the calls that still wait
    */
-  Runnable acquire(int count, IntConsumer acquired, IntConsumer timedOut) {
-    Borrower borrower = new Borrower(count, acquired);
+  Borrower acquire(int count, IntConsumer acquired, IntConsumer timedOut) {
+    Borrower borrower = new Borrower(count, acquired, timedOut);
     connections.join(borrower, Integer.MAX_VALUE);
     if (borrower.waiting > 0) {
-      borrower.timer =
-          context.after(settings.maxWait().toNanos(), () -> expire(borrower, timedOut));
+      borrower.timer = context.after(settings.maxWait().toNanos(), borrower::giveUp);
     }
-    return () -> connections.leave(borrower);
+    return borrower;
   }
 
   /** Returns the connections of a handler's calls, except those that it leaks. */
@@ -114,9 +112,12 @@ final class ConnectionPool {
 
   /** A timeout and the state of the pool, as HikariCP reports them. */
   String describe() {
-    return "request timed out after %dms (total=%d, active=%d, idle=%d, waiting=%d)"
-            .formatted(
-                settings.maxWait().toMillis(), active() + idle(), active(), idle(), pending())
+    String reason =
+        settings.maxWait().toNanos() == EdgeSettings.NO_TIMEOUT_NANOS
+            ? "canceled by its caller"
+            : "timed out after " + settings.maxWait().toMillis() + "ms";
+    return "request %s (total=%d, active=%d, idle=%d, waiting=%d)"
+            .formatted(reason, active() + idle(), active(), idle(), pending())
         + (reconnection == null ? "" : "; caused by: " + reconnection.error);
   }
 
@@ -145,15 +146,6 @@ final class ConnectionPool {
     return Math.min(connections.reportedLength(), workers);
   }
 
-  private void expire(Borrower borrower, IntConsumer timedOut) {
-    int count = connections.leave(borrower);
-    if (count > 0) {
-      borrower.recordWait(count);
-      context.signals.add(Signal.POOL_TIMEOUTS, count, peer);
-      timedOut.accept(count);
-    }
-  }
-
   /** Repeats the query that lost its connection, to learn when the server accepts one again. */
   private final class Reconnection {
     private final ServiceRequest request;
@@ -180,14 +172,32 @@ final class ConnectionPool {
     }
   }
 
-  private final class Borrower extends WaitingLine.Waiter {
+  /** Some calls that have asked for a connection. */
+  final class Borrower extends WaitingLine.Waiter {
     private final long sinceNanos = context.nowNanos();
     private final IntConsumer acquired;
+    private final IntConsumer timedOut;
     @Nullable ServiceTimer timer;
 
-    Borrower(int count, IntConsumer acquired) {
+    private Borrower(int count, IntConsumer acquired, IntConsumer timedOut) {
       super(count);
       this.acquired = acquired;
+      this.timedOut = timedOut;
+    }
+
+    /** Removes the calls that still wait, without a result. */
+    void withdraw() {
+      connections.leave(this);
+    }
+
+    /** Fails the calls that still wait. */
+    void giveUp() {
+      int count = connections.leave(this);
+      if (count > 0) {
+        recordWait(count);
+        context.signals.add(Signal.POOL_TIMEOUTS, count, peer);
+        timedOut.accept(count);
+      }
     }
 
     @Override

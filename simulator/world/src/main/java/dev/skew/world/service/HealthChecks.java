@@ -93,6 +93,9 @@ final class HealthChecks {
 
   private void send(NodeId instance, Target target) {
     if (target.pendingId != NONE) {
+      if (context.application().serverOf(edge.to()).cancelsWaits()) {
+        context.send(instance, new ServiceMessage.Cancel(target.pendingId));
+      }
       record(instance, target, false);
       if (pausesBetween) {
         context.after(settings.interval().toNanos(), () -> send(instance, target));

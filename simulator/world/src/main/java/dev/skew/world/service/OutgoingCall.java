@@ -41,6 +41,9 @@ final class OutgoingCall {
   /** Stops what it currently waits for: a pause, a connection or an attempt. */
   private @Nullable Runnable stop;
 
+  /** Its latest request for connections. */
+  private ConnectionPool.@Nullable Borrower borrower;
+
   OutgoingCall(
       Dependency dependency,
       Job job,
@@ -112,15 +115,23 @@ final class OutgoingCall {
     }
     // The calls that get a connection leave this one, except the last, which sets its own stop.
     stop = null;
-    Runnable withdraw =
+    ConnectionPool.Borrower waiting =
         pool.acquire(count(), some -> split(some).send(pool), some -> split(some).onPoolTimeout());
+    borrower = waiting;
     if (stop == null) {
       stop =
           () -> {
-            withdraw.run();
+            waiting.withdraw();
             releaseSlots(count());
             dependency.releasePermits(count());
           };
+    }
+  }
+
+  /** Fails the requests that wait for a connection. */
+  void stopWaiting() {
+    if (borrower != null) {
+      borrower.giveUp();
     }
   }
 

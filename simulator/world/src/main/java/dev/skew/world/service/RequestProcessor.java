@@ -119,6 +119,10 @@ final class RequestProcessor {
 
   void onCancel(NodeId caller, ServiceMessage.Cancel cancel) {
     if (!context.graph().propagation().cancellation()) {
+      Job active = activeJobs.get(new CallKey(caller, cancel.id()));
+      if (active != null && context.server.cancelsWaits()) {
+        List.copyOf(active.outstanding).forEach(OutgoingCall::stopWaiting);
+      }
       return;
     }
     Job queued = admission.cancelQueued(caller, cancel.id());
@@ -233,7 +237,7 @@ final class RequestProcessor {
         timeout.cancel();
       }
       if (!job.cancelled) {
-        context.respond(job, count, result);
+        context.respond(job, count, result, startNanos);
       }
       finish(job, count, startNanos);
     }

@@ -163,6 +163,11 @@ final class ServiceContext {
 
   /** Counts the response to some requests of a job, and sends it if the job has a caller. */
   void respond(Job job, int count, Result result) {
+    respond(job, count, result, job.arrivedNanos);
+  }
+
+  /** The same for requests that got a worker at some time. */
+  void respond(Job job, int count, Result result, long startedNanos) {
     long elapsedNanos = nowNanos - job.arrivedNanos;
     if (job.caller == null) {
       counters.onExternalResponse(result, elapsedNanos, count);
@@ -170,7 +175,7 @@ final class ServiceContext {
       counters.onResponse(result, elapsedNanos, count);
     }
     if (job.tally != null) {
-      job.tally.record(count, result, elapsedNanos);
+      job.tally.record(count, result, server.timesQueue() ? elapsedNanos : nowNanos - startedNanos);
     }
     reply(job, count, result);
   }

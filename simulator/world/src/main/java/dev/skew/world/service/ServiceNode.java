@@ -132,6 +132,11 @@ public final class ServiceNode {
     return context.isSampled() ? inHand() + queueLength() : context.counters.unanswered();
   }
 
+  /** The resident memory of the process without any work. */
+  public long idleBytes() {
+    return context.server.idleBytes();
+  }
+
   /** The memory that a defect has leaked. */
   public long leakedBytes() {
     return workbench.leakedBytes();

@@ -195,7 +195,10 @@ record Blueprint(
             checks,
             parts.health().counted().orElse(false)),
         parts.scrapesNeedWorker().orElse(false),
-        parts.workerTimeout().filter(limit -> !limit.equals(TimeLimit.NONE)));
+        parts.workerTimeout().filter(limit -> !limit.equals(TimeLimit.NONE)),
+        parts.timesQueue().orElse(true),
+        parts.cancelsWaits().orElse(false),
+        parts.memory().orElse(Server.DEFAULT.idleBytes()));
   }
 
   /** Whether a call of a health check stands for all databases. A declared service wins. */

@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.Values;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The fields of a service whose defaults a runtime sets. */
 final class ServerTable {
@@ -35,13 +36,19 @@ final class ServerTable {
       Optional<Integer> queue,
       HealthParts health,
       Optional<Boolean> scrapesNeedWorker,
-      Optional<Duration> workerTimeout) {
+      Optional<Duration> workerTimeout,
+      Optional<Boolean> timesQueue,
+      Optional<Boolean> cancelsWaits,
+      Optional<Long> memory) {
 
     static final ServerParts NONE =
         new ServerParts(
             Optional.empty(),
             Optional.empty(),
             HealthParts.NONE,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
 
@@ -52,7 +59,10 @@ final class ServerTable {
           queue.or(other::queue),
           health.or(other.health),
           scrapesNeedWorker.or(other::scrapesNeedWorker),
-          workerTimeout.or(other::workerTimeout));
+          workerTimeout.or(other::workerTimeout),
+          timesQueue.or(other::timesQueue),
+          cancelsWaits.or(other::cancelsWaits),
+          memory.or(other::memory));
     }
   }
 
@@ -112,12 +122,33 @@ final class ServerTable {
           ServerParts::workerTimeout,
           "Time after which a busy worker is replaced, and its request gets no response (default: none).");
 
+  private static final Field<ServerParts, Optional<Boolean>> TIMES_QUEUE =
+      Field.of(
+          "timesQueue",
+          Shapes.optional(Scalars.BOOLEAN),
+          ServerParts::timesQueue,
+          "Include the wait for a worker in the request durations that the service exports (default: true).");
+
+  private static final Field<ServerParts, Optional<Boolean>> CANCELS_WAITS =
+      Field.of(
+          "cancelsWaits",
+          Shapes.optional(Scalars.BOOLEAN),
+          ServerParts::cancelsWaits,
+          "Fail a request that waits for a pooled connection when its caller gives up (default: false).");
+
+  private static final Field<ServerParts, Optional<Long>> MEMORY =
+      Field.of(
+          "memory",
+          Shapes.optional(Scalars.size(1L << 20, 1L << 40)),
+          ServerParts::memory,
+          "Resident memory of an idle instance on a machine; a pod has that of its image (default: 128MiB).");
+
   /** The fields that only an application server has. */
   static final List<Field<ServerParts, ?>> OF_APPLICATIONS =
-      List.of(HEALTH, SCRAPES_NEED_WORKER, WORKER_TIMEOUT);
+      List.of(HEALTH, SCRAPES_NEED_WORKER, WORKER_TIMEOUT, TIMES_QUEUE, CANCELS_WAITS, MEMORY);
 
   static final List<Field<ServerParts, ?>> ALL =
-      List.of(CONCURRENCY, QUEUE, HEALTH, SCRAPES_NEED_WORKER, WORKER_TIMEOUT);
+      Stream.concat(Stream.of(CONCURRENCY, QUEUE), OF_APPLICATIONS.stream()).toList();
 
   private ServerTable() {}
 
@@ -127,7 +158,10 @@ final class ServerTable {
         values.get(QUEUE),
         values.get(HEALTH),
         values.get(SCRAPES_NEED_WORKER),
-        values.get(WORKER_TIMEOUT));
+        values.get(WORKER_TIMEOUT),
+        values.get(TIMES_QUEUE),
+        values.get(CANCELS_WAITS),
+        values.get(MEMORY));
   }
 
   /** The concurrency, if the entry itself states one. */

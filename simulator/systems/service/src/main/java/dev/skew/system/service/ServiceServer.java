@@ -32,12 +32,9 @@ final class ServiceServer implements NodeProcess {
   private static final int ROW_BYTES = 200;
   private static final ServiceRequest PROBE = new ServiceRequest(-1, "", "key-0", false, true);
 
-  /**
-   * Resident memory of the idle process, of a worker thread, a queued request and a cache entry.
-   */
-  private static final long IDLE_BYTES = 128L << 20;
-
+  /** Resident memory of a worker thread, a queued request and a cache entry. */
   private static final long WORKER_BYTES = 256L << 10;
+
   private static final long QUEUED_BYTES = 16L << 10;
   private static final long CACHED_BYTES = 512;
 
@@ -213,7 +210,7 @@ final class ServiceServer implements NodeProcess {
   @Override
   public ProcessUsage usage() {
     return new ProcessUsage(
-        IDLE_BYTES + grownBytes(), ProcessUsage.MINIMAL.openFiles(), connections.active());
+        node.idleBytes() + grownBytes(), ProcessUsage.MINIMAL.openFiles(), connections.active());
   }
 
   @Override

@@ -7,6 +7,7 @@
     concurrency: 200         # server.tomcat.threads.max
     queue: 8192              # server.tomcat.max-connections
     scrapesNeedWorker: true  # management.server.port is not set
+    timesQueue: false        # a servlet filter runs on the worker
     # DataSourceHealthIndicator borrows a connection. ServerHttpObservationFilter sees every request.
     health: { path: /actuator/health, calls: [databases], counted: true }
   # Neither HttpURLConnection nor JdbcTemplate has a timeout.
@@ -21,6 +22,7 @@
     queue: 2048              # backlog
     workerTimeout: 30s       # timeout
     scrapesNeedWorker: true  # the metrics are a route of the application
+    timesQueue: false        # a request waits in the listening socket
   edge: { timeout: none, retry: { attempts: 0 } }
   # QueuePool: pool_size 5 plus max_overflow 10, and timeout. A sync worker opens only one connection.
   pool: { size: 15, wait: 30s, idle: 1, perWorker: true }
@@ -29,6 +31,7 @@
 - name: go
   service:
     concurrency: 100000      # a goroutine for each connection
+    cancelsWaits: true       # net/http cancels the context of a request whose connection closes
   edge: { timeout: none, retry: { attempts: 0 } }
   # sql.DB has no limit unless SetMaxOpenConns is called, and then waits until the context ends.
   pool: { wait: none, idle: 2 }  # defaultMaxIdleConns

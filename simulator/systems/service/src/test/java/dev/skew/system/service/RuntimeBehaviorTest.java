@@ -9,6 +9,7 @@ import static dev.skew.world.meter.Signal.POOL_TIMEOUTS;
 import static dev.skew.world.meter.Signal.REQUEST_DURATION;
 import static dev.skew.world.meter.Signal.WORKER_BUSY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.world.topology.NodeId;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The behavior behind the settings that runtimes have. */
 class RuntimeBehaviorTest {
@@ -108,6 +110,32 @@ class RuntimeBehaviorTest {
       assertThat(run.value("web", REQUEST_DURATION)).isEqualTo(answered);
       assertThat(run.value("web", WORKER_BUSY)).isBetween(5.0, 30.0);
       assertThat(run.advanceTo(60).value("web", WORKER_BUSY)).isLessThan(3);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 900, 60000", "false, 500, 500"})
+  void theWaitForAWorkerIsTimedOnlyIfTheSettingSaysSo(boolean timesQueue, double min, double max) {
+    String services =
+        "graph: [{ name: web, concurrency: 1, work: 500ms, timesQueue: %s }]".formatted(timesQueue);
+    try (ApplicationRun run =
+        new ApplicationRun("web", services, "open: { rate: 4/s }, requests: { timeout: 60s }")) {
+      assertThat(run.advanceTo(20).meanMillis("web", REQUEST_DURATION)).isBetween(min - 1, max + 1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWaitForAConnectionCanEndWithTheTimeoutOfTheIngress(boolean cancels) {
+    String service = "concurrency: 1000, cancelsWaits: " + cancels;
+    try (ApplicationRun run = run(service, "timeout: none, pool: { size: 1, wait: none }")) {
+      run.advanceTo(10).perform("chaos node pause --nodes mysql-0").advanceTo(20);
+      double waiting = run.value("web", POOL_PENDING);
+
+      // The ingress waits for 60 s, during which about 300 requests arrive.
+      assertThat(run.advanceTo(69).value("web", REQUEST_DURATION, "500")).isZero();
+      assertThat(run.advanceTo(80).value("web", REQUEST_DURATION, "500", "pool"))
+          .isCloseTo(cancels ? waiting : 0, within(1.0));
     }
   }
 

@@ -78,6 +78,12 @@ class RuntimeSettingsTest {
         .isEqualTo(new Pool(10, TimeLimit.NONE, 2, false));
   }
 
+  @Test
+  void aServiceCanStateItsMemory() throws ScenarioException {
+    assertThat(graph("", "memory: 16MiB", "").application().serverOf("web").idleBytes())
+        .isEqualTo(16L << 20);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
