@@ -1,10 +1,10 @@
 package dev.skew.conformance.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.skew.testkit.Soak;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ class ApplicationTest {
       Outcome.merge(stack.firstPredictions(), Prediction.of(stack, faults));
       return;
     }
-    assumeTrue(Files.exists(stack.recorded()), "nothing is recorded");
+
     Map<String, Outcome> recorded = Outcome.read(stack.recorded());
     Map<String, Outcome> current =
         Prediction.of(stack, Fault.selected(stack, Soak.ENABLED ? "" : QUICK));
@@ -42,6 +42,10 @@ class ApplicationTest {
 
     assertThat(recorded.keySet()).containsAll(current.keySet());
     comparison.assertWithinBounds();
+    String row = "| `%s` | %s | ".formatted(stack, Comparison.of(recorded, first).score());
+    boolean isComplete = current.keySet().equals(recorded.keySet());
+    assertThat(Files.readString(Path.of("../docs/fidelity.md")))
+        .contains(isComplete ? row + comparison.score() + " |" : row);
   }
 
   @ParameterizedTest

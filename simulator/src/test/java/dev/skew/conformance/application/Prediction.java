@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Skew's side: the scenario, the profile and the rules of a stack, with a fault's timeline. */
 final class Prediction {
@@ -29,14 +30,19 @@ final class Prediction {
   static SortedMap<String, Outcome> of(Stack stack, List<Fault> faults) throws Exception {
     SortedMap<String, Outcome> outcomes = new TreeMap<>();
     for (Fault fault : faults) {
-      outcomes.put(fault.name(), predict(stack, fault));
+      outcomes.put(fault.name(), predict(stack, fault, scenario(stack, fault)));
     }
     return outcomes;
   }
 
   /** Also saves the scenario for {@code skew run}. */
   static Scenario scenario(Stack stack, Fault fault) throws Exception {
-    StringBuilder text = new StringBuilder(read(stack, "scenario.yaml"));
+    return scenario(stack, fault, UnaryOperator.identity());
+  }
+
+  /** The same for a variant of the stack's scenario. */
+  static Scenario scenario(Stack stack, Fault fault, UnaryOperator<String> edit) throws Exception {
+    StringBuilder text = new StringBuilder(edit.apply(read(stack, "scenario.yaml")));
     text.append("duration: " + (BEGIN_SECOND + Fault.OBSERVED_SECONDS) + "s\ntimeline:\n");
     for (Fault.Entry entry : fault.timeline()) {
       text.append(TestScenarios.entry(BEGIN_SECOND + entry.second(), entry.command()));
@@ -49,8 +55,8 @@ final class Prediction {
         .withMonitoring(MonitoringProfile.read("profile.yml", read(stack, "profile.yml")));
   }
 
-  private static Outcome predict(Stack stack, Fault fault) throws Exception {
-    Scenario scenario = scenario(stack, fault);
+  /** The outcome of a scenario with the rules of a stack. */
+  static Outcome predict(Stack stack, Fault fault, Scenario scenario) throws Exception {
     RuleFile rules =
         RuleFile.read("rules.yml", read(stack, "rules.yml"), scenario.monitoring().dialect());
     RunRequest request = RunRequest.of(scenario, SEED);
