@@ -218,6 +218,12 @@ public final class Cluster {
     return network.canReach(one, other) && network.canReach(other, one);
   }
 
+  /** Whether a machine sends neither an answer nor a refusal to a node that connects to it. */
+  public boolean isSilent(NodeId from, NodeId to) {
+    NodeHandle handle = handle(to);
+    return handle == null || !handle.isPowered() || !isLinked(from, to);
+  }
+
   /** A node's process; null while it is down, and for clients. */
   public @Nullable NodeProcess process(NodeId node) {
     NodeHandle handle = handle(node);

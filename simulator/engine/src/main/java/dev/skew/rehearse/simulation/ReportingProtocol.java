@@ -10,27 +10,37 @@ import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A store's protocol whose client reports refused and lost connections at once, as a database
  * driver does, unless it fails over by itself.
+ *
+ * @param isSilent whether an attempt to connect to a server gets no answer, so that it times out
  */
-record ReportingProtocol(ClientProtocol store) implements ClientProtocol {
+record ReportingProtocol(ClientProtocol store, Predicate<NodeId> isSilent)
+    implements ClientProtocol {
 
   private static final String REFUSED = "connection refused";
+  private static final String TIMED_OUT = "connection timed out";
 
   @Override
   public @Nullable ClientResponse refusal(WireMessage undelivered) {
     ClientResponse own = store.refusal(undelivered);
-    return own == null && !store.failsOver() && undelivered instanceof ClientRequest request
-        ? new ClientResponse(request.id(), Outcome.FAILED, List.of(), "", 0, REFUSED)
-        : own;
+    return own == null ? failure(undelivered, REFUSED) : own;
   }
 
   @Override
   public @Nullable ClientResponse timeout(NodeId from, NodeId to, WireMessage undelivered) {
-    return store.timeout(from, to, undelivered);
+    ClientResponse own = store.timeout(from, to, undelivered);
+    return own == null && isSilent.test(to) ? failure(undelivered, TIMED_OUT) : own;
+  }
+
+  private @Nullable ClientResponse failure(WireMessage undelivered, String error) {
+    return !store.failsOver() && undelivered instanceof ClientRequest request
+        ? new ClientResponse(request.id(), Outcome.FAILED, List.of(), "", 0, error)
+        : null;
   }
 
   @Override
@@ -41,6 +51,7 @@ record ReportingProtocol(ClientProtocol store) implements ClientProtocol {
   @Override
   public boolean isConnectionFailure(String error) {
     return error.equals(REFUSED)
+        || error.equals(TIMED_OUT)
         || error.equals(Completion.CONNECTION_LOST)
         || store.isConnectionFailure(error);
   }

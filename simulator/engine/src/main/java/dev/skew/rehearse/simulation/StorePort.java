@@ -84,7 +84,10 @@ public final class StorePort {
     this.context = context;
     this.weights =
         ModelFeature.WEIGHTED_STORES.isIn(cluster.scenario().model()) ? new RequestWeights() : null;
-    this.protocol = new ReportingProtocol(store.protocol());
+    boolean namesTimeouts = ModelFeature.CONNECTION_ERRORS.isIn(cluster.scenario().model());
+    this.protocol =
+        new ReportingProtocol(
+            store.protocol(), server -> namesTimeouts && cluster.isSilent(node.id(), server));
     this.host = new ClientHost(node.id(), cluster.network());
     this.endpoints =
         store.endpoints(node, new ConfiguredEndpoints(cluster, store.entryPoints(), node));

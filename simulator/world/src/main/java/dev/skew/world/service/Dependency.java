@@ -239,7 +239,7 @@ public final class Dependency {
   }
 
   /** Fails all attempts to an instance whose connection was lost. */
-  void onPeerLost(NodeId peer) {
+  void onPeerLost(NodeId peer, String detail) {
     if (health != null) {
       health.onPeerLost(peer);
     }
@@ -249,7 +249,7 @@ public final class Dependency {
       if (peer.equals(attempt.to) && attempts.containsKey(attempt.id)) {
         attempt.mayHaveArrived = wasConnected;
         proxy.countResets(attempt.pending());
-        attempt.fail(Result.UNREACHABLE, "");
+        attempt.fail(Result.UNREACHABLE, detail);
       }
     }
   }

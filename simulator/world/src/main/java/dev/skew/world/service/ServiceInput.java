@@ -14,8 +14,17 @@ public sealed interface ServiceInput {
   /** A timer of {@link ServiceEffect.SetTimer} has expired. */
   record TimerFired(ServiceTimer timer) implements ServiceInput {}
 
-  /** The connection to an instance that was called broke, or none could be opened. */
-  record PeerLost(NodeId peer) implements ServiceInput {}
+  /**
+   * The connection to an instance that was called broke, or none could be opened.
+   *
+   * @param detail the error message, or empty; for logs only
+   */
+  record PeerLost(NodeId peer, String detail) implements ServiceInput {
+
+    public PeerLost(NodeId peer) {
+      this(peer, "");
+    }
+  }
 
   /**
    * The result of a {@link ServiceEffect.Query} that did not time out.

@@ -201,7 +201,7 @@ public final class ServiceNode {
     } else if (input instanceof ServiceInput.Queried queried) {
       dependencies.forEach(each -> each.onQueried(queried));
     } else if (input instanceof ServiceInput.PeerLost lost) {
-      dependencies.forEach(each -> each.onPeerLost(lost.peer()));
+      dependencies.forEach(each -> each.onPeerLost(lost.peer(), lost.detail()));
     } else if (input instanceof ServiceInput.Configured configured) {
       configure(configured.graph());
     } else if (input instanceof ServiceInput.Intervention action) {

@@ -99,15 +99,20 @@ final class Connections {
     }
   }
 
-  /** Every request that waited for the dial reports it, but only the first one counts. */
-  void onDialFailed(NodeId callee, long nowNanos) {
+  /**
+   * Every request that waited for the dial reports it, but only the first one counts.
+   *
+   * @return whether it has timed out
+   */
+  boolean onDialFailed(NodeId callee, long nowNanos) {
     Connection connection = close(callees, callee);
-    if (connection != null) {
-      connection.pool().dialsFailed++;
-      if (nowNanos - connection.openedNanos() >= DIAL_TIMEOUT_NANOS) {
-        connection.pool().dialsTimedOut++;
-      }
+    if (connection == null) {
+      return false;
     }
+    boolean isTimeout = nowNanos - connection.openedNanos() >= DIAL_TIMEOUT_NANOS;
+    connection.pool().dialsFailed++;
+    connection.pool().dialsTimedOut += isTimeout ? 1 : 0;
+    return isTimeout;
   }
 
   private static @Nullable Connection close(Map<NodeId, Connection> open, NodeId peer) {

@@ -161,10 +161,9 @@ final class ServiceServer implements NodeProcess {
 
   @Override
   public void onUnreachable(NodeId peer, Channel channel) {
-    if (channel == Channel.SERVICE_REQUEST) {
-      connections.onDialFailed(peer, context.nowNanos());
-    }
-    step(new ServiceInput.PeerLost(peer));
+    boolean isTimeout =
+        channel == Channel.SERVICE_REQUEST && connections.onDialFailed(peer, context.nowNanos());
+    step(new ServiceInput.PeerLost(peer, isTimeout ? "connection timed out" : ""));
   }
 
   private void step(ServiceInput input) {

@@ -30,7 +30,6 @@ import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.system.postgres.server.PostgresSettings;
 import dev.skew.system.postgres.server.PostgresSoftware;
 import dev.skew.world.check.CheckOptions;
-import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Endpoints;
@@ -65,11 +64,10 @@ public final class PostgresDeployment extends Deployment {
   }
 
   private Environment.Answer answer(NodeId from, NodeId to) {
-    NodeHandle server = cluster.handle(to);
-    if (server == null || !server.isPowered() || !cluster.isLinked(from, to)) {
+    if (cluster.isSilent(from, to)) {
       return Environment.Answer.SILENT;
     }
-    return server.isUp() ? Environment.Answer.LISTENS : Environment.Answer.REFUSES;
+    return cluster.isUp(to) ? Environment.Answer.LISTENS : Environment.Answer.REFUSES;
   }
 
   /** Whether a member takes the leader key as the candidate of a requested failover. */
