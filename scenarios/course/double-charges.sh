@@ -3,7 +3,7 @@ callee=$(promql 'topk(1, sum by (envoy_cluster_name) (rate(envoy_cluster_upstrea
   grep -o -E 'payments|shipping')
 
 # Only a version that appeared long after the start coincides with the incident.
-if promql 'min_over_time(timestamp(app_build_info)[15m:15s]) - on (instance) group_left process_start_time_seconds > 35' | grep $callee; then
+if promql 'min_over_time(timestamp(app_build_info)[15m:15s]) - on (instance) group_left min_over_time(timestamp(up)[15m:15s]) > 35' | grep $callee; then
   claim bad-release $callee
   kubectl rollout undo deployment/$callee
 elif promql 'changes(app_config_revision[3m]) > 0' | grep $callee; then

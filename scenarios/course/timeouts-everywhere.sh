@@ -7,7 +7,7 @@ for service in storefront catalog database; do
 done
 
 # Only a version that appeared long after the start coincides with the incident.
-if promql 'min_over_time(timestamp(app_build_info)[15m:15s]) - on (instance) group_left process_start_time_seconds > 35' | grep $culprit; then
+if promql 'min_over_time(timestamp(app_build_info)[15m:15s]) - on (instance) group_left min_over_time(timestamp(up)[15m:15s]) > 35' | grep $culprit; then
   claim bad-release $culprit
   kubectl rollout undo deployment/$culprit
 elif changed=$(promql 'changes(app_config_revision[3m]) > 0' | grep -oE "$culprit|$caller" | head -1 | grep .); then
