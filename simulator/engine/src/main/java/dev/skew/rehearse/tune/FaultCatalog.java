@@ -16,17 +16,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the faults of a plan from a YAML list. An entry has these keys:
+ * Reads a catalog of faults from a YAML list. An entry has these keys:
  *
  * <ul>
  *   <li>{@code name}, {@code description}, {@code command}, {@code hurtsUsers} and {@code family},
  *       as in {@link PlannedFault}. The command lasts for the fault period, unless the entry has
  *       {@code every} or {@code once: true}.
+ *   <li>{@code on}, {@code at}, {@code needs}, {@code mapped} and {@code risk}, as in {@link
+ *       CatalogEntry}. Spaces separate several kinds or variables.
  *   <li>{@code aims}, {@code choice}, {@code always}, {@code blindSpotOf}, {@code buildUp} and
  *       {@code runtime}, as in {@link FaultUse}. Each aim has the keys of an {@link Aim}.
  *   <li>{@code incident}, a map with the keys of an {@link IncidentRecipe}, if {@code skew train}
@@ -36,15 +39,17 @@ import org.jspecify.annotations.Nullable;
  *       are in ascending order.
  * </ul>
  *
- * <p>In a command, {@code ${duration}} is the fault period. In a command or a topology, {@code
- * ${2*rate}} is twice the request rate of the plan.
+ * <p>In a command, {@code ${duration}} is the fault period, and other variables are those of the
+ * {@linkplain Targets target}. {@code ${600/work}} and {@code ${0.9*limit-memory}} give whole
+ * numbers of at least 1. In a built-in system, {@code ${2*rate}} is twice the request rate.
  */
 public final class FaultCatalog {
 
   private static final YamlTree.Kind KIND = new YamlTree.Kind("fault catalog", "a list of faults");
-  private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
+  private static final Pattern VARIABLE =
+      Pattern.compile("\\$\\{(?:([0-9.]+)([*/]))?(\\w+)(?:-(\\w+))?}");
   private static final String[] KEYS =
-      "name description command once every hurtsUsers family variants sizes aims choice always blindSpotOf buildUp runtime incident"
+      "name description command once every hurtsUsers family variants sizes aims choice always blindSpotOf buildUp runtime incident on at needs mapped risk"
           .split(" ", -1);
   private static final String[] AIM_KEYS =
       "metric signal job part when selects rejects fallback growsPerSecond growsPerRequest"
@@ -61,15 +66,15 @@ public final class FaultCatalog {
   }
 
   /** The faults in a resource beside a class. */
-  public static List<PlannedFault> read(Class<?> owner, String resource) {
+  public static List<CatalogEntry> read(Class<?> owner, String resource) {
     Problems problems = new Problems(resource);
     YamlValue root = YamlValue.read(BundledText.read(owner, resource), KIND, problems);
-    List<PlannedFault> faults = new ArrayList<>();
+    List<CatalogEntry> faults = new ArrayList<>();
     for (YamlValue entry : root == null ? List.<YamlValue>of() : root.items()) {
       List<Map<String, String>> sizes = maps(entry, "sizes");
       for (Map<String, String> variant : maps(entry, "variants")) {
         for (int i = 0; i < sizes.size(); i++) {
-          faults.add(new FaultCatalog(entry, variant, sizes.get(i)).fault(i + 1));
+          faults.add(new FaultCatalog(entry, variant, sizes.get(i)).entry(i + 1));
         }
       }
     }
@@ -92,6 +97,15 @@ public final class FaultCatalog {
           }
         });
     return texts;
+  }
+
+  private CatalogEntry entry(int size) {
+    return new CatalogEntry(
+        fault(size), words("on"), text("at"), words("needs"), text("mapped"), text("risk"));
+  }
+
+  private List<String> words(String key) {
+    return text(key).isEmpty() ? List.of() : List.of(text(key).split(" ", -1));
   }
 
   private PlannedFault fault(int size) {
@@ -168,7 +182,21 @@ public final class FaultCatalog {
   static String expand(String text, Map<String, String> values) {
     return VARIABLE
         .matcher(text)
-        .replaceAll(
-            match -> Matcher.quoteReplacement(values.getOrDefault(match.group(1), match.group())));
+        .replaceAll(match -> Matcher.quoteReplacement(valueOf(match, values)));
+  }
+
+  private static String valueOf(MatchResult match, Map<String, String> values) {
+    String value = values.get(match.group(3));
+    String less = match.group(4) == null ? "0" : values.get(match.group(4));
+    if (value == null || less == null) {
+      return match.group();
+    }
+    if (match.group(1) == null) {
+      return value;
+    }
+    double number = Double.parseDouble(match.group(1));
+    double operand = Double.parseDouble(value);
+    double result = match.group(2).equals("*") ? number * operand : number / operand;
+    return Long.toString(Math.max(1, Math.round(result - Double.parseDouble(less))));
   }
 }

@@ -22,9 +22,14 @@ public record IncidentRecipe(
 
   /** The recipe with the names of a target. */
   public IncidentRecipe at(IncidentTarget target) {
+    return new IncidentRecipe(on, target.aim(command), story, check, repair).expanded(target);
+  }
+
+  /** The same for a command that has variables instead of the names of a built-in system. */
+  IncidentRecipe expanded(IncidentTarget target) {
     return new IncidentRecipe(
         on,
-        target.aim(command),
+        target.expand(command),
         target.expand(story),
         check.stream().map(target::expand).toList(),
         repair.stream().map(target::expand).toList());

@@ -1,11 +1,12 @@
 package dev.skew.rehearse.tune;
 
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A component of a scenario that an incident can hit.
+ * A component of a scenario that a fault can hit.
  *
  * @param kind such as {@code service} or {@code workload}
  * @param component what a claim names
@@ -14,6 +15,12 @@ import java.util.regex.Pattern;
  */
 public record IncidentTarget(
     String kind, String component, Map<String, String> values, String routine) {
+  /** The variable for its service, workload or data store, if that is not {@link #component}. */
+  public static final String PLACE = "place";
+
+  /** The variable for an endpoint, a job or a dependency of that component. */
+  public static final String PART = "part";
+
   private static final Pattern FLAG = Pattern.compile("(?<=--)(\\w+) (?!--)\\S+");
 
   public IncidentTarget {
@@ -22,6 +29,33 @@ public record IncidentTarget(
 
   public IncidentTarget(String kind, String component, Map<String, String> values) {
     this(kind, component, values, "");
+  }
+
+  /** The service, workload or data store that it belongs to. */
+  public String place() {
+    return values.getOrDefault(PLACE, component);
+  }
+
+  /** The endpoint, job or dependency; empty for the whole component. */
+  public String part() {
+    return values.getOrDefault(PART, "");
+  }
+
+  /** Whether it is at {@code PLACE} or {@code PLACE:PART}. */
+  boolean isAt(String name) {
+    return name.equals(place()) || name.equals(place() + ":" + part());
+  }
+
+  /** Whether it belongs to a data store or cluster, of which a scenario has only one. */
+  boolean isWholeRole() {
+    return kind.equals(place()) || kind.startsWith(place() + "-");
+  }
+
+  /** A copy that also has the variables that it lacks. */
+  IncidentTarget over(Map<String, String> defaults) {
+    Map<String, String> all = new TreeMap<>(defaults);
+    all.putAll(values);
+    return new IncidentTarget(kind, component, all, routine);
   }
 
   String expand(String text) {

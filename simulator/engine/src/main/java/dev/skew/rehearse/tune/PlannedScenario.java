@@ -63,7 +63,20 @@ public record PlannedScenario(
             byName,
             system.hasVariableRate() ? "Users send %,d requests per second.".formatted(rate) : "")
         .only(List.copyOf(byName.keySet()))
-        .rewrite(text -> RATE.matcher(text).replaceAll(match -> times(match.group(1), rate)));
+        .atRate(rate);
+  }
+
+  /** A built-in system at its usual rate, without faults. */
+  static Scenario healthy(String name, String resource) {
+    String topology = BundledText.read(PlannedSystem.class, resource);
+    PlanTiming timing = PlanTiming.of(List.of());
+    return new PlannedScenario(name, Model.DEFAULT, topology, timing, List.of(), Map.of(), "")
+        .atRate(BASE_RATE)
+        .read();
+  }
+
+  private PlannedScenario atRate(int rate) {
+    return rewrite(text -> RATE.matcher(text).replaceAll(match -> times(match.group(1), rate)));
   }
 
   private static String times(String factor, int rate) {
@@ -117,7 +130,11 @@ public record PlannedScenario(
     if (timing.historyMillis() > 0) {
       yaml.put("history", Durations.format(timing.historyMillis()));
     }
-    yaml.source(topology).begin("timeline");
+    yaml.source(topology);
+    if (faults.isEmpty()) {
+      return yaml.toString();
+    }
+    yaml.begin("timeline");
     faults.forEach(fault -> fault.writeEntry(yaml, timing.warmUpMillis(), millisOf(fault)));
     return yaml.end().toString();
   }

@@ -2,16 +2,20 @@ package dev.skew.rehearse.tune;
 
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.plugin.Plugin;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A topology that an automatic plan can simulate, with its faults.
+ * A built-in system, on which rules are tested if the user describes none.
  *
  * @param job the scrape job that is characteristic of it, before any profile renames it
  * @param resource the scenario sections that define the cluster and its load
+ * @param faults those of its catalog that hit it
  * @param otherJobs further jobs that only its topology has
+ * @param catalog its faults as they can hit any system
  */
 public record PlannedSystem(
     String label,
@@ -19,8 +23,27 @@ public record PlannedSystem(
     String job,
     String resource,
     List<PlannedFault> faults,
-    List<String> otherJobs)
+    List<String> otherJobs,
+    List<CatalogEntry> catalog)
     implements Comparable<PlannedSystem> {
+  private static final String SERVERS = "servers.yaml";
+
+  public PlannedSystem(
+      String label,
+      Subject subject,
+      String job,
+      String resource,
+      List<PlannedFault> faults,
+      List<String> otherJobs) {
+    this(
+        label,
+        subject,
+        job,
+        resource,
+        faults,
+        otherJobs,
+        faults.stream().map(CatalogEntry::of).toList());
+  }
 
   public PlannedSystem(
       String label, Subject subject, String job, String resource, List<PlannedFault> faults) {
@@ -36,35 +59,78 @@ public record PlannedSystem(
     HOSTS
   }
 
+  /** A system with the faults of a catalog, which are aimed at it when they are first needed. */
+  public static PlannedSystem of(
+      String label,
+      Subject subject,
+      List<String> jobs,
+      String resource,
+      List<CatalogEntry> catalog) {
+    List<PlannedFault> faults =
+        new AbstractList<>() {
+          private @Nullable List<PlannedFault> aimed;
+
+          private synchronized List<PlannedFault> aimed() {
+            if (aimed == null) {
+              aimed = ApplicableFaults.ofBuiltIn(PlannedScenario.healthy(label, resource), catalog);
+            }
+            return aimed;
+          }
+
+          @Override
+          public PlannedFault get(int index) {
+            return aimed().get(index);
+          }
+
+          @Override
+          public int size() {
+            return aimed().size();
+          }
+        };
+    return new PlannedSystem(
+        label, subject, jobs.get(0), resource, faults, jobs.subList(1, jobs.size()), catalog);
+  }
+
   /** The plan of a system's servers, whose topology is {@code plan.yaml} beside its class. */
   public static PlannedSystem ofServers(Plugin system, String label, PlannedFault... faults) {
-    String resource = "/" + system.getClass().getPackageName().replace('.', '/') + "/plan.yaml";
-    return new PlannedSystem(label, Subject.SERVERS, system.name(), resource, List.of(faults));
+    return new PlannedSystem(
+        label, Subject.SERVERS, system.name(), planOf(system), List.of(faults));
   }
 
   /** The same, with the faults of the catalog {@code faults.yaml} beside its class. */
   public static PlannedSystem ofCatalog(Plugin system, String label) {
-    return ofServers(
-        system,
+    return ofCatalog(system, label, List.of(system.name()));
+  }
+
+  /** The same for a system whose servers are scraped by several jobs. */
+  public static PlannedSystem ofCatalog(Plugin system, String label, List<String> jobs) {
+    return of(
         label,
-        FaultCatalog.read(system.getClass(), "faults.yaml").toArray(PlannedFault[]::new));
+        Subject.SERVERS,
+        jobs,
+        planOf(system),
+        FaultCatalog.read(system.getClass(), "faults.yaml"));
   }
 
   /** A plan on three stateless servers, with the faults of a catalog beside a system's class. */
   public static PlannedSystem ofCatalog(
       Plugin system, Subject subject, ScrapeJob job, String catalog) {
     return of(
-        subject, job, FaultCatalog.read(system.getClass(), catalog).toArray(PlannedFault[]::new));
+        subject.name().toLowerCase(Locale.ROOT),
+        subject,
+        List.of(job.label()),
+        SERVERS,
+        FaultCatalog.read(system.getClass(), catalog));
+  }
+
+  private static String planOf(Plugin system) {
+    return "/" + system.getClass().getPackageName().replace('.', '/') + "/plan.yaml";
   }
 
   /** A plan on three stateless servers. */
   public static PlannedSystem of(Subject subject, ScrapeJob job, PlannedFault... faults) {
     return new PlannedSystem(
-        subject.name().toLowerCase(Locale.ROOT),
-        subject,
-        job.label(),
-        "servers.yaml",
-        List.of(faults));
+        subject.name().toLowerCase(Locale.ROOT), subject, job.label(), SERVERS, List.of(faults));
   }
 
   /** Whether its topology leaves the request rate open. */
@@ -75,6 +141,16 @@ public record PlannedSystem(
   /** All jobs that are characteristic of it. */
   public List<String> jobs() {
     return Stream.concat(Stream.of(job), otherJobs.stream()).toList();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PlannedSystem system && label.equals(system.label);
+  }
+
+  @Override
+  public int hashCode() {
+    return label.hashCode();
   }
 
   @Override

@@ -36,7 +36,7 @@ public interface TuningSupport extends Plugin {
     return Optional.empty();
   }
 
-  /** The components of a scenario that its {@linkplain IncidentRecipe incidents} can hit. */
+  /** The components of a scenario that the faults of its catalogs can hit. */
   default List<IncidentTarget> incidentTargets(FaultScope scope) {
     return List.of();
   }

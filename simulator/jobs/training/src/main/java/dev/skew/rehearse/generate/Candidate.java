@@ -1,17 +1,13 @@
 package dev.skew.rehearse.generate;
 
-import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.ApplicableFaults;
 import dev.skew.rehearse.tune.FaultUse;
 import dev.skew.rehearse.tune.IncidentRecipe;
-import dev.skew.rehearse.tune.IncidentTarget;
-import dev.skew.rehearse.tune.PlannedFault;
-import dev.skew.rehearse.tune.Plans;
 import dev.skew.world.fault.FaultCommand;
-import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
-import dev.skew.world.fault.nemesis.Feasibility;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.time.Duration;
@@ -19,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * A fault of a catalog, aimed at a component of a scenario.
@@ -33,42 +28,26 @@ record Candidate(
 
   /** By kind, all that a scenario can run. */
   static Map<String, List<Candidate>> of(Scenario scenario) {
-    List<IncidentTarget> targets = IncidentTargets.of(scenario);
-    Names scope = Names.of(scenario);
     Map<String, List<Candidate>> byKind = new LinkedHashMap<>();
-    for (PlannedFault fault : Plans.ALL.stream().flatMap(each -> each.faults().stream()).toList()) {
-      for (IncidentTarget target : targets) {
-        fault
-            .incident()
-            .filter(recipe -> recipe.on().equals(target.kind()))
-            .flatMap(recipe -> aim(fault, recipe.at(target), target, scope))
-            .ifPresent(
-                each -> byKind.computeIfAbsent(each.kind, kind -> new ArrayList<>()).add(each));
-      }
+    for (ApplicableFault each : ApplicableFaults.of(scenario).incidents()) {
+      byKind.computeIfAbsent(each.kind(), kind -> new ArrayList<>()).add(of(each));
     }
     return byKind;
   }
 
-  private static Optional<Candidate> aim(
-      PlannedFault fault, IncidentRecipe recipe, IncidentTarget target, Names scope) {
-    FaultScript script;
+  private static Candidate of(ApplicableFault fault) {
+    IncidentRecipe recipe = fault.fault().incident().orElseThrow();
     try {
-      script = FaultGrammar.parse(recipe.command());
+      FaultCommand command = FaultGrammar.parse(recipe.command()).steps().get(0).command();
+      return new Candidate(
+          fault.kind(),
+          recipe,
+          FaultTypes.causes(command.fault()).get(0),
+          fault.target().component(),
+          Duration.ofMillis(fault.fault().use().map(FaultUse::buildUpMillis).orElse(0L)));
     } catch (FaultSyntaxException e) {
-      // A scenario allows some names that commands do not.
-      return Optional.empty();
+      throw new IllegalStateException("an applicable fault is invalid: " + recipe.command(), e);
     }
-    if (!Feasibility.refusals(script, scope).isEmpty()) {
-      return Optional.empty();
-    }
-    FaultCommand command = script.steps().get(0).command();
-    return Optional.of(
-        new Candidate(
-            fault.family(),
-            recipe,
-            FaultTypes.causes(command.fault()).get(0),
-            target.component(),
-            Duration.ofMillis(fault.use().map(FaultUse::buildUpMillis).orElse(0L))));
   }
 
   /** What someone who knows the cause would type. */

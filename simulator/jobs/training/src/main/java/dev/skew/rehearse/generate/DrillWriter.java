@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.tune.IncidentTarget;
+import dev.skew.rehearse.tune.Targets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ record DrillWriter(ScenarioSections sections) {
   /** Another component changes at about the same time, so the latest rollout proves nothing. */
   private Optional<String> routineChange(Candidate fault, long seed) {
     List<String> changes =
-        IncidentTargets.of(scenario()).stream()
+        Targets.of(scenario()).stream()
             .filter(
                 each -> !each.routine().isEmpty() && !each.component().equals(fault.component()))
             .map(IncidentTarget::routine)
@@ -76,7 +77,7 @@ record DrillWriter(ScenarioSections sections) {
       if (Placed.hasServers(system.name(), names)) {
         services.addAll(system.services(names));
       }
-      for (List<String> group : IncidentTargets.groups(scenario(), system)) {
+      for (List<String> group : Targets.groups(scenario(), system)) {
         machines.add(group.get(0) + (group.size() > 1 ? " to " + group.get(group.size() - 1) : ""));
       }
     }

@@ -22,6 +22,7 @@ import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.RoutineScript;
+import dev.skew.rehearse.tune.Targets;
 import dev.skew.system.kubernetes.api.Event;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
@@ -147,14 +148,14 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
 
   @Override
   public List<PlannedSystem> plans() {
-    return List.of(KubernetesTuning.plan());
+    return List.of(KubernetesTuning.plan(this));
   }
 
   @Override
   public List<IncidentTarget> incidentTargets(FaultScope scope) {
     return scope
         .find(KubernetesSettings.class)
-        .map(each -> KubernetesTuning.workloads(each, scope))
+        .map(each -> new WorkloadTargets(each, scope).all())
         .orElse(List.of());
   }
 

@@ -2,10 +2,7 @@ package dev.skew.system.kubernetes;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
-import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.ScrapeJob;
-import dev.skew.rehearse.tune.FaultCatalog;
-import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.system.kubernetes.api.Manifest;
@@ -15,10 +12,10 @@ import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 import dev.skew.system.kubernetes.fault.KubeAction;
 import dev.skew.system.kubernetes.fault.KubeFaults.Drain;
 import dev.skew.system.kubernetes.metrics.KubernetesTargets;
-import dev.skew.world.fault.FaultScope;
+import dev.skew.world.plugin.Plugin;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 /** How {@code skew tune} exercises a cluster. */
 final class KubernetesTuning {
@@ -27,34 +24,13 @@ final class KubernetesTuning {
 
   private KubernetesTuning() {}
 
-  static PlannedSystem plan() {
-    return new PlannedSystem(
+  static PlannedSystem plan(Plugin system) {
+    return PlannedSystem.ofCatalog(
+        system,
         KubernetesSettings.ROLE,
-        PlannedSystem.Subject.SERVERS,
-        ScrapeJob.KUBE_STATE.label(),
-        "/dev/skew/system/kubernetes/plan.yaml",
-        FaultCatalog.read(KubernetesTuning.class, "faults.yaml"),
-        KubernetesTargets.jobs().stream().map(ScrapeJob::label).toList());
-  }
-
-  /** The workloads in the namespace of the scenario that run a server. */
-  static List<IncidentTarget> workloads(KubernetesSettings settings, FaultScope scope) {
-    List<String> servers = Placed.in(scope).stream().map(Placed::workload).toList();
-    return settings.workloads().stream()
-        .filter(key -> key.namespace().equals(settings.namespace()) && servers.contains(key.name()))
-        .map(
-            key ->
-                new IncidentTarget(
-                    "workload",
-                    key.name(),
-                    Map.of(
-                        "object",
-                        key.toString(),
-                        "workload",
-                        key.name(),
-                        "type",
-                        key.kind().singular())))
-        .toList();
+        Stream.concat(Stream.of(ScrapeJob.KUBE_STATE), KubernetesTargets.jobs().stream())
+            .map(ScrapeJob::label)
+            .toList());
   }
 
   /** Drains a node, restarts it, and uncordons it. */

@@ -1,21 +1,28 @@
-# The faults of the plan `kubernetes` of skew tune. FaultCatalog describes the format.
+# The faults of Kubernetes; `at` refers to plan.yaml. FaultCatalog describes the format.
 - family: deployment-unavailable
+  on: workload pods
+  at: web
+  needs: deployment
+  mapped: true
   description: a release with a wrong image takes down ${what} of a deployment
   command: >-
-    chaos kube patch --object deployment/web --patch '{"spec": {"strategy": {"rollingUpdate": {"maxUnavailable": ${pods}}}}}'
-    && chaos kube break --object deployment/web --with wrong-image --duration ${duration}
+    chaos kube patch --object ${object}${namespace} --patch '{"spec": {"strategy": {"rollingUpdate": {"maxUnavailable": ${pods}}}}}'
+    && chaos kube break --object ${object}${namespace} --with wrong-image --duration ${duration}
   once: true
   sizes:
-    - { name: deployment-degraded, what: one of the three pods, pods: 1 }
-    - { name: deployment-down, what: all pods, pods: 6, hurtsUsers: true, always: true }
+    - { name: deployment-degraded, what: one pod, pods: 1, needs: deployment redundant }
+    - { name: deployment-down, what: all pods, pods: "${2*replicas}", hurtsUsers: true, always: true }
   aims:
     - { metric: kube_deployment_status_replicas_(available|ready)|kube_poddisruptionbudget_status_(current_healthy|pod_disruptions_allowed) }
     - { metric: kube_deployment_status_condition, selects: { condition: Available } }
     - { metric: kube_pod_container_status_running, when: falls }
     - { metric: up, job: service }
 - name: deployment-deleted
-  description: a deployment is deleted
-  command: chaos kube break --object deployment/web --with deletion
+  on: workload pods
+  at: web
+  mapped: true
+  description: a workload is deleted
+  command: chaos kube break --object ${object}${namespace} --with deletion
   hurtsUsers: true
   blindSpotOf: deployment-down
   aims:
@@ -27,8 +34,11 @@
     check: kubectl get deployments,statefulsets,endpoints
     repair: kubectl apply -f manifests/${type}-${workload}.yaml
 - name: endpoints-missing
+  on: workload pods
+  at: web
+  mapped: true
   description: a service selects no pod
-  command: chaos kube break --object deployment/web --with wrong-selector
+  command: chaos kube break --object ${object}${namespace} --with wrong-selector
   hurtsUsers: true
   aims: [{ metric: kube_endpoint_address }, { metric: kube_endpoint_address, when: absent }]
   incident:
@@ -39,6 +49,8 @@
       kubectl describe service ${workload}
     repair: kubectl apply -f manifests/service-${workload}.yaml
 - name: namespace-down
+  on: kubernetes
+  at: kubernetes
   description: the disks of all nodes are full, and no pod is left running
   command: chaos node disk --fault full --nodes role:kubernetes
   hurtsUsers: true
@@ -46,8 +58,11 @@
   aims: [{ metric: kube_pod_status_phase, selects: { phase: Running }, when: falls }]
 
 - name: pod-crash-loop
-  description: the pods of a deployment run out of memory 48s after each start
-  command: chaos kube break --object deployment/web --with leaking-image --amount 2750Ki
+  on: workload pods
+  at: web
+  mapped: true
+  description: a release reaches the memory limit of its containers 48s after each start
+  command: chaos kube break --object ${object}${namespace} --with leaking-image --amount ${21.484*headroom}Ki
   hurtsUsers: true
   buildUp: 2m
   aims:
@@ -56,14 +71,18 @@
     - { metric: kube_pod_container_status_waiting_reason, selects: { reason: CrashLoopBackOff } }
   incident:
     on: workload
+    command: chaos kube break --object ${object} --with leaking-image --amount 2750Ki
     story: A new image of ${workload} leaked memory, so its containers were killed at their limit again and again.
     check: &history |
       kubectl get pods
       kubectl rollout history ${object}
     repair: &undo kubectl rollout undo ${object}
 - name: pod-crashing-image
+  on: workload pods
+  at: web
+  mapped: true
   description: the first pod of a release crashes at its start
-  command: chaos kube break --object deployment/web --with crashing-image
+  command: chaos kube break --object ${object}${namespace} --with crashing-image
   aims:
     - { metric: kube_pod_container_status_(last_)?terminated_reason, selects: { reason: Error } }
     - { metric: kube_pod_container_status_waiting_reason, selects: { reason: CrashLoopBackOff } }
@@ -73,8 +92,10 @@
     check: *history
     repair: *undo
 - name: pod-wrong-image
+  on: workload pods
+  at: web
   description: the image of a release does not exist
-  command: chaos kube break --object deployment/web --with wrong-image
+  command: chaos kube break --object ${object}${namespace} --with wrong-image
   choice: start
   aims:
     - { metric: kube_pod_status_phase, selects: { phase: Pending }, rejects: { phase: Running } }
@@ -82,28 +103,39 @@
     - { metric: kube_pod_container_status_waiting_reason, selects: { reason: ErrImagePull } }
     - { metric: kube_pod_container_status_waiting|kube_deployment_status_replicas_(unavailable|updated)|kube_replicaset_status_ready_replicas }
 - name: deployment-stuck
+  on: workload pods
+  at: web
   description: the first pod of a release fails its readiness probe, and the rollout passes its deadline
-  command: chaos kube break --object deployment/web --with readiness-probe
+  command: chaos kube break --object ${object}${namespace} --with readiness-probe
   buildUp: 10m
   aims:
     - { metric: kube_deployment_status_condition, selects: { condition: Progressing } }
     - { metric: kube_pod_(container_)?status_ready }
 - name: pod-missing-key
+  on: workload pods
+  at: web
   description: a new variable refers to a key that does not exist
-  command: chaos kube break --object deployment/web --with missing-key
+  command: chaos kube break --object ${object}${namespace} --with missing-key
   choice: start
   aims: [{ metric: kube_pod_container_status_waiting_reason, selects: { reason: CreateContainerConfigError } }]
 - name: pod-unschedulable
+  on: workload pods
+  at: web
   description: a CPU request fits on no node
-  command: chaos kube break --object deployment/web --with cpu-request --amount 4200m
+  command: chaos kube break --object ${object}${namespace} --with cpu-request --amount ${1050*cores}m
   aims: [{ metric: kube_pod_status_(unschedulable|scheduled) }]
 - name: pod-not-ready
+  on: workload pods
+  at: store
+  needs: statefulset
   description: a pod of a stateful set fails its readiness probe
-  command: chaos kube break --object statefulset/store --with readiness-probe
+  command: chaos kube break --object ${object}${namespace} --with readiness-probe
   aims: [{ metric: kube_statefulset_status_(replicas_.*|.*_revision) }]
 - name: pod-liveness-probe
-  description: a wrong liveness probe restarts all pods of a deployment
-  command: chaos kube break --object deployment/web --with liveness-probe
+  on: workload pods
+  at: web
+  description: a wrong liveness probe restarts all pods
+  command: chaos kube break --object ${object}${namespace} --with liveness-probe
   hurtsUsers: true
   aims: []
   incident:
@@ -114,8 +146,10 @@
       kubectl describe ${object}
     repair: *undo
 - name: pod-memory-limit
+  on: workload pods
+  at: web
   description: a memory limit is half of what a container needs
-  command: chaos kube break --object deployment/web --with memory-limit
+  command: chaos kube break --object ${object}${namespace} --with memory-limit
   aims: []
   incident:
     on: workload
@@ -123,8 +157,11 @@
     check: *describe
     repair: *undo
 - name: pod-stale-secret
-  description: the pods of a deployment hold a revoked credential
-  command: chaos kube break --object deployment/web --with stale-secret
+  on: workload pods
+  at: web
+  mapped: true
+  description: the pods hold a revoked credential
+  command: chaos kube break --object ${object}${namespace} --with stale-secret
   hurtsUsers: true
   aims: []
   incident:
@@ -134,26 +171,33 @@
     repair: kubectl rollout restart ${object}
 
 - family: pod-memory
+  on: workload pods
+  at: web
+  risk: the containers are killed at their limit
   description: a release uses ${share} of its memory limit, and more than it requests
-  command: chaos kube break --object deployment/web --with heavy-image --amount ${more}
+  command: chaos kube break --object ${object}${namespace} --with heavy-image --amount ${more}
   buildUp: 1m
   sizes:
-    - { name: pod-memory-high, share: 87%, more: 95Mi }
-    - { name: pod-memory-very-high, share: 98%, more: 123Mi }
+    - { name: pod-memory-high, share: 87%, more: "${0.87*limit-memory}Mi" }
+    - { name: pod-memory-very-high, share: 98%, more: "${0.98*limit-memory}Mi" }
   aims: [{ metric: container_memory_.*, when: rises }]
 - family: pod-cpu
-  description: a release uses ${what}, and its autoscaler reaches the maximum
-  command: chaos kube break --object deployment/web --with busy-image --amount ${more}
+  on: workload pods
+  at: web
+  description: a release uses ${what}, so that any autoscaler reaches its maximum
+  command: chaos kube break --object ${object}${namespace} --with busy-image --amount ${more}
   buildUp: 2m
   sizes:
-    - { name: pod-cpu-high, what: 87% of its CPU limit, more: 770m }
+    - { name: pod-cpu-high, what: 87% of its CPU limit, more: "${0.87*cpuLimit-cpu}m" }
     - { name: autoscaler-at-maximum, what: all the CPU that it can get, more: 1 }
   aims:
     - { metric: container_cpu_usage_seconds_total, when: rises }
     - { metric: kube_horizontalpodautoscaler_status_.* }
 - name: pod-cpu-limit
+  on: workload pods
+  at: web
   description: a CPU limit is half of what a container needs
-  command: chaos kube break --object deployment/web --with cpu-limit
+  command: chaos kube break --object ${object}${namespace} --with cpu-limit
   buildUp: 1m
   aims: [{ metric: container_cpu_cfs_throttled_.* }]
   incident:
@@ -162,47 +206,65 @@
     check: *describe
     repair: *undo
 - family: quota
+  on: workload pods
+  at: web
+  risk: new pods are rejected
   description: a forgotten copy of a deployment leaves ${what} of each limit of the quota
-  command: chaos kube break --object deployment/web --with stray-copy --amount ${pods}
+  command: chaos kube break --object ${object}${namespace} --with stray-copy --amount ${pods}
   sizes:
-    - { name: quota-high, what: 15%, pods: 18 }
-    - { name: quota-very-high, what: 7%, pods: 20 }
-    - { name: quota-full, what: nothing, pods: 23 }
+    - { name: quota-high, what: 15%, pods: "${0.85*quota-used}" }
+    - { name: quota-very-high, what: 7%, pods: "${0.93*quota-used}" }
+    - { name: quota-full, what: nothing, pods: "${1.04*quota-used}" }
   aims: [{ metric: kube_resourcequota, selects: { type: used } }]
 - name: deployment-over-quota
+  on: workload pods
+  at: web
   description: a new quota is below the usage, and stops a rollout
-  command: chaos kube break --object deployment/web --with quota
+  command: chaos kube break --object ${object}${namespace} --with quota
   aims:
     - { metric: kube_resourcequota, selects: { type: used, resource: pods } }
     - { metric: kube_deployment_status_condition, selects: { condition: ReplicaFailure } }
 
 - name: job-failing
+  on: cronjob
+  at: report
+  risk: the job does no work
+  mapped: true
   description: every run of a cron job fails
-  command: chaos kube break --object cronjob/report --with crashing-image
+  command: chaos kube break --object ${object}${namespace} --with crashing-image
   buildUp: 6m
   aims:
     - { metric: kube_job_(failed|complete|status_(failed|succeeded)) }
     - { metric: kube_pod_status_phase, selects: { phase: Failed }, rejects: { phase: Pending } }
     - { metric: kube_cronjob_status_last_successful_time|kube_job_status_completion_time, when: falls, growsPerSecond: 1 }
 - name: job-hanging
+  on: cronjob
+  at: report
+  risk: the job does no work
   description: a run of a cron job never ends, and blocks the next ones
-  command: chaos kube break --object cronjob/report --with hanging-image
+  command: chaos kube break --object ${object}${namespace} --with hanging-image
   buildUp: 10m
   aims:
     - { metric: kube_job_status_start_time|kube_cronjob_next_schedule_time, when: falls, growsPerSecond: 1 }
     - { metric: kube_(cron)?job_status_active, fallback: true }
     - { metric: kube_job_status_succeeded }
 - name: job-suspended
+  on: cronjob
+  at: report
+  risk: the job does no work
   description: a cron job is suspended, so it never starts
-  command: chaos kube break --object cronjob/report --with suspension
+  command: chaos kube break --object ${object}${namespace} --with suspension
   blindSpotOf: job-failing
   aims:
     - { metric: kube_cronjob_spec_suspend, when: rises }
     - { metric: kube_cronjob_status_last_(schedule|successful)_time, when: falls, growsPerSecond: 1 }
 
 - family: volume
+  on: workload pods
+  at: store
+  risk: writes fail once it is full
   description: a volume fills to ${share} in 5m
-  command: chaos kube fill --object statefulset/store --to ${share}
+  command: chaos kube fill --object ${object}${namespace} --to ${share}
   buildUp: 5m
   sizes:
     - { name: volume-high, share: 86% }
@@ -212,8 +274,11 @@
     - { metric: &bytes kubelet_volume_stats_(used|available)_bytes }
     - { metric: *bytes, when: predicted }
 - family: volume-inodes
+  on: workload pods
+  at: store
+  risk: writes fail once it is full
   description: a volume uses ${share} of its inodes after 5m
-  command: chaos kube fill --object statefulset/store --to ${share} --inodes
+  command: chaos kube fill --object ${object}${namespace} --to ${share} --inodes
   buildUp: 5m
   sizes:
     - { name: volume-inodes-high, share: 86% }
@@ -223,30 +288,42 @@
     - { metric: *inodes, when: predicted }
 
 - name: node-not-ready
-  description: one of three nodes is down
-  command: chaos node crash --nodes kubernetes-0
+  on: kubernetes
+  at: kubernetes
+  mapped: true
+  description: one node is down
+  command: chaos node crash --nodes ${first}
   buildUp: 1m
   aims:
     - { metric: kube_node_status_condition, selects: { condition: Ready } }
     - { metric: kube_node_spec_taint }
     - { metric: up, job: kubelet|cadvisor }
 - name: node-flapping
+  on: kubernetes
+  at: kubernetes
   description: a node is down for 90s every 4m
-  command: chaos node crash --nodes kubernetes-0 --duration 90s
+  command: chaos node crash --nodes ${first} --duration 90s
   every: 4m
   aims: [{ metric: kube_node_status_condition|process_start_time_seconds, when: changes }]
 - name: node-disk-pressure
+  on: kubernetes
+  at: kubernetes
   description: the disk of a node is full
-  command: chaos node disk --fault full --nodes kubernetes-0
+  command: chaos node disk --fault full --nodes ${first}
   aims:
     - { metric: kube_node_status_condition, selects: { condition: DiskPressure } }
     - { metric: kubelet_evictions|kube_pod_status_reason }
 - name: node-memory-pressure
+  on: kubernetes
+  at: kubernetes
   description: a process outside the pods takes the memory of a node
-  command: chaos host memory-leak --rate 100MiB/s --limit 15790MiB --nodes kubernetes-0
+  command: chaos host memory-leak --rate ${0.0061*memory}MiB/s --limit ${0.96375*memory}MiB --nodes ${first}
   buildUp: 3m
   aims: [{ metric: kube_node_status_condition, selects: { condition: MemoryPressure }, rejects: { condition: DiskPressure } }]
 - name: ${job}-vanished
+  on: system
+  at: system
+  risk: alerts lose their data
   description: service discovery loses all targets of the job ${job}
   command: chaos scrape drop --job ${job}
   variants: [{ job: kube-state-metrics }, { job: kubelet }, { job: cadvisor }]

@@ -1,7 +1,10 @@
-# The faults of the plan `mysql` of skew tune. FaultCatalog describes the format.
+# The faults of MySQL; `at` refers to plan.yaml. FaultCatalog describes the format.
 - name: mysql-primary-down
+  on: mysql
+  at: mysql
+  mapped: second
   description: mysqld is down on the primary
-  command: chaos node crash --kind kill --nodes mysql-0
+  command: chaos node crash --kind kill --nodes ${first}
   hurtsUsers: true
   incident:
     on: mysql-first
@@ -9,26 +12,45 @@
     check: promql 'mysql_up == 0'
     repair: ssh ${nodes} sudo systemctl start mysql
 - name: mysql-replica-down
+  on: mysql
+  at: mysql
+  mapped: true
   description: mysqld is down on one replica
-  command: chaos node crash --kind kill --nodes mysql-1
+  command: chaos node crash --kind kill --nodes ${second}
 - name: mysql-host-down
+  on: mysql
+  at: mysql
   description: a replica's host is down, and its exporter with it
-  command: chaos node crash --nodes mysql-1
+  command: chaos node crash --nodes ${second}
 - name: mysql-sql-stopped
+  on: mysql
+  at: mysql
+  mapped: true
+  risk: a replica serves stale data
   description: the SQL thread of one replica stops
-  command: chaos replication stop --thread sql --nodes mysql-1
+  command: chaos replication stop --thread sql --nodes ${second}
 - name: mysql-partition
+  on: mysql
+  at: mysql
+  risk: a replica serves stale data
   description: one replica cannot reach the primary
-  command: chaos network partition --nodes mysql-1
+  command: chaos network partition --nodes ${second}
 - name: mysql-replica-lag
+  on: mysql
+  at: mysql
+  risk: a replica serves stale data
   description: one replica falls behind because fsync takes 5s
-  command: chaos node disk --fault slow --latency 5s --nodes mysql-1
+  command: chaos node disk --fault slow --latency 5s --nodes ${second}
 - name: mysql-frozen
+  on: mysql
+  at: mysql
   description: mysqld is frozen on one replica
-  command: chaos node pause --nodes mysql-1
+  command: chaos node pause --nodes ${second}
 - name: mysql-primary-frozen
+  on: mysql
+  at: mysql
   description: mysqld is frozen on the primary
-  command: chaos node pause --nodes mysql-0
+  command: chaos node pause --nodes ${first}
   hurtsUsers: true
   incident:
     on: mysql-first
@@ -36,12 +58,18 @@
     check: ssh ${nodes} ps -o pid,stat,cmd -C mysqld
     repair: ssh ${nodes} sudo pkill -CONT mysqld
 - name: mysql-connection-leak
+  on: mysql
+  at: mysql
+  mapped: true
   description: a client leaks connections until the primary has none left
-  command: chaos mysql connection-leak --rate 1/s --nodes mysql-0
+  command: chaos mysql connection-leak --rate 1/s --nodes ${first}
   hurtsUsers: true
 - name: mysql-long-transaction
+  on: mysql
+  at: mysql
+  mapped: true
   description: an idle transaction locks half of the rows on the primary
-  command: chaos mysql long-transaction --rows 50% --nodes mysql-0
+  command: chaos mysql long-transaction --rows 50% --nodes ${first}
   hurtsUsers: true
   incident:
     on: mysql-first
@@ -49,6 +77,9 @@
     check: mysql -h ${nodes} -e 'SHOW PROCESSLIST'
     repair: mysql -h ${nodes} -e "KILL $(mysql -h ${nodes} -Nse 'SELECT blocking_pid FROM sys.innodb_lock_waits GROUP BY 1 ORDER BY count(*) DESC LIMIT 1')"
 - name: mysql-targets-vanished
+  on: system
+  at: system
+  risk: alerts lose their data
   description: service discovery loses all targets of the job
   command: chaos scrape drop --job mysql
   aims: [{ job: mysql, when: absent }]

@@ -27,11 +27,8 @@ interface PostgresTuning extends TuningSupport, TargetSchema {
 
   @Override
   default List<PlannedSystem> plans() {
-    PlannedSystem own = PlannedSystem.ofCatalog(this, name());
-    List<String> otherJobs = jobs().stream().skip(1).map(ScrapeJob::label).toList();
     return List.of(
-        new PlannedSystem(
-            own.label(), own.subject(), own.job(), own.resource(), own.faults(), otherJobs));
+        PlannedSystem.ofCatalog(this, name(), jobs().stream().map(ScrapeJob::label).toList()));
   }
 
   /** The primary comes last. Without Patroni, nothing can take its place, so it keeps running. */

@@ -1,72 +1,100 @@
-# The faults of the plan `postgres` of skew tune. FaultCatalog describes the format.
+# The faults of PostgreSQL; `at` refers to plan.yaml. FaultCatalog describes the format.
 # The application writes little, so a fault whose effect grows with writes brings its own.
 - name: postgres-standby-down
+  on: postgres
+  at: postgres
+  mapped: true
   description: Patroni, PostgreSQL and PgBouncer are down on one standby
-  command: chaos node crash --kind kill --nodes postgres-1
+  command: chaos node crash --kind kill --nodes ${second}
   aims:
     - { metric: (pg|pgbouncer)_up|pg_exporter_last_scrape_error }
     - { metric: up|scrape_.*, job: patroni }
     - { metric: patroni_(postgres_running|postgres_streaming|replica)|pg_replication_is_replica|pg_stat_replication_.* }
     - { metric: (patroni|pg)_.*, when: absent }
 - name: postgres-host-down
+  on: postgres
+  at: postgres
   description: a standby's host is down, and its exporters with it
-  command: chaos node crash --nodes postgres-1
+  command: chaos node crash --nodes ${second}
   blindSpotOf: postgres-standby-down
   aims: [{ metric: up|scrape_.* }]
 - name: postgres-restart-loop
+  on: postgres
+  at: postgres
   description: PostgreSQL is killed every 2m on one standby, and Patroni starts it again
-  command: chaos postgres kill-postmaster --nodes postgres-1
+  command: chaos postgres kill-postmaster --nodes ${second}
   every: 2m
   aims: [{ metric: pg_postmaster_start_time_seconds|patroni_postmaster_start_time|patroni_postgres_running }]
 - name: postgres-start-failing
+  on: postgres
+  at: postgres
   description: the disk of one standby is full, and Patroni cannot start PostgreSQL
-  command: chaos node disk --fault full --nodes postgres-1
+  command: chaos node disk --fault full --nodes ${second}
   aims: [{ metric: patroni_postgres_running }]
 - name: postgres-failover
-  description: the primary's host is down, and a standby takes over
-  command: chaos node crash --nodes postgres-0
+  on: postgres
+  at: postgres
+  mapped: true
+  needs: second
+  description: the primary's host is down
+  command: chaos node crash --nodes ${first}
   hurtsUsers: true
   aims:
     - { metric: pg_replication_is_replica|pg_settings_in_hot_standby|patroni_(primary|master|replica), when: changes }
     - { metric: patroni_postgres_timeline|pg_stat_wal_receiver_received_tli }
 - name: postgres-failover-paused
+  on: postgres
+  at: postgres
   description: the primary's host is down while automatic failover is paused
   command: >-
     chaos patroni edit-config --set pause=true && sleep 20
-    && chaos node crash --nodes postgres-0 --duration ${duration}
+    && chaos node crash --nodes ${first} --duration ${duration}
     && sleep ${duration} && chaos patroni edit-config --set pause=
   once: true
   hurtsUsers: true
   aims: [{ metric: patroni_(is_paused|cluster_unlocked) }]
 - name: postgres-all-down
+  on: postgres
+  at: postgres
+  mapped: true
   description: PostgreSQL is down on all hosts
-  command: chaos node crash --kind kill --nodes postgres-0,postgres-1,postgres-2
+  command: chaos node crash --kind kill --nodes ${nodes}
   hurtsUsers: true
   aims:
     - { metric: (pg|pgbouncer)_up }
     - { metric: (patroni|pg|pgbouncer)_.*, when: absent }
 - name: postgres-read-only
+  on: postgres
+  at: postgres
   description: etcd loses its quorum, and Patroni demotes the primary
-  command: chaos node crash --nodes etcd-0,etcd-1
+  command: chaos node crash --nodes ${etcd_majority}
   hurtsUsers: true
   always: true
   aims:
     - { metric: patroni_(primary|master|replica)|pg_replication_is_replica }
     - { metric: pg_settings_(in_hot_standby|transaction_read_only) }
 - name: postgres-etcd-unreachable
+  on: postgres
+  at: postgres
   description: Patroni on one standby cannot reach etcd
-  command: chaos network partition --nodes postgres-1 --peers role:etcd
+  command: chaos network partition --nodes ${second} --peers role:etcd
   aims: [{ metric: patroni_dcs_last_seen, growsPerSecond: 1 }]
 - name: postgres-failsafe
+  on: postgres
+  at: postgres
   description: etcd loses its quorum, and failsafe mode keeps the primary
   command: >-
     chaos patroni edit-config --set failsafe_mode=true && sleep 30
-    && chaos node crash --nodes etcd-0,etcd-1 --duration ${duration}
+    && chaos node crash --nodes ${etcd_majority} --duration ${duration}
   once: true
   aims: [{ metric: patroni_failsafe_mode_is_active }]
 - name: postgres-two-primaries
+  on: postgres
+  at: postgres
+  needs: second
+  risk: writes are lost
   description: Patroni is frozen on the primary, and a standby is promoted beside it
-  command: chaos postgres freeze-patroni --nodes postgres-0
+  command: chaos postgres freeze-patroni --nodes ${first}
   hurtsUsers: true
   always: true
   aims:
@@ -74,11 +102,14 @@
     - { metric: up, job: patroni }
 
 - name: postgres-standby-lag
+  on: postgres
+  at: postgres
+  risk: a standby serves stale data
   description: replay on one standby waits for a query that does not end
   command: >-
-    chaos postgres set --name max_standby_streaming_delay --value -1 --nodes postgres-1
-    && chaos postgres reload --nodes postgres-1
-    && chaos postgres slow-query --nodes postgres-1 --duration ${duration}
+    chaos postgres set --name max_standby_streaming_delay --value -1 --nodes ${second}
+    && chaos postgres reload --nodes ${second}
+    && chaos postgres slow-query --nodes ${second} --duration ${duration}
     && chaos postgres bulk-load --transactions 5/s --wal 5MiB --duration ${duration}
   once: true
   aims:
@@ -86,22 +117,29 @@
     - { metric: pg_stat_replication_pg_wal_lsn_diff, growsPerSecond: 5e6 }
     - { metric: patroni_xlog_(replayed_)?location }
 - name: postgres-recovery-conflicts
+  on: postgres
+  at: postgres
   description: replay on one standby cancels a report every 30s
-  command: chaos postgres slow-query --nodes postgres-1
+  command: chaos postgres slow-query --nodes ${second}
   aims: [{ metric: pg_stat_database_conflicts(_confl_snapshot)? }]
 - name: postgres-synchronous-standbys-lost
-  description: in strict synchronous mode, both standbys are down and commits wait
+  on: postgres
+  at: postgres
+  description: in strict synchronous mode, all standbys are down and commits wait
   command: >-
     chaos patroni edit-config --set synchronous_mode=true,synchronous_mode_strict=true
-    && chaos node crash --nodes postgres-1,postgres-2 --duration ${duration}
+    && chaos node crash --nodes ${others} --duration ${duration}
   once: true
   hurtsUsers: true
   aims:
     - { metric: pg_stat_activity_.*, selects: { wait_event: SyncRep }, rejects: { wait_event: "" } }
 - name: postgres-standby-cut
+  on: postgres
+  at: postgres
+  risk: a standby serves stale data
   description: one standby cannot reach the primary, and its slot retains 5 MiB of WAL per second
   command: >-
-    chaos network partition --nodes postgres-1 --peers postgres-0
+    chaos network partition --nodes ${second} --peers ${first}
     && chaos postgres bulk-load --transactions 5/s --wal 5MiB
   buildUp: 2m
   blindSpotOf: postgres-standby-lag
@@ -111,6 +149,9 @@
     - { metric: pg_replication_slots?_(slot_is_)?active|patroni_(postgres_streaming|xlog_received_location) }
     - { metric: pg_stat_(replication|wal_receiver)_.*, when: absent }
 - name: postgres-slot-abandoned
+  on: postgres
+  at: postgres
+  risk: the disk of the primary fills up
   description: a logical slot has no consumer, and retains 5 MiB of WAL per second
   buildUp: 4m
   command: chaos postgres abandoned-slot && chaos postgres bulk-load --transactions 5/s --wal 5MiB
@@ -121,6 +162,9 @@
     - { metric: pg_wal_segments, growsPerSecond: 0.3 }
     - { metric: pg_replication_slots?_wal_status, selects: { wal_status: extended } }
 - name: postgres-archive-failing
+  on: postgres
+  at: postgres
+  risk: backups fall behind
   description: archive_command fails
   command: chaos postgres archive-failure
   aims:
@@ -128,6 +172,10 @@
     - { metric: pg_stat_archiver_last_archive_age, growsPerSecond: 1 }
 
 - name: postgres-connection-leak
+  on: postgres
+  at: postgres
+  mapped: true
+  risk: new connections are refused
   description: a client leaks connections until the primary has none left
   command: chaos postgres connection-leak --rate 2/s
   buildUp: 1m
@@ -135,6 +183,8 @@
     - { metric: pg_stat_activity_count, selects: { state: idle, datname: app }, when: rises }
     - { metric: pg_stat_database_numbackends, when: rises }
 - name: postgres-idle-transaction
+  on: postgres
+  at: postgres
   description: a session stays idle in a transaction
   command: chaos postgres idle-transaction
   aims:
@@ -142,12 +192,17 @@
     - { metric: pg_long_running_transactions_oldest_timestamp_seconds, growsPerSecond: 1 }
     - { metric: pg_stat_activity_count, selects: { state: idle in transaction }, rejects: { state: idle }, when: rises }
 - name: postgres-vacuum-blocked
+  on: postgres
+  at: postgres
   description: an old snapshot keeps vacuum from removing 2,000 dead rows per second
   command: chaos postgres idle-transaction && chaos postgres bulk-load --transactions 2000/s --wal 1MiB
   aims:
     - { metric: pg_stat_user_tables_n_dead_tup, when: rises, growsPerSecond: 2000 }
     - { metric: pg_database_size_bytes, when: rises }
 - name: postgres-lock-queue
+  on: postgres
+  at: postgres
+  mapped: true
   description: all statements on the primary queue behind an ALTER TABLE that waits for a lock
   command: chaos postgres lock-queue
   hurtsUsers: true
@@ -165,12 +220,17 @@
     check: psql -h ${nodes} -c "SELECT pid, usename, state, query FROM pg_stat_activity WHERE usename <> 'app'"
     repair: psql -h ${nodes} -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE state = 'idle in transaction' AND xact_start < now() - interval '20 seconds'"
 - name: postgres-slow-query
+  on: postgres
+  at: postgres
   description: a report scans the table on the primary, and does not end
   command: chaos postgres slow-query
   aims:
     - { metric: pg_stat_activity_max_tx_duration, selects: { state: active }, growsPerSecond: 1 }
     - { metric: pg_stat_database_(blks_(hit|read)|tup_returned)|pg_stat_user_tables_seq_tup_read }
 - name: postgres-bad-plan
+  on: postgres
+  at: postgres
+  mapped: true
   description: each statement of the application scans the table for 2s
   command: chaos postgres bad-plan --takes 2s
   hurtsUsers: true
@@ -183,6 +243,8 @@
     check: psql -h ${nodes} -c 'SELECT relname, seq_scan, idx_scan FROM pg_stat_user_tables'
     repair: psql -h ${nodes} -c ANALYZE
 - family: postgres-rollbacks
+  on: postgres
+  at: postgres
   description: ${share} of the writes violate a constraint
   command: chaos postgres failing-statements --share ${share}
   hurtsUsers: true
@@ -191,10 +253,14 @@
     - { name: postgres-all-rollbacks, share: 100% }
   aims: [{ metric: pg_stat_database_xact_rollback, when: rises }]
 - name: postgres-deadlocks
+  on: postgres
+  at: postgres
   description: the sessions of a batch job deadlock 30 times per minute
   command: chaos postgres deadlocks --rate 0.5/s
   aims: [{ metric: pg_stat_database_deadlocks }]
 - name: postgres-bulk-load
+  on: postgres
+  at: postgres
   description: a batch job commits 20,000 transactions and 10 MiB of WAL per second
   command: chaos postgres bulk-load --transactions 20000/s --wal 10MiB
   aims:
@@ -208,6 +274,9 @@
   aims:
     - { metric: pg_stat_database_(xact_commit|tup_.*)|pgbouncer_stats_.*(pooled|bytes)_total, when: falls }
 - family: postgres-xid-age
+  on: postgres
+  at: postgres
+  risk: PostgreSQL stops writes at the limit
   description: a forgotten prepared transaction is ${age} transactions old
   command: chaos postgres prepared-transaction --age ${age}
   sizes:
@@ -216,6 +285,9 @@
   aims: [{ metric: pg_database_wraparound_age_datfrozenxid_seconds }]
 
 - name: ${job}-targets-vanished
+  on: system
+  at: system
+  risk: alerts lose their data
   description: service discovery loses all targets of the job
   command: chaos scrape drop --job ${job}
   variants: [{ job: postgres }, { job: patroni }, { job: pgbouncer }]

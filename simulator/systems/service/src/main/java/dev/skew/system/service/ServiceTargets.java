@@ -2,18 +2,33 @@ package dev.skew.system.service;
 
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.tune.IncidentTarget;
+import dev.skew.world.application.Component;
+import dev.skew.world.application.Endpoint;
 import dev.skew.world.application.Kind;
+import dev.skew.world.application.ScheduledJob;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.grammar.ChaosLine;
+import dev.skew.world.network.Latency;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** The services and calls of a scenario, as the incidents of the fault catalog refer to them. */
+/**
+ * The services, endpoints, calls and jobs of a scenario, as the fault catalog refers to them. The
+ * variable {@code work} is the median processing time in milliseconds, and {@code requests} marks a
+ * component that requests pass through.
+ */
 record ServiceTargets(ServiceScope services, FaultScope scope) {
   /** Good and bad releases share it, and it follows those that precede every course drill. */
   private static final String NEXT_VERSION = "v2.3.0";
+
+  /** A slower service counts as this fast, so that every slowdown is one. */
+  private static final double MAX_WORK_MILLIS = 200;
 
   List<IncidentTarget> all() {
     List<IncidentTarget> all = new ArrayList<>();
@@ -26,32 +41,115 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
       for (String callee : services.callees(service, "")) {
         addCall(service, callee, all);
       }
+      addHandlers(service, all);
     }
-    for (String ingress : services.names(ServiceScope::hasTls)) {
-      all.add(new IncidentTarget("tls", ingress, valuesOf(ingress)));
-    }
+    services.names(kind -> true).forEach(service -> addByKind(service, all));
     return all;
   }
 
-  private void addCall(String caller, String callee, List<IncidentTarget> all) {
-    Map<String, String> call = valuesOf(caller);
-    call.put("dependency", callee);
-    call.put("prefix", ServiceEnvironment.variableName(callee));
-    all.add(new IncidentTarget("call", caller, call));
-    if (services.hasPool(caller, callee)) {
-      all.add(new IncidentTarget("pool", caller, call));
-    }
-    Map<String, String> called =
-        Map.of("service", callee, "name", callee, "caller", objectOf(caller));
-    all.add(new IncidentTarget("callee", callee, called));
-    if (services.kindOf(callee) instanceof Kind.External) {
-      all.add(new IncidentTarget("external", callee, called));
+  private void addByKind(String service, List<IncidentTarget> all) {
+    Kind kind = services.kindOf(service);
+    Map<String, String> values = valuesOf(service);
+    if (kind instanceof Kind.Ingress ingress) {
+      if (!ingress.host().isEmpty()) {
+        values.put("host", ingress.host());
+      }
+      all.add(new IncidentTarget("site", service, values));
+      if (ServiceScope.hasTls(kind)) {
+        all.add(new IncidentTarget("tls", service, values));
+      }
+    } else if (kind instanceof Kind.MessageQueue queue) {
+      all.add(new IncidentTarget("queue", service, values));
+      all.add(new IncidentTarget("consumer", queue.consumer(), valuesOf(queue.consumer())));
+    } else if (kind instanceof Kind.Cache || kind instanceof Kind.Prober) {
+      all.add(new IncidentTarget(kind instanceof Kind.Cache ? "cache" : "prober", service, values));
     }
   }
 
+  /** The only endpoint of a service is the service. */
+  private void addHandlers(String service, List<IncidentTarget> all) {
+    Component component = services.graph().application().components().get(service);
+    if (component == null) {
+      return;
+    }
+    for (Endpoint each : component.endpoints()) {
+      if (component.endpoints().size() > 1) {
+        all.add(new IncidentTarget("endpoint", service, part(service, "endpoint", each.name())));
+      }
+    }
+    for (ScheduledJob each : component.jobs()) {
+      Map<String, String> job = part(service, "job", each.name());
+      job.put("work", millis(each.typicalWorkNanos() / 1e6));
+      all.add(new IncidentTarget("job", service, job));
+    }
+  }
+
+  private void addCall(String caller, String callee, List<IncidentTarget> all) {
+    Map<String, String> call = part(caller, "dependency", callee);
+    call.put("prefix", ServiceEnvironment.variableName(callee));
+    all.add(new IncidentTarget("call", caller, call));
+    if (services.hasPool(caller, callee)) {
+      Map<String, String> pool = new TreeMap<>(call);
+      pool.remove(IncidentTarget.PART); // a release leaks from all pools
+      all.add(new IncidentTarget("pool", caller, pool));
+    }
+    boolean isService = !services.graph().instancesOf(callee).isEmpty();
+    boolean isExternal = services.kindOf(callee) instanceof Kind.External;
+    Map<String, String> called = isService ? valuesOf(callee) : new TreeMap<>();
+    called.putAll(
+        Map.of("service", callee, "name", callee, "host", callee, "caller", objectOf(caller)));
+    if (isExternal) {
+      called.put("external", callee);
+    }
+    all.add(new IncidentTarget("callee", callee, called));
+    if (isExternal || !isService) {
+      all.add(new IncidentTarget(isExternal ? "external" : "database", callee, called));
+    }
+  }
+
+  private Map<String, String> part(String service, String variable, String name) {
+    Map<String, String> values = valuesOf(service);
+    values.putAll(Map.of(IncidentTarget.PART, name, variable, name));
+    return values;
+  }
+
   private Map<String, String> valuesOf(String service) {
-    return new TreeMap<>(
-        Map.of("service", service, "object", objectOf(service), "version", NEXT_VERSION));
+    Map<String, String> values =
+        new TreeMap<>(
+            Map.of("service", service, "object", objectOf(service), "version", NEXT_VERSION));
+    values.put("work", millis(Math.min(MAX_WORK_MILLIS, workOf(service).sampleNanos(0.5) / 1e6)));
+    if (!isOnlyConsumer(service)) {
+      values.put("requests", service);
+    }
+    return values;
+  }
+
+  /** That of its busiest endpoint. */
+  private Latency workOf(String service) {
+    return services.graph().application().endpointsOf(service).stream()
+        .max(Comparator.comparingDouble(Endpoint::share))
+        .flatMap(Endpoint::work)
+        .orElseGet(
+            () ->
+                services.graph().services().stream()
+                    .filter(each -> each.name().equals(service))
+                    .findFirst()
+                    .orElseThrow()
+                    .work());
+  }
+
+  private static String millis(double value) {
+    return new BigDecimal(Math.max(0.1, value), new MathContext(2)).toPlainString();
+  }
+
+  private boolean isOnlyConsumer(String service) {
+    Predicate<Kind> feeds =
+        kind -> kind instanceof Kind.MessageQueue queue && queue.consumer().equals(service);
+    return !services.names(feeds).isEmpty()
+        && !service.equals(services.graph().entry())
+        && services.graph().edges().stream()
+            .filter(edge -> edge.name().to().equals(service))
+            .allMatch(edge -> feeds.test(services.kindOf(edge.name().from())));
   }
 
   /** The arguments by which kubectl finds a service. */

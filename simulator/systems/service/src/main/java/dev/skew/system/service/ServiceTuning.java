@@ -23,10 +23,10 @@ interface ServiceTuning extends TuningSupport {
   default List<PlannedSystem> plans() {
     return List.of(
         PlannedSystem.ofCatalog(this, "services"),
-        new PlannedSystem(
+        PlannedSystem.of(
             "application",
             PlannedSystem.Subject.APPLICATION,
-            ScrapeJob.BLACKBOX.label(),
+            List.of(ScrapeJob.BLACKBOX.label()),
             "/dev/skew/system/service/application-plan.yaml",
             FaultCatalog.read(ServiceTuning.class, "application-faults.yaml")));
   }

@@ -1,7 +1,10 @@
-# The faults of the plan `application` of skew tune. FaultCatalog describes the format.
+# The faults of applications; `at` refers to application-plan.yaml. FaultCatalog describes the format.
 - family: app-errors
+  on: service
+  at: web
+  mapped: requests
   description: a release fails ${what}
-  command: chaos service release --service web --version v2.2.0 --fail ${share}
+  command: chaos service release --service ${service} --version ${version} --fail ${share}
   hurtsUsers: true
   choice: status
   variants: [{ status: 500, class: 5 }]
@@ -20,9 +23,18 @@
       kubectl logs ${object} --tail 5
       kubectl rollout history ${object}
     repair: &undo kubectl rollout undo ${object}
+- name: app-endpoint-errors
+  on: endpoint
+  mapped: true
+  description: a release fails all requests for ${endpoint}
+  command: chaos service release --service ${service} --version ${version} --fail 100% --endpoint '${endpoint}'
+  hurtsUsers: true
+  aims: [{ signal: request_duration, part: count, selects: { status: 500 }, rejects: { status: 200 }, fallback: true }]
 - family: app-status-${status}
+  on: service
+  at: web
   description: a release answers ${what} requests with ${status}
-  command: chaos service release --service web --version v2.2.0 --fail ${share} --status ${status}
+  command: chaos service release --service ${service} --version ${version} --fail ${share} --status ${status}
   hurtsUsers: true
   choice: status
   variants:
@@ -36,36 +48,46 @@
     - { name: "app-all-${status}", what: all, share: 100% }
   aims: *errors
 - family: app-latency
-  description: a release takes ${time} instead of 20ms
-  command: chaos service release --service web --version v2.2.0 --slow ${factor}
+  on: service
+  at: web
+  mapped: requests
+  description: a release takes ${time} for each request
+  command: chaos service release --service ${service} --version ${version} --slow ${factor}
   hurtsUsers: true
   sizes:
-    - { name: app-slow, time: 600ms, factor: 30 }
-    - { name: app-very-slow, time: 3s, factor: 150 }
-    - { name: app-stalled, time: 35s, factor: 1750 }
+    - { name: app-slow, time: 600ms, factor: "${600/work}", times: 30 }
+    - { name: app-very-slow, time: 3s, factor: "${3000/work}", times: 150 }
+    - { name: app-stalled, time: 35s, factor: "${35000/work}", times: 1750 }
   aims:
     - { signal: request_duration|ingress_duration, part: duration, selects: { status: 200 } }
     - { signal: ingress_in_flight|request_in_flight }
     - { metric: envoy_http_downstream_rq_time_(bucket|sum) }
   incident:
     on: service
-    story: A release of ${service} took ${factor} times as long for each request.
+    command: chaos service release --service ${service} --version ${version} --slow ${times}
+    story: A release of ${service} took many times as long for each request.
     check: *history
     repair: *undo
 - family: app-path
+  on: prober
+  at: prober
   description: the path to the site adds ${time} to each probe
-  command: chaos network delay --latency ${latency} --nodes prober-0
+  command: chaos network delay --latency ${latency} --nodes ${first}
   sizes:
     - { name: app-path-slow, time: 1.5s, latency: 750ms }
     - { name: app-path-very-slow, time: 4s, latency: 2s }
   aims: [{ signal: probe_duration }]
 - name: app-workers-exhausted
+  on: service
+  at: web
   description: a release takes 200s, and requests wait for a worker
-  command: chaos service release --service web --version v2.2.0 --slow 10000
+  command: chaos service release --service ${service} --version ${version} --slow ${200000/work}
   hurtsUsers: true
   aims: [{ signal: worker_busy|request_queued|request_in_flight }]
 
 - family: app-traffic
+  on: system
+  at: system
   description: traffic rises to ${factor} times its usual rate
   command: chaos workload --factor ${factor}
   sizes:
@@ -73,8 +95,11 @@
     - { name: app-traffic-surge, factor: 10 }
   aims: [{ signal: &traffic request_duration|ingress_duration|ingress_server_responses|call_duration|query_duration|cache_lookups|queue_published, part: count, when: rises, fallback: true }]
 - name: app-traffic-stopped
-  description: the name of the site no longer resolves, so no request arrives
-  command: chaos service dns --name example.com
+  on: site callee
+  at: gateway
+  mapped: true
+  description: its name no longer resolves, so no request arrives
+  command: chaos service dns --name ${host}
   hurtsUsers: true
   blindSpotOf: app-errors
   buildUp: 1m
@@ -88,27 +113,38 @@
     repair: escalate network --service ${service} --evidence 'lookups of ${service} fail'
 
 - family: app-instances
-  description: ${what} behind the ingress ${verb} down
-  command: chaos node crash --nodes ${nodes}
+  on: service cache queue
+  at: web
+  mapped: requests
+  description: ${what} down
+  command: chaos node crash --nodes ${down}
   sizes:
-    - { name: app-backend-down, what: one of two instances, verb: is, nodes: web-0 }
-    - { name: app-backends-down, what: all instances, verb: are, nodes: "web-0,web-1", hurtsUsers: true }
+    - { name: app-backend-down, what: one instance is, down: "${first}", needs: second }
+    - { name: app-backends-down, what: all instances are, down: "${nodes}", hurtsUsers: true }
   aims:
     - { signal: ingress_servers?_(up|check_failures|connection_errors)|ingress_retries }
     - { metric: up, job: service }
 - name: app-restart-loop
+  on: service
+  at: web
   description: one instance is down for 20s every 2m
-  command: chaos node crash --kind kill --nodes web-0 --duration 20s
+  command: chaos node crash --kind kill --nodes ${first} --duration 20s
   every: 2m
   aims: [{ metric: up|process_.*, job: service, when: changes }]
 - name: app-site-down
+  on: site
+  at: gateway
+  mapped: true
   description: all instances of the ingress are down
-  command: chaos node crash --nodes gateway-0,gateway-1
+  command: chaos node crash --nodes ${nodes}
   hurtsUsers: true
   aims: [{ signal: probe_success|probe_status|probe_tls }]
 - family: app-certificate
+  on: tls
+  at: gateway
+  risk: users cannot connect once it expires
   description: the certificate of the ingress expires in ${what}
-  command: chaos service certificate --service gateway --expires-in ${time}
+  command: chaos service certificate --service ${service} --expires-in ${time}
   sizes:
     - { name: app-certificate-aging, what: 20 days, time: 20d }
     - { name: app-certificate-due, what: 8 days, time: 8d }
@@ -116,8 +152,11 @@
     - { name: app-certificate-last-day, what: 12 hours, time: 12h }
   aims: [{ signal: .*_certificate_expiry }]
 - name: app-certificate-expired
+  on: tls
+  at: gateway
+  mapped: true
   description: the certificate of the ingress has expired
-  command: chaos service certificate --service gateway --expires-in 0s
+  command: chaos service certificate --service ${service} --expires-in 0s
   hurtsUsers: true
   aims: [{ signal: ingress_certificate_expiry|probe_tls }]
   incident:
@@ -127,8 +166,11 @@
     repair: certbot renew
 
 - family: app-dependency-errors
-  description: a service that web calls fails ${what} calls
-  command: chaos service fail --service orders --share ${share}
+  on: external callee
+  at: orders
+  mapped: external
+  description: a dependency fails ${what} calls
+  command: chaos service fail --service ${service} --share ${share}
   hurtsUsers: true
   choice: call-status
   variants: [{ status: 500, class: 5 }]
@@ -146,8 +188,10 @@
     check: &callerLog kubectl logs ${caller} --tail 5
     repair: escalate vendor --service ${service} --evidence 'calls fail with status 500'
 - name: app-dependency-${status}
-  description: a service that web calls answers all calls with ${status}
-  command: chaos service fail --service orders --status ${status}
+  on: external callee
+  at: orders
+  description: a dependency answers all calls with ${status}
+  command: chaos service fail --service ${service} --status ${status}
   hurtsUsers: true
   choice: call-status
   variants:
@@ -157,30 +201,38 @@
     ]
   aims: *callErrors
 - name: app-dependency-slow
-  description: a service that web calls takes 1.5s instead of 20ms
-  command: chaos service slow --service orders --factor 75
+  on: external callee
+  at: orders
+  description: a dependency takes 1.5s to answer
+  command: chaos service slow --service ${service} --factor ${1500/work}
   hurtsUsers: true
   aims:
     - { signal: call_duration, part: duration, selects: *ok }
     - { metric: envoy_cluster_upstream_rq_time_(bucket|sum) }
 - name: app-dependency-timeouts
-  description: the calls of web to a service time out after 15s
-  command: chaos service slow --service orders --factor 1500
+  on: external callee
+  at: orders
+  mapped: external
+  description: a dependency takes 30s to answer
+  command: chaos service slow --service ${service} --factor ${30000/work}
   hurtsUsers: true
   aims:
     - { signal: call_duration, part: duration }
     - { metric: envoy_cluster_upstream_rq_(per_try_)?timeout }
     - { signal: call_duration, selects: { status: "", error: timeout }, rejects: *ok }
 - name: app-dependency-unreachable
-  description: a service that web calls refuses connections
-  command: chaos node crash --kind kill --nodes orders-0
+  on: external callee
+  at: orders
+  description: a dependency refuses connections
+  command: chaos node crash --kind kill --nodes ${nodes}
   hurtsUsers: true
   choice: call-status
   aims:
     - { signal: call_duration, selects: { status: "", error: connection }, rejects: *ok }
     - { metric: envoy_cluster_upstream_cx_(connect_fail|destroy.*) }
 - name: app-rate-limited
-  description: an external service rejects half of the calls with 429
+  mapped: true
+  description: an external service lowers its rate limit, and answers 429
   command: chaos service rate-limit --service payments --to ${0.15*rate}/s
   hurtsUsers: true
   aims: []
@@ -192,33 +244,39 @@
     repair: escalate vendor --service ${service} --evidence 'calls fail with status 429'
 
 - name: app-short-timeout
-  description: a setting limits the calls of web to a service to 1ms
-  command: chaos service configure --service web --set ORDERS_TIMEOUT=1ms
+  on: call
+  at: web:orders
+  description: a setting limits the calls to ${dependency} to 1ms
+  command: chaos service configure --service ${service} --set ${prefix}_TIMEOUT=1ms
   hurtsUsers: true
   aims: []
   incident:
     on: call
-    command: chaos service configure --service ${service} --set ${prefix}_TIMEOUT=1ms
     story: A rollout of ${service} set ${prefix}_TIMEOUT to 1ms, so its calls to ${dependency} timed out.
     check: &variables |
       kubectl logs ${object} --tail 5
       kubectl set env ${object} --list
     repair: *undo
 - name: app-wrong-address
-  description: a setting sends the calls of web to an address at which nothing listens
-  command: chaos service configure --service web --set ORDERS_HOST=orders-old --wrong address --dependency orders
+  on: call
+  at: web:orders
+  mapped: true
+  description: a setting has the wrong address for ${dependency}
+  command: chaos service configure --service ${service} --set ${prefix}_HOST=${dependency}-old --wrong address --dependency ${dependency}
   hurtsUsers: true
   aims: []
   incident:
     on: call
-    command: chaos service configure --service ${service} --set ${prefix}_HOST=${dependency}-old --wrong address --dependency ${dependency}
     story: A rollout of ${service} set ${prefix}_HOST to an address at which nothing listens. ${dependency} was healthy.
     check: *variables
     repair: *undo
 
 - name: app-pool-leak
-  description: a release leaks database connections
-  command: chaos service release --service web --version v2.2.0 --leak-connections 20%
+  on: pool
+  at: web
+  mapped: true
+  description: a release leaks the connections of its pools
+  command: chaos service release --service ${service} --version ${version} --leak-connections 20%
   hurtsUsers: true
   buildUp: 2m
   aims: [{ signal: pool_(active|idle|pending|timeouts|wait_duration) }]
@@ -228,20 +286,27 @@
     check: *history
     repair: *undo
 - name: app-database-slow
+  on: database
+  at: mysql
   description: the database answers after 1s
-  command: chaos network delay --latency 500ms --nodes mysql-0,mysql-1
+  command: chaos network delay --latency 500ms --nodes ${nodes}
   hurtsUsers: true
   aims: [{ signal: query_duration|pool_use_duration, part: duration }]
 - name: app-database-down
+  on: database
+  at: mysql
   description: the database is down
-  command: chaos node crash --nodes mysql-0,mysql-1
+  command: chaos node crash --nodes ${nodes}
   hurtsUsers: true
   aims:
     - { signal: query_duration, selects: { error: timeout }, rejects: { error: "" } }
     - { signal: query_duration, selects: { error: connection }, rejects: { error: "" } }
 - name: app-database-refusing
+  on: database
+  at: mysql
+  mapped: true
   description: the database refuses connections
-  command: chaos node crash --kind kill --nodes mysql-0,mysql-1
+  command: chaos node crash --kind kill --nodes ${nodes}
   hurtsUsers: true
   runtime: spring-boot
   buildUp: 1m
@@ -251,9 +316,19 @@
     - { signal: request_duration, part: count, selects: { route: &health /actuator/health, status: 503 }, rejects: &users { route: / } }
     - { signal: request_duration, part: count, selects: { route: *health, status: 200 }, rejects: *users, when: falls }
     - { signal: request_duration, part: duration, selects: { route: *health }, rejects: *users }
+- name: app-database-frozen
+  on: database
+  mapped: true
+  description: the database accepts connections, but does not answer
+  command: chaos node pause --nodes ${nodes}
+  hurtsUsers: true
+  aims: [{ signal: pool_(active|pending|timeouts)|worker_busy|request_in_flight }]
 - name: app-cache-cold
+  on: cache
+  at: pages
+  mapped: true
   description: the cache is flushed every 2m
-  command: chaos service flush --service pages
+  command: chaos service flush --service ${service}
   every: 2m
   aims:
     - { signal: cache_entries, when: falls }
@@ -261,21 +336,32 @@
     - { signal: cache_lookups, selects: { result: hit }, rejects: { result: miss }, when: falls }
 
 - name: app-consumer-down
-  description: the only consumer of the queue is down
-  command: chaos node crash --nodes mailer-0
+  on: consumer
+  at: mailer
+  mapped: true
+  risk: messages are not processed
+  description: all consumers of the queue are down
+  command: chaos node crash --nodes ${nodes}
   aims:
     - { signal: queue_depth, when: rises, growsPerRequest: 0.25 }
     - { signal: queue_oldest_age, when: rises, growsPerSecond: 1 }
     - { signal: queue_consumers|queue_acknowledged, when: falls }
 - name: app-consumer-slow
+  on: consumer
+  at: mailer
+  risk: messages are delayed
   description: the consumer takes 10s for each message
-  command: chaos service release --service mailer --version v2.2.0 --slow 20000
+  command: chaos service release --service ${service} --version ${version} --slow ${10000/work}
   aims:
     - { signal: message_duration, part: duration }
     - { signal: message_duration, part: count, when: falls, fallback: true }
 - family: app-messages
+  on: consumer
+  at: mailer
+  mapped: true
+  risk: messages are not processed
   description: the consumer fails ${what} deliveries
-  command: chaos service release --service mailer --version v2.2.0 --fail ${share}
+  command: chaos service release --service ${service} --version ${version} --fail ${share}
   sizes:
     - { name: app-messages-failing, what: 30% of the, share: 30% }
     - { name: app-messages-rejected, what: all, share: 100% }
@@ -283,23 +369,34 @@
     - { signal: message_duration, part: count, selects: { result: failure }, rejects: { result: success } }
     - { signal: queue_redelivered }
 - name: app-poison-messages
-  description: one message after another blocks the queue for 5m and is dead-lettered
-  command: chaos service poison --service emails
+  on: queue
+  at: emails
+  mapped: true
+  risk: messages are not processed
+  description: every 5m, a message that no consumer can process blocks the queue
+  command: chaos service poison --service ${service}
   every: 5m
   buildUp: 6m
   aims: [{ signal: queue_dead_lettered }]
 
 - name: app-job-failing
-  description: every run of a scheduled job fails
-  command: chaos service release --service web --version v2.2.0 --fail 100% --endpoint export
+  on: job
+  at: web
+  mapped: true
+  risk: the job does no work
+  description: every run of the job ${job} fails
+  command: chaos service release --service ${service} --version ${version} --fail 100% --endpoint ${job}
   buildUp: 4m
   aims:
     - { signal: job_runs, selects: { result: failure }, rejects: { result: success } }
     - { signal: job_runs, selects: { result: success }, rejects: { result: failure }, when: falls }
     - { signal: job_last_success, growsPerSecond: 1 }
 - name: app-job-hanging
-  description: a run of a scheduled job never ends, so the next ones never start
-  command: chaos service release --service web --version v2.2.0 --slow 100000 --endpoint export
+  on: job
+  at: web
+  risk: the job does no work
+  description: a run of the job ${job} never ends, so the next ones never start
+  command: chaos service release --service ${service} --version ${version} --slow 100000 --endpoint ${job}
   blindSpotOf: app-job-failing
   buildUp: 4m
   aims:
@@ -307,12 +404,18 @@
     - { signal: job_runs, when: falls }
     - { signal: job_last_success, growsPerSecond: 1, fallback: true }
 - name: app-job-slow
-  description: a scheduled job takes 10m instead of 5s
-  command: chaos service release --service web --version v2.2.0 --slow 120 --endpoint export
+  on: job
+  at: web
+  risk: the job is late
+  description: the job ${job} takes 10m
+  command: chaos service release --service ${service} --version ${version} --slow ${600000/work} --endpoint ${job}
   buildUp: 12m
   aims: [{ signal: job_last_duration }]
 
 - name: app-${what}-vanished
+  on: system
+  at: system
+  risk: alerts lose their data
   description: service discovery loses all ${what}
   command: chaos scrape drop --job ${job}
   blindSpotOf: ${of}
@@ -321,6 +424,9 @@
     - { what: probes, job: blackbox, of: "" }
   aims: [{ job: "${job}", when: absent }]
 - name: app-metrics-missing
+  on: system
+  at: system
+  risk: alerts lose their data
   description: the instances answer scrapes, but no longer export their metrics
   command: chaos scrape drop --job service --keep-targets
   aims: [{ metric: (?!up$).*, job: service, when: absent }]

@@ -1,0 +1,29 @@
+package dev.skew.rehearse.tune;
+
+/**
+ * A fault of a catalog, aimed at one component of a system.
+ *
+ * @param fault with a name and a family that include the component
+ * @param entry where it comes from
+ */
+public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTarget target) {
+  /** Unique in its system, such as {@code app-outage-payments}. */
+  public String name() {
+    return fault.name();
+  }
+
+  /** The kind of failure, which is its family in the catalog. */
+  public String kind() {
+    return entry.fault().family();
+  }
+
+  /** The service, workload or data store that it hits. */
+  public String component() {
+    return target.place();
+  }
+
+  /** Whether a coverage map runs it even if no rule calls for it. */
+  public boolean isMapped() {
+    return entry.isMappedAt(target);
+  }
+}

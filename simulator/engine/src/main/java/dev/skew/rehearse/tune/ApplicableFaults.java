@@ -1,0 +1,156 @@
+package dev.skew.rehearse.tune;
+
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.nemesis.Feasibility;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The faults of the catalogs and the routine events that apply to a system. */
+public final class ApplicableFaults {
+  /** That of the ID of a timeline entry. */
+  private static final int MAX_NAME_LENGTH = 63;
+
+  private final Scenario system;
+  private final Names scope;
+  private final List<ApplicableFault> hits = new ArrayList<>();
+  private final Map<String, String> commands = new HashMap<>(); // by name; never iterated
+
+  private ApplicableFaults(Scenario system, List<CatalogEntry> catalog) {
+    this.system = system;
+    this.scope = Names.of(system);
+    List<IncidentTarget> targets = Targets.of(system);
+    for (CatalogEntry entry : catalog) {
+      targets.stream().filter(entry::canHit).forEach(target -> add(entry, target));
+    }
+  }
+
+  /** Aims every catalog at a system. Its timeline does not matter. */
+  public static ApplicableFaults of(Scenario system) {
+    return new ApplicableFaults(
+        system.withTimeline(List.of()),
+        Plans.ALL.stream().flatMap(each -> each.catalog().stream()).toList());
+  }
+
+  /** The faults of a built-in system: each on one target, under its name in the catalog. */
+  static List<PlannedFault> ofBuiltIn(Scenario system, List<CatalogEntry> catalog) {
+    List<IncidentTarget> targets = Targets.of(system);
+    List<PlannedFault> faults = new ArrayList<>();
+    for (CatalogEntry entry : catalog) {
+      if (entry.kinds().isEmpty()) {
+        faults.add(entry.fault());
+      } else if (!entry.at().isEmpty()) {
+        faults.add(
+            targets.stream()
+                .filter(each -> entry.canHit(each) && each.isAt(entry.at()))
+                .findFirst()
+                .map(entry::at)
+                .orElseThrow(() -> new IllegalStateException("no target for " + entry)));
+      }
+    }
+    return faults;
+  }
+
+  /** Each fault once, in the order of the catalogs. */
+  public List<ApplicableFault> faults() {
+    Map<String, ApplicableFault> byName = new LinkedHashMap<>();
+    for (ApplicableFault each : hits) {
+      if (isFeasible(each.fault().command())) {
+        byName.merge(each.name(), each, ApplicableFaults::withIncident);
+      }
+    }
+    return List.copyOf(byName.values());
+  }
+
+  private static ApplicableFault withIncident(ApplicableFault one, ApplicableFault next) {
+    return one.fault().incident().isEmpty() && next.fault().incident().isPresent() ? next : one;
+  }
+
+  /** Those with a story and a repair. A dependency has them once for each of its callers. */
+  public List<ApplicableFault> incidents() {
+    return hits.stream()
+        .filter(each -> each.fault().incident().filter(it -> isFeasible(it.command())).isPresent())
+        .toList();
+  }
+
+  /** The routine events that fit the topology, whatever their rates. */
+  public List<RoutineEvent> events() {
+    return Stream.of(RoutineEvent.values())
+        .filter(each -> each.draw(system, 0, 0).isApplicable())
+        .toList();
+  }
+
+  private void add(CatalogEntry entry, IncidentTarget target) {
+    if (!target.values().keySet().containsAll(entry.needs())) {
+      return;
+    }
+    PlannedFault fault = entry.at(target);
+    String suffix = suffix(fault.family(), target);
+    while (!commands
+        .computeIfAbsent(shortened(fault.name() + suffix), name -> fault.command())
+        .equals(fault.command())) {
+      suffix += "-x"; // two targets have the same letters, as /a/b and /a-b do
+    }
+    hits.add(new ApplicableFault(renamed(fault, suffix), entry, target));
+  }
+
+  /** Leaves out a component that the fault is named after. */
+  private static String suffix(String family, IncidentTarget target) {
+    boolean isImplied =
+        target.kind().equals(Targets.SYSTEM)
+            || (target.isWholeRole() && family.startsWith(target.place() + "-"));
+    String text = ((isImplied ? "" : "-" + target.place()) + "-" + target.part());
+    return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("-$", "");
+  }
+
+  private static String shortened(String name) {
+    String hash = "-%08x".formatted(name.hashCode());
+    return name.length() <= MAX_NAME_LENGTH
+        ? name
+        : name.substring(0, MAX_NAME_LENGTH - hash.length()) + hash;
+  }
+
+  private static PlannedFault renamed(PlannedFault fault, String suffix) {
+    Optional<FaultUse> use =
+        fault
+            .use()
+            .map(
+                each ->
+                    new FaultUse(
+                        each.aims(),
+                        each.choice().isEmpty() ? "" : each.choice() + suffix,
+                        false,
+                        "",
+                        each.buildUpMillis()));
+    return new PlannedFault(
+        shortened(fault.name() + suffix),
+        fault.description(),
+        fault.command(),
+        fault.isSustained(),
+        fault.every(),
+        fault.family() + suffix,
+        fault.size(),
+        fault.hurtsUsers(),
+        use,
+        fault.incident());
+  }
+
+  /** A command keeps the variables that its target lacks, and some names do not fit a command. */
+  private boolean isFeasible(String command) {
+    String line = command.replace("${duration}", "10m");
+    try {
+      return !line.contains("${")
+          && Feasibility.refusals(FaultGrammar.parse(line), scope).isEmpty();
+    } catch (FaultSyntaxException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package dev.skew.system.kubernetes;
+
+import dev.skew.rehearse.scenario.HostSettings;
+import dev.skew.rehearse.scenario.Placed;
+import dev.skew.rehearse.tune.IncidentTarget;
+import dev.skew.system.kubernetes.api.ObjectKey;
+import dev.skew.system.kubernetes.api.ObjectKind;
+import dev.skew.system.kubernetes.api.Quota;
+import dev.skew.system.kubernetes.api.Resources;
+import dev.skew.system.kubernetes.api.Scalable;
+import dev.skew.system.kubernetes.cluster.KubernetesSettings;
+import dev.skew.system.kubernetes.node.ImageSpec;
+import dev.skew.world.fault.FaultScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The workloads of a scenario, as the fault catalog refers to them. The kind {@code workload} runs
+ * a server in the namespace of the scenario, and {@code pods} is any other deployment or stateful
+ * set. Memory is in MiB, and CPU in thousandths of a core.
+ */
+record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
+  List<IncidentTarget> all() {
+    List<Placed> servers = Placed.in(scope);
+    return settings.workloads().stream().map(key -> target(key, servers)).toList();
+  }
+
+  private IncidentTarget target(ObjectKey key, List<Placed> servers) {
+    boolean isLocal = key.namespace().equals(settings.namespace());
+    Optional<Placed> server =
+        servers.stream().filter(each -> each.workload().equals(key.name())).findFirst();
+    Map<String, String> values = new TreeMap<>();
+    values.put(IncidentTarget.PLACE, server.map(Placed::program).orElse(key.name()));
+    values.put("object", key.toString());
+    values.put("namespace", isLocal ? "" : " --namespace " + key.namespace());
+    values.put("workload", key.name());
+    values.put("type", key.kind().singular());
+    values.put(key.kind().singular(), key.name());
+    settings.containers().stream()
+        .filter(use -> use.workload().key().equals(key))
+        .findFirst()
+        .ifPresent(use -> addSizes(use, values));
+    addQuota(key.namespace(), values);
+    String kind =
+        key.kind() == ObjectKind.CRON_JOB
+            ? "cronjob"
+            : isLocal && server.isPresent() ? "workload" : "pods";
+    return new IncidentTarget(kind, key.name(), values);
+  }
+
+  /** A size that is missing leaves out the faults that need it. */
+  private void addSizes(KubernetesSettings.Use use, Map<String, String> values) {
+    ImageSpec image = settings.imageOf(use.container().program());
+    Resources limits = use.container().limits();
+    HostSettings hosts = scope.find(HostSettings.class).orElse(HostSettings.DEFAULT);
+    Map<String, Long> sizes = new TreeMap<>();
+    sizes.put("replicas", (long) use.replicas());
+    sizes.put("redundant", use.replicas() - 1L);
+    sizes.put("memory", image.memoryBytes() >> 20);
+    sizes.put("limit", limits.memoryBytes() >> 20);
+    sizes.put("headroom", (limits.memoryBytes() - image.memoryBytes()) >> 20);
+    sizes.put("cpu", image.milliCpu());
+    sizes.put("cpuLimit", limits.milliCpu());
+    scope
+        .withRole(KubernetesSettings.ROLE)
+        .forEach(
+            node -> sizes.merge("cores", (long) hosts.of(node.id().name()).cores(), Math::max));
+    sizes.values().removeIf(size -> size <= 0);
+    sizes.forEach((name, size) -> values.put(name, size.toString()));
+  }
+
+  private void addQuota(String namespace, Map<String, String> values) {
+    int used = 0;
+    for (var manifest : settings.objects()) {
+      if (manifest.key().namespace().equals(namespace)) {
+        Object object = manifest.preview();
+        used += object instanceof Scalable servers ? servers.replicas() : 0;
+        if (object instanceof Quota quota && quota.spec().containsKey("pods")) {
+          values.put("quota", String.valueOf(quota.spec().get("pods")));
+        }
+      }
+    }
+    values.put("used", Integer.toString(used));
+  }
+}
