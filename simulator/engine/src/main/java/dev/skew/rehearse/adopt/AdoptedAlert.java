@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -23,7 +24,7 @@ public final class AdoptedAlert {
   private final RuleTracer.Trace trace;
   private final NamedExamples examples;
   private final Naming own;
-  private final List<String> refusals;
+  private final Refusals refusals;
   private boolean isOneOfMany;
 
   /**
@@ -34,7 +35,7 @@ public final class AdoptedAlert {
       RuleTracer.Trace trace,
       NamedExamples examples,
       Naming own,
-      List<String> refusals) {
+      Refusals refusals) {
     this.rule = rule;
     this.trace = trace;
     this.examples = examples;
@@ -46,7 +47,7 @@ public final class AdoptedAlert {
     return rule;
   }
 
-  /** Whether the series of all simulated systems together can exercise it. */
+  /** Whether the series of its system, or else of all simulated systems, can exercise it. */
   public RuleCoverage coverage() {
     return analysis().of(rule);
   }
@@ -69,7 +70,18 @@ public final class AdoptedAlert {
   /** Why its selectors match nothing, and why any of their names were not adopted. */
   public String reason(List<SkippedRule> skipped) {
     String gaps = coverage().reason(skipped);
-    return gaps.isEmpty() || refusals.isEmpty() ? gaps : String.join("; ", refusals) + "; " + gaps;
+    List<String> lines = refusals.lines();
+    return missingName()
+        .orElse(gaps.isEmpty() || lines.isEmpty() ? gaps : String.join("; ", lines) + "; " + gaps);
+  }
+
+  /** The name that the system states differently, if the alert can never fire because of it. */
+  public Optional<String> missingName() {
+    return refusals.missingName(coverage());
+  }
+
+  Refusals refusals() {
+    return refusals;
   }
 
   public List<Reading> readings() {
@@ -116,7 +128,7 @@ public final class AdoptedAlert {
 
   /**
    * The namespace, application or installation that it selects; empty if it selects none, and so
-   * applies to all.
+   * applies to all. The services of one system are one group.
    */
   public String group() {
     String namespace = valuesOf(each -> LabelKinds.isNamespace(each.label()));
@@ -124,6 +136,7 @@ public final class AdoptedAlert {
         valuesOf(
             each ->
                 each.isTarget()
+                    && !examples.isOnSystem()
                     && !each.source().service().isEmpty()
                     && !LabelKinds.isInstallation(each.label()));
     String others =

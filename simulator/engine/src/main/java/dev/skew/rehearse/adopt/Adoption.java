@@ -10,6 +10,7 @@ import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 /** The names under which a set of rules is tested. Only its views are thread-safe. */
 public final class Adoption {
   private final MonitoringProfile declared;
+  private final Optional<Scenario> system;
   private final IdentityHashMap<Rule.Alerting, RuleTracer> tracers = new IdentityHashMap<>();
   private final boolean adopts;
   private final boolean hasRuntimes;
@@ -53,6 +55,16 @@ public final class Adoption {
   }
 
   /**
+   * Matches the rules against the series of a team's own system, under its profile and model. It
+   * adopts only the names that these leave open, and simulates the start of the system.
+   */
+  public static Adoption onSystem(
+      List<RuleGroup> groups, List<RuleGroup> earlier, Scenario system, boolean adopts) {
+    return new Adoption(
+        groups, earlier, system.monitoring(), adopts, system.model(), Optional.of(system));
+  }
+
+  /**
    * @param earlier another version of the rules, which is tested in the same runs. Only {@link
    *     #of(Rule.Alerting)} and {@link #views} know its alerts.
    */
@@ -62,7 +74,18 @@ public final class Adoption {
       MonitoringProfile declared,
       boolean adopts,
       Model model) {
+    this(groups, earlier, declared, adopts, model, Optional.empty());
+  }
+
+  private Adoption(
+      List<RuleGroup> groups,
+      List<RuleGroup> earlier,
+      MonitoringProfile declared,
+      boolean adopts,
+      Model model,
+      Optional<Scenario> system) {
     this.declared = declared;
+    this.system = system;
     this.adopts = adopts;
     this.hasRuntimes = ModelFeature.RUNTIME_DETAILS.isIn(model);
     this.rulerLabels = adopts ? RulerLabels.of(groups) : Labels.EMPTY;
@@ -83,7 +106,7 @@ public final class Adoption {
 
     Predicate<String> isRead =
         SelectorCoverage.metricsReadBy(groups).or(SelectorCoverage.metricsReadBy(earlier));
-    KnownSeries asDeclared = new KnownSeries(declared, isRead, hasRuntimes);
+    KnownSeries asDeclared = new KnownSeries(system, declared, isRead, hasRuntimes);
     Set<String> metrics = ReferenceSeries.metrics(declared);
     Set<String> spellings = withPresets(metrics);
     this.choice =
@@ -92,10 +115,14 @@ public final class Adoption {
             selections,
             name -> !spellings.contains(name) && evidence.isMisspelled(name, spellings));
     MonitoringProfile profile = choice.profile();
+    KnownSeries known =
+        profile.equals(declared)
+            ? asDeclared
+            : new KnownSeries(system, profile, isRead, hasRuntimes);
     this.shared =
         new NamedExamples.Shared(
-            profile.equals(declared) ? asDeclared : new KnownSeries(profile, isRead, hasRuntimes),
-            ReferenceSeries.scrapeMillisByJob(profile),
+            known,
+            known.scrapeMillisByJob(),
             adopts ? spellings : metrics,
             choice.assumed().stream()
                 .collect(Collectors.toMap(AssumedBinding::metric, each -> each)),
@@ -103,16 +130,20 @@ public final class Adoption {
 
     for (int i = 0; i < rules.size(); i++) {
       AdoptedAlert written =
-          alert(rules.get(i), traces.get(i), Naming.NONE, Naming.NONE, List.of());
+          alert(rules.get(i), traces.get(i), Naming.NONE, Naming.NONE, new Refusals());
       alerts.add(adopts ? named(written) : written);
     }
-    List<Naming.Step> common = commonSteps();
-    alerts.replaceAll(each -> sharing(each, common));
-    if (hasSeveralGroups()) {
-      alerts.forEach(AdoptedAlert::markAsOneOfMany);
-    }
+    shareNames();
     alerts.forEach(each -> byRule.put(each.rule(), each));
     alerts.subList(AlertingConfig.of(groups).alerts().size(), alerts.size()).clear();
+  }
+
+  private void shareNames() {
+    List<Naming.Step> common = commonSteps();
+    alerts.replaceAll(each -> sharing(each, common));
+    if (system.isEmpty() && hasSeveralGroups()) {
+      alerts.forEach(AdoptedAlert::markAsOneOfMany);
+    }
   }
 
   private static Set<String> withPresets(Set<String> metrics) {
@@ -137,11 +168,7 @@ public final class Adoption {
   }
 
   private AdoptedAlert alert(
-      Rule.Alerting rule,
-      RuleTracer.Trace trace,
-      Naming naming,
-      Naming own,
-      List<String> refusals) {
+      Rule.Alerting rule, RuleTracer.Trace trace, Naming naming, Naming own, Refusals refusals) {
     NamedExamples examples =
         new NamedExamples(shared, trace.selections(), tracer(rule).groups(trace.rules()), naming);
     return new AdoptedAlert(rule, trace, examples, own, refusals);
@@ -155,15 +182,17 @@ public final class Adoption {
             evidence,
             tracer(written.rule()).fileOf(written.rule()),
             written.trace());
-    if (draft.naming().steps().isEmpty() && draft.refusals().isEmpty()) {
+    if (draft.naming().steps().isEmpty() && draft.refusals().lines().isEmpty()) {
       return written;
     }
     AdoptedAlert named =
         alert(written.rule(), written.trace(), draft.naming(), draft.naming(), draft.refusals());
     boolean isOptional =
-        draft.naming().steps().stream()
-            .anyMatch(
-                each -> !each.source().service().isEmpty() && !each.to().equals(WantedValue.PART));
+        system.isEmpty()
+            && draft.naming().steps().stream()
+                .anyMatch(
+                    each ->
+                        !each.source().service().isEmpty() && !each.to().equals(WantedValue.PART));
     return written.isBetterThan(named) || (isOptional && written.coverage().gaps().isEmpty())
         ? written
         : named;
@@ -193,16 +222,27 @@ public final class Adoption {
                 common.stream()
                     .filter(
                         step ->
-                            LabelKinds.isNamespace(step.label())
+                            system.isPresent()
+                                || LabelKinds.isNamespace(step.label())
                                 || LabelKinds.isInstallation(step.label())
                                 || step.label().equals("job"))
-                    .filter(step -> !selected.contains(step.label()))
+                    .filter(step -> !selected.contains(step.label()) || namesService(step))
                     .toList());
     if (naming.equals(alert.naming())) {
       return alert;
     }
-    AdoptedAlert sharing = alert(alert.rule(), alert.trace(), naming, alert.ownNaming(), List.of());
+    AdoptedAlert sharing =
+        alert(alert.rule(), alert.trace(), naming, alert.ownNaming(), alert.refusals());
     return alert.isBetterThan(sharing) ? alert : sharing;
+  }
+
+  private boolean namesService(Naming.Step step) {
+    return system.isPresent() && step.to().equals(step.source().service());
+  }
+
+  /** The team's own system, with the user's profile; empty if the rules are tested alone. */
+  public Optional<Scenario> system() {
+    return system;
   }
 
   /** The user's own profile, which alone is evidence for lint findings. */
@@ -246,7 +286,9 @@ public final class Adoption {
 
   /** The stack whose runtime the planned application has. */
   public Optional<Stack.Match> plannedStack() {
-    return !hasRuntimes ? Optional.empty() : adopts ? stack() : declaredStack();
+    return !hasRuntimes || system.isPresent()
+        ? Optional.empty()
+        : adopts ? stack() : declaredStack();
   }
 
   /** What a report says about the runtime of the planned application. */
@@ -294,7 +336,8 @@ public final class Adoption {
     return Optional.of(profileText(alert.stream().toList(), testableIn(group)))
         .filter(
             text ->
-                !text.equals(ProfileText.of(declared, declared.mode(), Naming.NONE, List.of())));
+                !text.equals(
+                    ProfileText.of(declared, declared.mode(), Naming.NONE, List.of(), false)));
   }
 
   /** The user's profile with the names of a group and of the alerts that belong to every group. */
@@ -320,7 +363,11 @@ public final class Adoption {
       metrics.addAll(each.metrics());
     }
     return ProfileText.of(
-        declared, profile().mode(), Naming.NONE.with(steps), choice.linesFor(metrics));
+        declared,
+        profile().mode(),
+        Naming.NONE.with(steps),
+        choice.linesFor(metrics),
+        system.isEmpty());
   }
 
   /** The alerts of one version of the rules, divided by the names under which they see a run. */

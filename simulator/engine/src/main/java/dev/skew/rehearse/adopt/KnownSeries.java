@@ -6,10 +6,13 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.ExampleSignals;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.monitor.ScrapedTarget;
+import dev.skew.rehearse.monitor.SystemSeries;
 import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +32,11 @@ final class KnownSeries {
   record Example(Labels labels, ScrapedTarget target) {
     Source source() {
       return Source.of(target.discovered());
+    }
+
+    /** Whether a label comes from the exporter, and not from the target. */
+    boolean exports(String label) {
+      return !labels.get(label).equals(target.labels().get(label));
     }
   }
 
@@ -50,25 +58,37 @@ final class KnownSeries {
   private static final Set<String> SKEWS_OWN = skewsOwn();
 
   private final MonitoringProfile profile;
+  private final Optional<Scenario> system;
+  private final List<ScrapedTarget> targets;
   private final Map<String, List<Example>> byMetric = new TreeMap<>();
   private final Map<String, Optional<Binding>> bindings = new HashMap<>(); // never iterated
 
   /**
+   * @param system empty for the reference cluster
    * @param isRead selects the metrics to keep
    * @param hasRuntimes whether services can count their health checks
    */
-  KnownSeries(MonitoringProfile profile, Predicate<String> isRead, boolean hasRuntimes) {
+  KnownSeries(
+      Optional<Scenario> system,
+      MonitoringProfile profile,
+      Predicate<String> isRead,
+      boolean hasRuntimes) {
     this.profile = profile;
-    ReferenceSeries.byTarget(profile, isRead)
-        .forEach(
-            (target, series) ->
-                series.stream()
-                    .filter(each -> hasRuntimes || !CheckRequests.areOfRuntime(each))
-                    .forEach(
-                        each ->
-                            byMetric
-                                .computeIfAbsent(each.metric(), key -> new ArrayList<>())
-                                .add(new Example(each, target))));
+    this.system = system.map(each -> each.withMonitoring(profile));
+    Map<ScrapedTarget, List<Labels>> byTarget =
+        this.system
+            .map(each -> SystemSeries.byTarget(each, isRead))
+            .orElseGet(() -> ReferenceSeries.byTarget(profile, isRead));
+    this.targets = List.copyOf(byTarget.keySet());
+    byTarget.forEach(
+        (target, series) ->
+            series.stream()
+                .filter(each -> hasRuntimes || !CheckRequests.areOfRuntime(each))
+                .forEach(
+                    each ->
+                        byMetric
+                            .computeIfAbsent(each.metric(), key -> new ArrayList<>())
+                            .add(new Example(each, target))));
   }
 
   private static Set<String> skewsOwn() {
@@ -100,6 +120,22 @@ final class KnownSeries {
 
   MonitoringProfile profile() {
     return profile;
+  }
+
+  /** The team's own system under the profile; empty for the reference cluster. */
+  Optional<Scenario> system() {
+    return system;
+  }
+
+  List<ScrapedTarget> targets() {
+    return targets;
+  }
+
+  /** The shortest scrape interval for each value of the {@code job} label. */
+  Map<String, Long> scrapeMillisByJob() {
+    return system
+        .map(RunCoverage::scrapeMillisByJob)
+        .orElseGet(() -> ReferenceSeries.scrapeMillisByJob(profile));
   }
 
   /** The series of a metric; for an empty name, those of all metrics. */
@@ -139,7 +175,7 @@ final class KnownSeries {
   }
 
   /** The targets of probes are up as long as their prober is, which is a service like any other. */
-  private static boolean resembles(String name, ScrapeJob job) {
+  static boolean resembles(String name, ScrapeJob job) {
     return !job.equals(ScrapeJob.BLACKBOX)
         && Pattern.compile(job.pattern(), Pattern.CASE_INSENSITIVE).matcher(name).find();
   }

@@ -31,6 +31,21 @@ final class LabelKinds {
     return is("application", label);
   }
 
+  /** Whether one value stands for one service, unlike that of a team. */
+  static boolean isIdentity(String label) {
+    return isService(label) || is("workload", label);
+  }
+
+  /** Whether its value is commonly the very name of a service. */
+  static boolean isService(String label) {
+    return is("service", label);
+  }
+
+  /** Whether a value is the name of a platform's component or namespace. */
+  static boolean isInfrastructure(String value) {
+    return is("infrastructure", value);
+  }
+
   /** Whether it names the machine or the pod of a target. */
   static boolean isInstance(String label) {
     return is("instance", label);

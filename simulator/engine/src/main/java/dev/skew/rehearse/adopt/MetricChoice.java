@@ -176,14 +176,25 @@ final class MetricChoice {
     if (!draft.isConsistent() || assumed.size() >= MAX_ASSUMED) {
       return;
     }
-    String component = ExampleSignals.componentOf(guess.signal());
-    boolean isShared =
-        component.equals(ExampleSignals.SERVER) && declared.namedServices().isEmpty();
-    YamlFlow entry = draft.entry(isShared ? List.of(component) : List.of());
+    YamlFlow entry = draft.entry(servicesOf(guess));
     String confirmed = entry.toString();
     if (add(entry.put("assumed", true).toString())) {
       assumed.add(new AssumedBinding(guess.name(), guess.signal(), guess.meaning(), confirmed));
     }
+  }
+
+  /** The services that have an assumed metric; empty for all that have its signal. */
+  private List<String> servicesOf(MetricGuess guess) {
+    if (known.system().isPresent()) {
+      return known.system().get().machinery().services().serviceNames().stream()
+          .filter(each -> guess.name().startsWith(each.replace('-', '_') + "_"))
+          .filter(each -> ExampleSignals.componentOf(guess.signal()).equals(ExampleSignals.SERVER))
+          .toList();
+    }
+    String component = ExampleSignals.componentOf(guess.signal());
+    boolean isShared =
+        component.equals(ExampleSignals.SERVER) && declared.namedServices().isEmpty();
+    return isShared ? List.of(component) : List.of();
   }
 
   /** Returns false if a profile cannot hold the entry, or not beside the others. */

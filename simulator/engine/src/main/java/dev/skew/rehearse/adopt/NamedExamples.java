@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -100,12 +101,14 @@ final class NamedExamples {
       for (KnownSeries.Example each : shared.known.of(selection.metric())) {
         if (selection.matches(naming.apply(each.labels(), each.target()))) {
           DiscoveredTarget target = each.target().discovered();
-          byJob
-              .computeIfAbsent(
-                  List.of(target.job(), ReferenceSeries.isOfApplication(target)),
-                  key -> reading(selection, target))
-              .series()
-              .add(each.labels());
+          Reading reading =
+              byJob.computeIfAbsent(
+                  List.of(target.job(), isOfApplication(target)),
+                  key -> reading(selection, target));
+          reading.series().add(each.labels());
+          if (!target.service().isEmpty()) {
+            reading.services().add(target.service());
+          }
         }
       }
       readings.addAll(byJob.values());
@@ -113,14 +116,29 @@ final class NamedExamples {
     return readings;
   }
 
+  boolean isOnSystem() {
+    return shared.known.system().isPresent();
+  }
+
+  private boolean isOfApplication(DiscoveredTarget target) {
+    return isOnSystem() ? isBound(target) : ReferenceSeries.isOfApplication(target);
+  }
+
+  private static boolean isBound(DiscoveredTarget target) {
+    return target.job().equals(ScrapeJob.BLACKBOX) || ScrapeJob.ofServices().contains(target.job());
+  }
+
   private Reading reading(Selection selection, DiscoveredTarget target) {
-    boolean isBound =
-        target.job().equals(ScrapeJob.BLACKBOX) || ScrapeJob.ofServices().contains(target.job());
     return new Reading(
         selection.selector(),
         target.job().label(),
-        ReferenceSeries.isOfApplication(target),
-        shared.known.binding(selection.metric()).filter(each -> isBound).map(Binding::signal),
-        new ArrayList<>());
+        isOfApplication(target),
+        shared
+            .known
+            .binding(selection.metric())
+            .filter(each -> isBound(target))
+            .map(Binding::signal),
+        new ArrayList<>(),
+        new TreeSet<>());
   }
 }

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Infers the names under which the selectors of one alert match. The first selector that needs a
@@ -41,25 +43,30 @@ final class NamingDraft {
   private final KnownSeries known;
   private final Evidence evidence;
   private final String file;
-  private final Set<String> refusals = new LinkedHashSet<>();
+  private final Refusals refusals = new Refusals();
+  private final @Nullable OwnNames system;
+  private final Map<Selection, List<Source>> sources = new LinkedHashMap<>();
   private Naming naming = Naming.NONE;
 
   NamingDraft(KnownSeries known, Evidence evidence, String file, RuleTracer.Trace trace) {
     this.known = known;
     this.evidence = evidence;
     this.file = file;
-    Map<Selection, Source> sources = new LinkedHashMap<>();
-    for (Selection each : trace.selections()) {
-      sourceOf(each, trace).ifPresent(source -> sources.put(each, source));
-    }
-    sources.forEach(
+    this.system = known.system().map(each -> new OwnNames(each, known, refusals)).orElse(null);
+    trace.selections().forEach(each -> sources.put(each, sourcesOf(each, trace)));
+    sources.values().removeIf(List::isEmpty);
+    forEachSource(
         (use, source) ->
             use.labels().forEach(label -> adopt(source, use, label, use.matchersOf(label))));
     Set<LabelMatcher> shared = new LinkedHashSet<>();
     sources.keySet().forEach(use -> shared.addAll(use.matchers()));
     shared.removeIf(
         each -> !trace.joins().contains(each.name()) && !LabelKinds.isInstallation(each.name()));
-    sources.forEach((use, source) -> adoptJoined(source, use, shared));
+    forEachSource((use, source) -> adoptJoined(source, use, shared));
+  }
+
+  private void forEachSource(BiConsumer<Selection, Source> action) {
+    sources.forEach((use, all) -> all.forEach(source -> action.accept(use, source)));
   }
 
   Naming naming() {
@@ -67,8 +74,20 @@ final class NamingDraft {
   }
 
   /** Why names that the alert selects were not adopted. */
-  List<String> refusals() {
-    return List.copyOf(refusals);
+  Refusals refusals() {
+    return refusals;
+  }
+
+  private List<Source> sourcesOf(Selection use, RuleTracer.Trace trace) {
+    if (system == null || use.metric().isEmpty()) {
+      return sourceOf(use, trace).stream().toList();
+    }
+    if (known.of(use.metric()).isEmpty()) {
+      system.explainAbsence(use.metric());
+    }
+    boolean isCustom =
+        KnownSeries.isSkewsOwn(use.metric()) && known.binding(use.metric()).isEmpty();
+    return isCustom ? List.of() : system.sourcesOf(use, besides(use, trace));
   }
 
   /** Any program exports {@code up}, so without another hint it stands for the application. */
@@ -121,18 +140,14 @@ final class NamingDraft {
 
   private void adopt(Source source, Selection use, String label, List<LabelMatcher> matchers) {
     matchers.stream()
-        .filter(
-            each ->
-                each.kind() == LabelMatcher.Kind.EQUAL && WantedValue.isPlaceholder(each.value()))
+        .filter(each -> each.kind() == LabelMatcher.Kind.EQUAL && WantedValue.isPlaceholder(each))
         .forEach(each -> refusals.add(each + " seems to be a variable; render the template first"));
     List<KnownSeries.Example> examples =
         known.of(use.metric()).stream().filter(each -> each.source().equals(source)).toList();
     ScrapedTarget target = examples.get(0).target();
     WantedValue wanted = new WantedValue(matchers);
     String own = label.startsWith(EXPORTED) ? label.substring(EXPORTED.length()) : label;
-    boolean isExported =
-        examples.stream()
-            .anyMatch(each -> !each.labels().get(label).equals(each.target().labels().get(label)));
+    boolean isExported = examples.stream().anyMatch(each -> each.exports(label));
     if (!isExported && !own.equals(label) && examples.get(0).labels().has(own)) {
       if (!wanted.accepts("") && !target.labels().has(own) && isTargetLabel(source, use, own)) {
         add(new Naming.Step(source, true, own, ALL, WantedValue.ANY));
@@ -140,13 +155,42 @@ final class NamingDraft {
       }
     } else if (isExported) {
       rename(source, use, label, wanted, examples);
+    } else if (system != null) {
+      label(system, use, label, wanted, examples);
     } else if (!wanted.accepts(naming.apply(examples.get(0).labels(), target).get(label))
         && (target.labels().has(label) || isTargetLabel(source, use, label))
         && !isDeclared(target, label)) {
-      targetStep(source, label, wanted, target)
-          .filter(step -> isValid(Subjects.of(source, use.metric(), label), step))
-          .ifPresent(this::add);
+      addTargetStep(use, label, wanted, target);
     }
+  }
+
+  /** Labels the targets of one source of a system. */
+  private void label(
+      OwnNames names,
+      Selection use,
+      String label,
+      WantedValue wanted,
+      List<KnownSeries.Example> examples) {
+    Source source = examples.get(0).source();
+    ScrapedTarget target = examples.get(0).target();
+    Optional<String> service = names.serviceName(target, label, wanted);
+    if (service.isPresent()) {
+      naming = naming.with(List.of(new Naming.Step(source, true, label, ALL, service.get())));
+    } else if (examples.stream()
+            .noneMatch(
+                each -> wanted.accepts(naming.apply(each.labels(), each.target()).get(label)))
+        && (target.labels().has(label) || isTargetLabel(source, use, label))
+        && names.mayLabel(use, sources.getOrDefault(use, List.of()), label, wanted, target)) {
+      addTargetStep(use, label, wanted, target);
+    }
+  }
+
+  private void addTargetStep(
+      Selection use, String label, WantedValue wanted, ScrapedTarget target) {
+    Source source = Source.of(target.discovered());
+    targetStep(source, label, wanted, target)
+        .filter(step -> isValid(Subjects.of(source, use.metric(), label), step))
+        .ifPresent(this::add);
   }
 
   private boolean isTargetLabel(Source source, Selection use, String label) {
@@ -190,7 +234,8 @@ final class NamingDraft {
     boolean isMachine = source.job().equals(ScrapeJob.NODE);
     boolean hitsFirst = isMachine || !source.service().isEmpty();
     // A number tells apart only the machines of one group.
-    String group = isMachine ? ExampleSignals.HOSTS : "[^:]+";
+    String first = target.discovered().node().replaceFirst("-\\d+$", "");
+    String group = !isMachine ? "[^:]+" : system == null ? ExampleSignals.HOSTS : first;
     return wanted
         .withHost(target.discovered().host())
         .map(step.apply(HOST))
@@ -224,12 +269,16 @@ final class NamingDraft {
     if (listed.isEmpty() && !isNamed(use.metric(), own)) {
       return;
     }
+    String any = values.stream().map(Pattern::quote).collect(Collectors.joining("|"));
     Pattern subject =
-        Pattern.compile(
-            listed
-                .map(Subjects::subject)
-                .orElseGet(
-                    () -> values.stream().map(Pattern::quote).collect(Collectors.joining("|"))));
+        system == null
+            ? Pattern.compile(listed.map(Subjects::subject).orElse(any))
+            : system
+                .subject(use, sources.getOrDefault(use, List.of()), label, wanted, listed)
+                .orElse(null);
+    if (subject == null) {
+      return;
+    }
     List<Matcher> subjects =
         values.stream().map(subject::matcher).filter(Matcher::matches).toList();
     if (subjects.stream().allMatch(each -> wanted.accepts(each.group()))
@@ -244,14 +293,14 @@ final class NamingDraft {
       refusals.add(name.get() + " seems to hold dead letters, whose number is not simulated");
       return;
     }
-    List<Source> sources =
+    List<Source> renamed =
         listed
             .filter(each -> each.jobs().size() > 1)
             .map(
                 each ->
                     each.jobs().stream().map(job -> new Source(ScrapeJob.named(job), "")).toList())
             .orElse(List.of(source));
-    for (Source each : sources) {
+    for (Source each : renamed) {
       name.map(to -> new Naming.Step(each, false, label, subject, to))
           .filter(step -> isValid(listed, step))
           .ifPresent(this::add);

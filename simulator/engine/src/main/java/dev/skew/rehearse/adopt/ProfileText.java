@@ -23,19 +23,24 @@ final class ProfileText {
 
   /**
    * @param metrics entries in YAML
+   * @param isPlanned whether the services are those of the automatic plan
    */
-  static String of(MonitoringProfile declared, Mode mode, Naming naming, List<String> metrics) {
+  static String of(
+      MonitoringProfile declared,
+      Mode mode,
+      Naming naming,
+      List<String> metrics,
+      boolean isPlanned) {
     YamlBlock added = new YamlBlock();
     if (mode != declared.mode()) {
       added.put("promql_mode", mode == Mode.V2 ? 2 : 3);
     }
     added.put(JOBS, sources(naming, false));
     YamlBlock services = sources(naming, true);
-    if (!services.isEmpty()) {
-      added
-          .comment("The services of the automatic plan. With your own scenario, use its names.")
-          .put(SERVICES, services);
+    if (isPlanned && !services.isEmpty()) {
+      added.comment("The services of the automatic plan. With your own scenario, use its names.");
     }
+    added.put(SERVICES, services);
     YamlBlock entries = new YamlBlock();
     metrics.forEach(entries::item);
     added.put("metrics", entries);

@@ -5,18 +5,22 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.world.meter.Signal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The series of one job that a selector of an alert, or of its recording rules, matches.
  *
  * @param job the default name of the scrape job
- * @param isOfApplication whether only the components of the planned application have them
+ * @param isOfApplication whether only the services of the system or of the planned application have
+ *     them
  * @param signal empty unless the metric is bound to one
- * @param series examples, under the names of the automatic plans
+ * @param series as exported, before any renaming
+ * @param services those whose targets export the series, in order
  */
 public record Reading(
     VectorSelector selector,
     String job,
     boolean isOfApplication,
     Optional<Signal> signal,
-    List<Labels> series) {}
+    List<Labels> series,
+    Set<String> services) {}

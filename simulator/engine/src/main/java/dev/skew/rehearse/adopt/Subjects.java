@@ -4,6 +4,7 @@ import dev.skew.kernel.text.BundledText;
 import dev.skew.world.plugin.Plugin;
 import dev.skew.world.plugin.Plugins;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -17,9 +18,24 @@ import java.util.regex.Pattern;
  *     its instances apart; {@code -} for a target label
  * @param valid matches the values that the real exporter can have or, after a {@code !}, those that
  *     the subject cannot take
+ * @param origin where the values come from in a team's own system; this column is optional
  */
 record Subjects(
-    List<String> jobs, Pattern metric, Pattern label, String subject, Predicate<String> valid) {
+    List<String> jobs,
+    Pattern metric,
+    Pattern label,
+    String subject,
+    Predicate<String> valid,
+    Origin origin) {
+  enum Origin {
+    /** A constant of Skew. */
+    DEFAULT,
+    /** Skew makes them from the names of other things. */
+    DERIVED,
+    /** The description of the system has them. */
+    STATED
+  }
+
   private static final String RESOURCE = "names.txt";
 
   private static final List<Subjects> ALL =
@@ -35,7 +51,10 @@ record Subjects(
                       Pattern.compile(words[1]),
                       Pattern.compile(words[2]),
                       words[3],
-                      validity(words[4])))
+                      validity(words[4]),
+                      words.length > 5
+                          ? Origin.valueOf(words[5].toUpperCase(Locale.ROOT))
+                          : Origin.DEFAULT))
           .toList();
 
   private static Predicate<String> validity(String column) {

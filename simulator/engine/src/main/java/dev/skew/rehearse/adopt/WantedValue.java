@@ -18,8 +18,14 @@ record WantedValue(List<LabelMatcher> matchers) {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$|\\{\\{|<.*>");
 
   /** Whether a value is a variable of a template that was not rendered. */
-  static boolean isPlaceholder(String value) {
+  private static boolean isPlaceholder(String value) {
     return PLACEHOLDER.matcher(value).find();
+  }
+
+  static boolean isPlaceholder(LabelMatcher matcher) {
+    // In a regular expression, a final dollar sign is an anchor.
+    boolean isRegex = matcher.kind() == LabelMatcher.Kind.MATCH;
+    return isPlaceholder(isRegex ? matcher.value().replaceFirst("\\$$", "") : matcher.value());
   }
 
   boolean accepts(String value) {

@@ -66,22 +66,26 @@ final class BoundSeries {
 
   static List<Labels> of(
       List<Binding> bindings, Mode mode, DiscoveredTarget target, PossibleSignals signals) {
+    return listed(exporter(bindings, target, signals::collect), mode);
+  }
+
+  /** The series that an exporter has now. */
+  static List<Labels> listed(Exporter exporter, Mode mode) {
     boolean isV3 = mode == Mode.V3;
     List<Labels> series = new ArrayList<>();
-    exporter(bindings, target, signals::collect)
-        .collect(
-            new MetricSink() {
-              @Override
-              public void sample(Metric metric, Labels labels, double value) {
-                series.add(labels.with(Labels.NAME, metric.name()));
-              }
+    exporter.collect(
+        new MetricSink() {
+          @Override
+          public void sample(Metric metric, Labels labels, double value) {
+            series.add(labels.with(Labels.NAME, metric.name()));
+          }
 
-              @Override
-              public void histogram(
-                  Metric metric, Labels labels, double[] bounds, long[] counts, double sum) {
-                FailureSeries.addHistogram(series, metric.name(), labels, bounds, isV3);
-              }
-            });
+          @Override
+          public void histogram(
+              Metric metric, Labels labels, double[] bounds, long[] counts, double sum) {
+            FailureSeries.addHistogram(series, metric.name(), labels, bounds, isV3);
+          }
+        });
     return series;
   }
 

@@ -29,7 +29,7 @@ public final class ExampleSignals {
   private static final String CALLEE = "orders";
 
   private static final List<String> FAILURES = List.of("200", "500", "503", "504");
-  private static final List<String> STATUSES =
+  static final List<String> STATUSES =
       List.of(
           "200", "302", "400", "401", "403", "404", "405", "406", "408", "409", "413", "422", "423",
           "429", "500", "501", "502", "503", "504");

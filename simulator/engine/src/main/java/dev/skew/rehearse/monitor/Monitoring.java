@@ -140,6 +140,11 @@ public final class Monitoring implements RunListener {
         .toList();
   }
 
+  /** The current targets. */
+  List<Candidate> listed() {
+    return manager.listed();
+  }
+
   /** The target that a series was scraped from. */
   public Optional<ScrapedTarget> targetOf(Labels series) {
     return manager.targetOf(series);

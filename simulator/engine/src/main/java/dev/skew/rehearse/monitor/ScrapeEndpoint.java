@@ -1,5 +1,6 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.history.ScheduledMetrics;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
@@ -22,6 +23,11 @@ public interface ScrapeEndpoint extends Exporter {
 
   default ScheduledMetrics schedule() {
     return ScheduledMetrics.NONE;
+  }
+
+  /** The signals that its process may report later. */
+  default PossibleSignals possibleSignals() {
+    return new PossibleSignals();
   }
 
   /** The series that it may export later, such as after a failure, without target labels. */

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.monitor;
 
+import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.exporter.ClientExporter;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
@@ -237,12 +238,15 @@ public final class TelemetryTargets {
     public List<Labels> failureSeries() {
       List<Labels> series =
           new ArrayList<>(FailureSeries.of(target.job().label(), scenario, target.host()));
-      signals()
-          .ifPresent(
-              source ->
-                  series.addAll(
-                      BoundSeries.of(scenario, target, source.possibleSignals(target.service()))));
+      series.addAll(BoundSeries.of(scenario, target, possibleSignals()));
       return series;
+    }
+
+    @Override
+    public PossibleSignals possibleSignals() {
+      return signals()
+          .map(source -> source.possibleSignals(target.service()))
+          .orElseGet(PossibleSignals::new);
     }
   }
 

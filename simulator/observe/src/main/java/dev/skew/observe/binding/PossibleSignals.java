@@ -72,6 +72,27 @@ public final class PossibleSignals {
     add(Signal.QUERY_DURATION, peers, List.of("read", "write"), CONNECTION_ERRORS);
   }
 
+  /** The series of its requests and calls when a fault makes them end with other statuses. */
+  public PossibleSignals withStatuses(Collection<String> statuses) {
+    PossibleSignals other = new PossibleSignals();
+    series.forEach(
+        (signal, rows) -> {
+          List<String> attributes = signal.attributes();
+          int status = attributes.indexOf("status");
+          for (List<String> row : rows) {
+            if (status >= 0 && row.get(status).equals("504")) {
+              other.add(
+                  signal,
+                  name ->
+                      name.equals("status")
+                          ? statuses
+                          : List.of(row.get(attributes.indexOf(name))));
+            }
+          }
+        });
+    return other;
+  }
+
   /** Reports each series with the value 0. */
   public void collect(SignalSink sink) {
     Durations none = new Durations();
