@@ -5,9 +5,11 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /**
  * A monitoring profile under which more alerts can be exercised.
@@ -45,27 +47,39 @@ public record ProfileProposal(
     Adoption adoption = Adoption.of(groups, MonitoringProfile.DEFAULT);
     adoption.groups().stream()
         .findFirst()
-        .flatMap(group -> generated(groups, adoption.profileText(group)))
+        .flatMap(group -> generated(adoption.profileText(group), each -> testable(groups, each)))
         .ifPresent(candidates::add);
     return candidates.stream()
         .reduce((best, next) -> next.testable() > best.testable() ? next : best)
         .filter(best -> best.testable() > now);
   }
 
-  private static Optional<ProfileProposal> generated(List<RuleGroup> groups, String yaml) {
+  /** The profile with the names that are adopted on a system, if it beats the system's own. */
+  public static Optional<ProfileProposal> onSystem(List<RuleGroup> groups, Scenario system) {
+    ToIntFunction<MonitoringProfile> count =
+        each -> testable(Adoption.onSystem(groups, List.of(), system.withMonitoring(each), false));
+    return Adoption.onSystem(groups, List.of(), system, true)
+        .profileText(Optional.empty())
+        .flatMap(yaml -> generated(yaml, count))
+        .filter(best -> best.testable() > count.applyAsInt(system.monitoring()));
+  }
+
+  private static Optional<ProfileProposal> generated(
+      String yaml, ToIntFunction<MonitoringProfile> count) {
     try {
       MonitoringProfile profile = MonitoringProfile.read("profile.yml", yaml);
       return Optional.of(
-          new ProfileProposal(Optional.empty(), yaml, profile, testable(groups, profile)));
+          new ProfileProposal(Optional.empty(), yaml, profile, count.applyAsInt(profile)));
     } catch (BadFileException e) {
       return Optional.empty(); // there is nothing to adopt, or more than a profile can hold
     }
   }
 
   private static int testable(List<RuleGroup> groups, MonitoringProfile profile) {
-    return (int)
-        Adoption.asWritten(groups, profile).alerts().stream()
-            .filter(each -> each.coverage().isTestable())
-            .count();
+    return testable(Adoption.asWritten(groups, profile));
+  }
+
+  private static int testable(Adoption adoption) {
+    return (int) adoption.alerts().stream().filter(each -> each.coverage().isTestable()).count();
   }
 }

@@ -1,8 +1,10 @@
 package dev.skew.serve.result;
 
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.Gap;
@@ -19,6 +21,7 @@ import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -30,6 +33,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Reports the coverage and delivery of the rule files of {@code skew check}, taken as one set. */
 public final class CheckedRules {
@@ -39,7 +43,6 @@ public final class CheckedRules {
   private final RuleFile all;
   private final long testable;
   private final List<Rule.Alerting> alerts;
-  private final MonitoringProfile profile;
   private final boolean adopts;
   private final Adoption adoption;
   private boolean hasSearched;
@@ -78,18 +81,31 @@ public final class CheckedRules {
    */
   public CheckedRules(
       List<RuleFile> files, MonitoringProfile profile, boolean adopts, Model model) {
+    this(files, adopts, groups -> new Adoption(groups, List.of(), profile, adopts, model));
+  }
+
+  /** On a team's own system, under its profile. */
+  public CheckedRules(List<RuleFile> files, Scenario system, boolean adopts) {
+    this(files, adopts, groups -> Adoption.onSystem(groups, List.of(), system, adopts));
+  }
+
+  private CheckedRules(
+      List<RuleFile> files, boolean adopts, Function<List<RuleGroup>, Adoption> adopt) {
     this.all = RuleFile.merge("", files);
     this.alerts = alertsOf(all);
-    this.profile = profile;
     this.adopts = adopts;
-    this.adoption = new Adoption(all.groups(), List.of(), profile, adopts, model);
+    this.adoption = adopt.apply(all.groups());
     this.testable = adoption.alerts().stream().filter(each -> each.coverage().isTestable()).count();
   }
 
   private Optional<ProfileProposal> proposal() {
     if (!hasSearched) {
       hasSearched = true;
-      proposal = ProfileProposal.find(all.groups(), profile);
+      proposal =
+          adoption
+              .system()
+              .map(system -> ProfileProposal.onSystem(all.groups(), system))
+              .orElseGet(() -> ProfileProposal.find(all.groups(), adoption.declared()));
     }
     return proposal;
   }
@@ -108,6 +124,25 @@ public final class CheckedRules {
     return severity == null || !severity.isConstant() ? "" : severity.text();
   }
 
+  /** The alerts of a file that can never fire, because the system lacks a name that they select. */
+  public List<Finding> missingNames(RuleFile file, boolean areNotes) {
+    List<Finding> findings = new ArrayList<>();
+    for (Rule.Alerting alert : alertsOf(file)) {
+      YamlValue expression = alert.source().get("expr");
+      Optional<String> missing = adoption.of(alert).missingName();
+      if (expression != null && missing.isPresent()) {
+        findings.add(
+            new Finding(
+                "missing-name",
+                expression.problem(0, "cannot fire: " + alert.name() + " " + missing.get()),
+                "correct the name in the rule, or in the system or its profile",
+                areNotes,
+                areNotes ? Finding.Effect.NONE : Finding.Effect.CANNOT_FIRE));
+      }
+    }
+    return findings;
+  }
+
   /** Prints the coverage of each alert and the proposed profile. */
   public void printCoverage(PrintStream out, boolean verbose) {
     if (alerts.isEmpty()) {
@@ -116,9 +151,10 @@ public final class CheckedRules {
     long assumed =
         adoption.alerts().stream().filter(each -> Status.of(each) == Status.ASSUMED).count();
     out.printf(
-        "%n%d of %s can be exercised%s%s.%n",
+        "%n%d of %s can be exercised%s%s%s.%n",
         testable,
         Sentences.count(alerts.size(), "alert"),
+        adoption.system().map(each -> " on " + each.name()).orElse(""),
         assumed == 0 ? "" : ", " + assumed + " of them on assumed metrics",
         all.skipped().isEmpty()
             ? ""
@@ -238,6 +274,7 @@ public final class CheckedRules {
           alert(alert, adopted.reason(all.skipped())).writeTo(out);
           out.put("testable", adopted.coverage().isTestable())
               .putObjects("unmatched", adopted.coverage().gaps(), CheckedRules::gap);
+          adopted.missingName().ifPresent(name -> out.put("missingName", name));
           if (adopted.coverage().isTestable()) {
             out.put("basis", adopted.basis().label())
                 .put("group", adopted.group())
@@ -250,6 +287,7 @@ public final class CheckedRules {
         file.skipped(),
         (out, rule) ->
             out.put("rule", rule.name()).put("place", rule.place()).put("reason", rule.reason()));
+    adoption.system().ifPresent(system -> json.put("system", system.name()));
     runtimeNote().ifPresent(note -> json.put("runtime", note));
     Optional<ProfileProposal> proposed = proposal();
     if (proposed.isPresent()) {

@@ -11,8 +11,8 @@ import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
@@ -26,7 +26,6 @@ import dev.skew.serve.result.CheckedRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -83,6 +82,7 @@ public final class CheckCommand extends CliCommand {
   @Option(names = "--no-play", description = "Validate course drills without playing them.")
   private boolean skipsPlays;
 
+  @Mixin private CheckedSystem system = new CheckedSystem();
   @Mixin private ProfileOption profileOption = new ProfileOption();
 
   @Mixin private AdoptOption adoption = new AdoptOption();
@@ -102,8 +102,8 @@ public final class CheckCommand extends CliCommand {
     CheckInputs inputs = new CheckInputs(paths, routing);
     MonitoringProfile profile = profile(inputs);
     DrillChecks drills = new DrillChecks(paths, model.value(), console);
-    List<CheckedFile> checked = drills.addProblems(check(inputs, profile));
-    int problems = checked.stream().mapToInt(each -> each.problems().size()).sum();
+    List<CheckedFile> linted = drills.addProblems(check(inputs, profile));
+    int problems = linted.stream().mapToInt(each -> each.problems().size()).sum();
     drills.skipNested(inputs.all(), model.value());
     if (!drills.isEmpty() && namesMonitoring(paths, inputs)) {
       console.note(
@@ -112,15 +112,8 @@ public final class CheckCommand extends CliCommand {
     drills.play(
         skipsPlays ? "--no-play is set" : problems > 0 ? "of the errors" : "",
         services.wallNanos());
-    boolean hasScenario =
-        inputs.all().stream()
-            .anyMatch(each -> each.kind() == FileKind.SCENARIO && each.problems().isEmpty());
-    CheckedRules set =
-        new CheckedRules(
-            checked.stream().flatMap(each -> each.rules().stream()).toList(),
-            profile,
-            adoption.adopts() && !hasScenario,
-            Objects.requireNonNullElse(model.value(), Model.DEFAULT));
+    CheckedRules set = system.rules(linted, inputs, profile, adoption.adopts(), model.value());
+    List<CheckedFile> checked = system.addMissingNames(linted, set);
     inputs.notes(drills::hasRead).forEach(console::note);
     if (format.isJson()) {
       checked.forEach(
@@ -164,16 +157,17 @@ public final class CheckCommand extends CliCommand {
         .toList();
   }
 
-  /** The profile of the option, or else the only one among the files. */
+  /** The profile of the option, the only one among the files, or else that of the system. */
   private MonitoringProfile profile(CheckInputs inputs) {
     List<CheckInputs.Input> found =
         inputs.all().stream().filter(each -> each.kind() == FileKind.PROFILE).toList();
     boolean hasRules = inputs.all().stream().anyMatch(each -> each.kind() == FileKind.RULES);
+    Optional<Scenario> given = system.given(model.value());
     if (profileOption.isGiven()) {
-      return profileOption.apply(ReferenceSeries.scenario(), console).monitoring();
+      return profileOption.apply(given.orElse(ReferenceSeries.scenario()), console).monitoring();
     }
     if (found.size() != 1 || !hasRules) {
-      return MonitoringProfile.DEFAULT;
+      return given.map(Scenario::monitoring).orElse(MonitoringProfile.DEFAULT);
     }
     try {
       MonitoringProfile profile =

@@ -16,6 +16,7 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -90,9 +91,13 @@ record CheckedFile(
     return new CheckedFile(file, all, findings, notes, rules, routing);
   }
 
+  /** Adds findings about its rules. */
   CheckedFile withFindings(Function<RuleFile, List<Finding>> lint) {
-    return new CheckedFile(
-        file, problems, rules.map(lint).orElse(List.of()), notes, rules, routing);
+    List<Finding> all =
+        Stream.concat(findings.stream(), rules.map(lint).orElse(List.of()).stream())
+            .sorted(Comparator.comparing(Finding::problem))
+            .toList();
+    return new CheckedFile(file, problems, all, notes, rules, routing);
   }
 
   boolean hasFindings() {

@@ -1,0 +1,90 @@
+package dev.skew.serve.cli.scenario;
+
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.serve.cli.input.FileKind;
+import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.result.CheckedRules;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The system on which {@code skew check} matches rules: that of the option, or the only one. */
+final class CheckedSystem {
+  @Option(
+      names = "--system",
+      paramLabel = "FILE",
+      description =
+          "Scenario file or built-in name that describes your system. An alert that cannot fire"
+              + " because it selects a name that the system lacks is a finding (default: the only"
+              + " scenario among the files, for which it is a note).")
+  private @Nullable Path file;
+
+  /** Read once, because the file may be a pipe. */
+  private @Nullable Scenario given;
+
+  /** The system of the option. */
+  Optional<Scenario> given(@Nullable Model model) {
+    if (file != null && given == null) {
+      given = ScenarioFile.read(file, model).asSystem();
+    }
+    return Optional.ofNullable(given);
+  }
+
+  /**
+   * The valid rule files as one set.
+   *
+   * @param profile replaces that of the system, unless it is the default
+   */
+  CheckedRules rules(
+      List<CheckedFile> checked,
+      CheckInputs inputs,
+      MonitoringProfile profile,
+      boolean adopts,
+      @Nullable Model model) {
+    List<RuleFile> files = checked.stream().flatMap(each -> each.rules().stream()).toList();
+    List<CheckInputs.Input> scenarios =
+        inputs.all().stream()
+            .filter(each -> each.kind() == FileKind.SCENARIO && each.problems().isEmpty())
+            .toList();
+    Optional<Scenario> system =
+        files.isEmpty() ? Optional.empty() : given(model).or(() -> only(scenarios, checked, model));
+    return system
+        .map(
+            each -> profile.equals(MonitoringProfile.DEFAULT) ? each : each.withMonitoring(profile))
+        .map(each -> new CheckedRules(files, each, adopts))
+        .orElseGet(
+            () ->
+                new CheckedRules(
+                    files,
+                    profile,
+                    adopts && scenarios.isEmpty(),
+                    Objects.requireNonNullElse(model, Model.DEFAULT)));
+  }
+
+  private static Optional<Scenario> only(
+      List<CheckInputs.Input> scenarios, List<CheckedFile> checked, @Nullable Model model) {
+    if (scenarios.size() != 1) {
+      return Optional.empty();
+    }
+    Path path = scenarios.get(0).file();
+    String text = scenarios.get(0).text();
+    return checked.stream()
+        .filter(each -> each.file().equals(path) && each.problems().isEmpty())
+        .findFirst()
+        .map(each -> new ScenarioFile(path, text, ScenarioFile.parse(path.toString(), text, model)))
+        .map(ScenarioFile::asSystem);
+  }
+
+  /** Rules that are merely checked beside a scenario may be for other systems too. */
+  List<CheckedFile> addMissingNames(List<CheckedFile> checked, CheckedRules set) {
+    return checked.stream()
+        .map(each -> each.withFindings(rules -> set.missingNames(rules, file == null)))
+        .toList();
+  }
+}
