@@ -53,7 +53,7 @@ public final class ScenarioSections {
     problems.throwIfAny();
     this.scenario = scenario;
     this.root = Objects.requireNonNull(document);
-    this.uncommented = keepAllBut("model", ScenarioSections::stripComments);
+    this.uncommented = keepAllBut(Set.of("model"), ScenarioSections::stripComments);
   }
 
   public Scenario scenario() {
@@ -79,7 +79,14 @@ public final class ScenarioSections {
 
   /** Adds the sections with their comments to a draft, which has its own start time. */
   public void writeTo(YamlWriter yaml) {
-    keepAllBut("start", String::stripTrailing).forEach(each -> yaml.blankLine().source(each));
+    keepAllBut(Set.of("start"), String::stripTrailing)
+        .forEach(each -> yaml.blankLine().source(each));
+  }
+
+  /** The sections that describe the system alone, for a scenario with its own past and timeline. */
+  public String system() {
+    return String.join(
+        "\n", keepAllBut(Set.of("model", "history", "remedies"), ScenarioSections::stripComments));
   }
 
   /** Writes a list of items that are already YAML, unless it is empty. */
@@ -98,9 +105,9 @@ public final class ScenarioSections {
     return readsAs(text, item) ? text : YamlText.flow(item);
   }
 
-  private List<String> keepAllBut(String key, UnaryOperator<String> tidy) {
+  private List<String> keepAllBut(Set<String> keys, UnaryOperator<String> tidy) {
     Map<String, YamlValue> values = root.entries();
-    values.keySet().removeIf(each -> each.equals(key) || REPLACED.contains(each));
+    values.keySet().removeIf(each -> keys.contains(each) || REPLACED.contains(each));
     Map<String, String> sections = YamlEdit.sections(root);
     sections.keySet().retainAll(values.keySet());
     List<String> texts = sections.values().stream().map(tidy).toList();

@@ -20,6 +20,9 @@ public record PlanTiming(
   /** Time for symptoms to build up and for Alertmanager to notify. */
   private static final long MARGIN_MILLIS = 3 * MINUTE;
 
+  /** A run continues for this long after its fault. */
+  public static final long RECOVERY_MILLIS = MARGIN_MILLIS;
+
   /** Longer ranges are filled with history, which costs less than simulating them. */
   private static final long MAX_SIMULATED_MILLIS = 30 * MINUTE;
 
@@ -44,7 +47,7 @@ public record PlanTiming(
         history,
         wholeMinutes((history > 0 ? 5 * MINUTE : window) + 2 * MINUTE),
         fault,
-        MARGIN_MILLIS);
+        RECOVERY_MILLIS);
   }
 
   /**
@@ -69,7 +72,7 @@ public record PlanTiming(
     return warmUpMillis + faultMillis + recoveryMillis;
   }
 
-  private static long wholeMinutes(long millis) {
+  public static long wholeMinutes(long millis) {
     return (millis + MINUTE - 1) / MINUTE * MINUTE;
   }
 }

@@ -126,26 +126,26 @@ final class Aiming {
     }
   }
 
-  /** The faults of a system that are aimed at the alert. */
-  List<Hit> hits(PlannedSystem system) {
-    List<Hit> hits = hits(system, false);
-    return hits.isEmpty() ? hits(system, true) : hits;
+  /** Those of some faults that are aimed at the alert. */
+  List<Hit> hits(List<PlannedFault> faults) {
+    List<Hit> hits = hits(faults, false);
+    return hits.isEmpty() ? hits(faults, true) : hits;
   }
 
   /** The faults of a system that the alert may notice, whether they are aimed at it or not. */
   List<PlannedFault> noticed(PlannedSystem system) {
-    return hits(system, true).stream().map(Hit::fault).toList();
+    return hits(system.faults(), true).stream().map(Hit::fault).toList();
   }
 
   /** Whether only the fallback aims of a system, if any, fit the alert. */
   boolean needsFallback(PlannedSystem system) {
-    return hits(system, false).isEmpty();
+    return hits(system.faults(), false).isEmpty();
   }
 
-  private List<Hit> hits(PlannedSystem system, boolean isFallback) {
+  private List<Hit> hits(List<PlannedFault> faults, boolean isFallback) {
     List<Hit> hits = new ArrayList<>();
     Map<String, String> chosen = new HashMap<>(); // never iterated
-    for (PlannedFault fault : system.faults()) {
+    for (PlannedFault fault : faults) {
       FaultUse use = fault.use().orElse(null);
       if (use == null) {
         if (targets.isEmpty()

@@ -61,6 +61,10 @@ final class FaultSelection {
 
   /** Why a fault cannot last long enough for a rule. */
   Optional<String> excess(RuleInputs rule, Aiming.Hit hit) {
+    return excess(rule, hit, rate);
+  }
+
+  static Optional<String> excess(RuleInputs rule, Aiming.Hit hit, int rate) {
     long limit =
         hit.fault().use().isPresent() ? PlanTiming.MAX_AIMED_MILLIS : PlanTiming.MAX_FOR_MILLIS;
     long growth = hit.growthMillis(rate);
@@ -80,14 +84,19 @@ final class FaultSelection {
    * @param showsGaps whether to add those that every set of rules should detect
    */
   List<PlannedFault> defaults(boolean showsGaps) {
+    if (!isMonitored) {
+      return List.of();
+    }
     List<PlannedFault> faults =
         system.faults().stream()
             .filter(each -> isAimed(each.name()) || isAdded(each, showsGaps))
             .toList();
-    if (!isMonitored) {
-      return List.of();
-    }
     return faults.isEmpty() ? system.faults().subList(0, 1) : faults;
+  }
+
+  /** Whether a rule is about the system. */
+  boolean isMonitored() {
+    return isMonitored;
   }
 
   private boolean isAimed(String fault) {
@@ -123,7 +132,7 @@ final class FaultSelection {
         .reduce(own, Math::max);
   }
 
-  private static long buildUpMillis(PlannedFault fault) {
+  static long buildUpMillis(PlannedFault fault) {
     return fault.use().map(FaultUse::buildUpMillis).orElse(0L);
   }
 }

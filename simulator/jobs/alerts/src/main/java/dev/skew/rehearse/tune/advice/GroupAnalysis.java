@@ -4,11 +4,13 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.tune.advice.Tuning.GroupResult;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.Tuning.Scores;
+import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,7 +28,7 @@ record GroupAnalysis(
     List<RuleTuning> results,
     List<TrialOutcome> outcomes,
     Optional<TuningPlan> plan,
-    BuiltInRuleAdvisor advisor) {
+    BiFunction<List<NamedFault>, List<RuleTuning>, List<Tuning.Addition>> advisor) {
 
   List<GroupResult> groups() {
     List<String> names =
@@ -79,7 +81,7 @@ record GroupAnalysis(
         members,
         scores,
         confirmed,
-        advisor.additionsFor(Tuning.undetected(scores.fired(), members), own),
+        advisor.apply(Tuning.undetected(scores.fired(), members), own),
         old.map(each -> each.scores(runs, i -> isOnlyGroup || each.belongsTo(i, name))));
   }
 }

@@ -53,6 +53,23 @@ record JudgedRules(
         all.stream()
             .map(each -> Judge.of(each, facts.get(each.index()), shapes.get(each.index())))
             .collect(Collectors.toCollection(ArrayList::new));
+    if (adoption.system().isPresent()) {
+      for (RuleRuns each : all) {
+        int i = each.index();
+        AlertFacts wider = facts.get(i).withAimed(setup.plan().orElseThrow().faults().toList());
+        Optional<String> missing = adoption.of(each.rule()).missingName();
+        if (missing.isPresent()) {
+          verdicts.set(i, Verdict.of(Verdict.Kind.CANNOT_FIRE, missing.get()));
+        } else if (verdicts.get(i).kind() == Verdict.Kind.NOT_REACHED) {
+          // A failure of one component shows in the series of others, which aims do not foresee.
+          Verdict other = Judge.of(each, wider, shapes.get(i));
+          if (other.kind() == Verdict.Kind.DETECTS) {
+            verdicts.set(i, other);
+            facts.set(i, wider);
+          }
+        }
+      }
+    }
     List<RuleRuns> runs =
         all.stream().map(each -> each.with(verdicts.get(each.index()).credit())).toList();
     Runtimes runtimes = Runtimes.of(setup, adoption);
@@ -82,7 +99,7 @@ record JudgedRules(
                   each.signal().ifPresent(signal -> signals.put(each.selector().metric(), signal)));
     }
     return new AlertFacts(
-        alert.group(),
+        plan.filter(TuningPlan::hasSystem).isPresent() ? "" : alert.group(),
         alert.basis(),
         isRun ? alert.names() : List.of(),
         isRun ? alert.assumed() : List.of(),

@@ -38,7 +38,7 @@ final class RequestRate {
         need(limit.perSecond() * GUARD_MARGIN);
       }
     }
-    alert.hits(system).forEach(each -> need(each.requests() / GROWTH_SECONDS));
+    alert.hits(system.faults()).forEach(each -> need(each.requests() / GROWTH_SECONDS));
   }
 
   /** A need beyond the highest step is ignored, because no rate would serve it. */

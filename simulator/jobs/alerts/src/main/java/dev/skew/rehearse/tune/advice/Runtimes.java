@@ -35,7 +35,7 @@ record Runtimes(List<String> sentences, Set<String> openMetrics) {
       Pattern.compile("(REQUEST|WORKER|POOL|QUERY|CALL|INGRESS|PROBE)_(?!CERTIFICATE|TLS).*");
 
   static Runtimes of(Tuner.Setup setup, Adoption adoption) {
-    if (setup.plan().isPresent()) {
+    if (setup.plan().filter(plan -> !plan.hasSystem()).isPresent()) {
       return new Runtimes(setup.plan().get().runtimeNote().stream().toList(), Set.of());
     }
     Map<String, Set<String>> stated = new TreeMap<>();

@@ -9,6 +9,9 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.advice.Tuning.Seeds;
+import dev.skew.rehearse.tune.coverage.FaultRun;
+import dev.skew.rehearse.tune.coverage.Harm;
+import dev.skew.rehearse.tune.coverage.SymptomRule;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
@@ -25,7 +28,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -128,7 +134,11 @@ public final class Tuner {
   private final TrialRunner runner;
   private final List<TuningTrial> faultTrials = new ArrayList<>();
   private final Optional<TrialOutcome> history;
-  private final int runs;
+  private final List<SymptomRule> symptoms;
+  private final Optional<RunOrder> order;
+  private final int routineRuns;
+  private int batched;
+  private boolean isRoutineBatched;
   private final List<TrialOutcome> outcomes = new ArrayList<>();
   private final Deque<TuningTrial> waiting = new ArrayDeque<>();
 
@@ -141,11 +151,11 @@ public final class Tuner {
     this.setup = setup;
     validate();
     this.filled = AddedHistory.to(setup);
-    List<RuleGroup> builtIn =
-        setup.experiments.isEmpty()
-            ? List.of()
-            : BuiltInRuleAdvisor.suggestible(
-                setup.experiments.get(0).scenario().builtInRules(), setup.ruleSet);
+    Optional<SystemPlanner> own = setup.plan.flatMap(TuningPlan::systemPlanner);
+    this.symptoms =
+        own.map(each -> MapAnalysis.symptomRules(each, setup.adoption(), setup.ruleSet))
+            .orElse(List.of());
+    List<RuleGroup> builtIn = own.isPresent() ? symptomGroups() : suggestible();
     evaluators.add(evaluator(setup.ruleSet, true, setup.untested, setup.adopted()));
     evaluators.add(
         evaluator(
@@ -169,8 +179,30 @@ public final class Tuner {
           .filter(seed -> seed < seeds.first() || seed > seeds.last())
           .forEach(seed -> faultTrials.add(each.idle(seed, true)));
     }
-    this.runs = faultTrials.size() + routineTrials().size();
+    Map<Integer, RuleSet> ruleSets = new TreeMap<>(Map.of(RuleRuns.TUNED, setup.ruleSet));
+    setup.old.ifPresent(old -> ruleSets.put(RuleRuns.OLD, old));
+    this.order =
+        own.map(each -> new RunOrder(each, setup.plan.orElseThrow().faults().toList(), ruleSets));
+    this.routineRuns = routineTrials().size();
+    batchFaults();
     this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
+  }
+
+  private List<RuleGroup> suggestible() {
+    return setup.experiments.isEmpty()
+        ? List.of()
+        : BuiltInRuleAdvisor.suggestible(
+            setup.experiments.get(0).scenario().builtInRules(), setup.ruleSet);
+  }
+
+  /** They are evaluated as the group that {@code --write} would add. */
+  private List<RuleGroup> symptomGroups() {
+    return List.of(
+        setup
+            .ruleSet
+            .groups()
+            .get(0)
+            .with(symptoms.stream().<Rule>map(SymptomRule::rule).toList()));
   }
 
   private RuleEvaluator evaluator(
@@ -200,6 +232,10 @@ public final class Tuner {
       throw new IllegalArgumentException(
           "a seed range is limited to %,d seeds".formatted(MAX_SEEDS));
     }
+    if (setup.experiments.isEmpty() && setup.plan.filter(TuningPlan::hasSystem).isPresent()) {
+      throw new IllegalArgumentException(
+          "no fault of the catalogs applies to this system; write faults in its timeline, and use --scenario");
+    }
     for (Experiment each : setup.experiments) {
       if (each.faults().isEmpty()) {
         throw new IllegalArgumentException(each.scenario().name() + ": " + each.whyNoFaults());
@@ -207,9 +243,9 @@ public final class Tuner {
     }
   }
 
-  /** The total number of runs. */
+  /** The number of runs, as far as it is known. On a team's own system, outcomes can add to it. */
   public int runs() {
-    return runs;
+    return batched + (isRoutineBatched ? 0 : routineRuns);
   }
 
   /** The number of runs whose outcomes were added. */
@@ -219,10 +255,27 @@ public final class Tuner {
 
   /** The next batch, once all outcomes of the previous one were added; empty at the end. */
   public List<TuningTrial> next() {
-    if (done() == runs) {
-      return List.of();
-    }
-    return outcomes.isEmpty() ? List.copyOf(faultTrials) : routineTrials();
+    List<TuningTrial> batch = List.copyOf(waiting);
+    waiting.clear();
+    return batch;
+  }
+
+  /** Moves the fault runs that are due, and at first the idle runs, to the next batch. */
+  private void batchFaults() {
+    Optional<Set<String>> due =
+        order
+            .filter(each -> setup.plan.orElseThrow().named().isEmpty())
+            .map(each -> each.next(outcomes));
+    Predicate<TuningTrial> isDue =
+        trial ->
+            trial.fault().isEmpty() || due.map(names -> names.contains(trial.label())).orElse(true);
+    batch(faultTrials.stream().filter(isDue).toList());
+    faultTrials.removeIf(isDue);
+  }
+
+  private void batch(List<TuningTrial> trials) {
+    waiting.addAll(trials);
+    batched += trials.size();
   }
 
   /** These come last because their length depends on the rules that proved testable. */
@@ -251,23 +304,39 @@ public final class Tuner {
   }
 
   public TrialOutcome run(TuningTrial trial) {
-    return runner.run(trial);
+    TrialOutcome outcome = runner.run(trial);
+    return order.flatMap(each -> each.longer(outcome)).map(runner::run).orElse(outcome);
   }
 
   /** Outcomes must be added in the order of their batch. */
   public void add(TrialOutcome outcome) {
     outcomes.add(outcome);
+    if (done() == batched && !isRoutineBatched) {
+      batchFaults();
+    }
+    if (done() == batched && !isRoutineBatched) {
+      isRoutineBatched = true;
+      batch(routineTrials());
+    }
+  }
+
+  /**
+   * A partial result: the harm of a run on the team's own system, if it lasted and paged nobody.
+   */
+  public Optional<Harm> gapIn(TrialOutcome outcome) {
+    return Optional.of(new FaultRun(outcome))
+        .filter(run -> order.isPresent() && outcome.fault().isPresent() && run.isValid())
+        .filter(run -> !run.pages(RuleRuns.TUNED))
+        .map(FaultRun::harm)
+        .filter(harm -> harm.level() == Harm.Level.LASTING);
   }
 
   /** Executes one run on this thread, and returns whether any remain. */
   public boolean step() {
-    if (waiting.isEmpty()) {
-      waiting.addAll(next());
-    }
     if (!waiting.isEmpty()) {
       add(run(waiting.remove()));
     }
-    return done() < runs;
+    return !waiting.isEmpty();
   }
 
   /** The result, after the last run. */
@@ -277,7 +346,10 @@ public final class Tuner {
             .map(each -> each.scenario().name())
             .collect(Collectors.joining(", "));
     return new TuningAnalysis(
-            evaluators, Stream.concat(outcomes.stream(), history.stream()).toList(), setup)
+            evaluators,
+            Stream.concat(outcomes.stream(), history.stream()).toList(),
+            setup,
+            symptoms)
         .tuning(name, filled.notesWithWarnings(setup.seeds.first()));
   }
 }

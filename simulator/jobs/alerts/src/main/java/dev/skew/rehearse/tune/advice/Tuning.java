@@ -3,6 +3,8 @@ package dev.skew.rehearse.tune.advice;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.ledger.Estimate;
+import dev.skew.rehearse.tune.coverage.CoverageMap;
+import dev.skew.rehearse.tune.coverage.MapChange;
 import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.trial.NamedFault;
@@ -36,6 +38,8 @@ import java.util.Optional;
  * @param notes caveats about the result as a whole
  * @param assumptions those of the scenarios
  * @param runtimes sentences on the runtimes that the verdicts assume
+ * @param map present if the runs were on a team's own system
+ * @param oldMap the same for the earlier rules or system
  */
 public record Tuning(
     String scenario,
@@ -55,7 +59,38 @@ public record Tuning(
     List<Routine> baseline,
     List<String> notes,
     List<String> assumptions,
-    List<String> runtimes) {
+    List<String> runtimes,
+    Optional<CoverageMap> map,
+    Optional<CoverageMap> oldMap) {
+  /** How the map differs from that of the earlier rules or system; empty without those. */
+  public Optional<List<MapChange>> mapChanges() {
+    return oldMap.flatMap(old -> map.map(now -> MapChange.between(old, now)));
+  }
+
+  /** The same result, compared with the map of an earlier system. */
+  public Tuning comparedWith(CoverageMap old) {
+    return new Tuning(
+        scenario,
+        seeds,
+        runs,
+        abortedRuns,
+        virtualMillis,
+        overall,
+        fastestRules,
+        rules,
+        groups,
+        notified,
+        receivers,
+        against,
+        detectionErrors,
+        paged,
+        baseline,
+        notes,
+        assumptions,
+        runtimes,
+        map,
+        Optional.of(old));
+  }
 
   /** A routine event of a scenario, its weekly rate, and the number of runs that contained it. */
   public record Routine(String scenario, String event, double perWeek, int runs) {}

@@ -10,6 +10,8 @@ import dev.skew.rehearse.tune.advice.Tuning.Delivery;
 import dev.skew.rehearse.tune.advice.Tuning.DetectionError;
 import dev.skew.rehearse.tune.advice.Tuning.Routine;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.coverage.CoverageMap;
+import dev.skew.rehearse.tune.coverage.SymptomRule;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.FiringPeriod;
@@ -35,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -42,8 +45,6 @@ import java.util.stream.IntStream;
 
 /** Turns the outcomes of all runs into a {@link Tuning}. */
 final class TuningAnalysis {
-
-  private static final int OLD = 2;
 
   private final List<RuleEvaluator> evaluators;
   private final RuleSet ruleSet;
@@ -54,9 +55,14 @@ final class TuningAnalysis {
   private final Tuner.Setup setup;
   private final JudgedRules judged;
   private final List<RuleRuns> rules;
+  private final Optional<MapAnalysis> maps;
 
   /** Takes the rules under test, the built-in rules and, optionally, rules to compare with. */
-  TuningAnalysis(List<RuleEvaluator> evaluators, List<TrialOutcome> all, Tuner.Setup setup) {
+  TuningAnalysis(
+      List<RuleEvaluator> evaluators,
+      List<TrialOutcome> all,
+      Tuner.Setup setup,
+      List<SymptomRule> symptoms) {
     this.evaluators = evaluators;
     this.ruleSet = evaluators.get(RuleRuns.TUNED).ruleSet();
     this.names = ruleSet.names();
@@ -66,6 +72,13 @@ final class TuningAnalysis {
     this.setup = setup;
     this.judged = judged(RuleRuns.TUNED);
     this.rules = judged.runs();
+    this.maps =
+        setup
+            .plan()
+            .flatMap(
+                plan ->
+                    plan.systemPlanner()
+                        .map(own -> new MapAnalysis(plan, own, symptoms, outcomes)));
   }
 
   private JudgedRules judged(int index) {
@@ -77,23 +90,13 @@ final class TuningAnalysis {
   }
 
   Tuning tuning(String scenario, List<String> setupNotes) {
-    List<PlannedFault> planned =
-        setup.plan().stream()
-            .flatMap(plan -> plan.scenarios().stream())
-            .flatMap(each -> each.faults().stream())
-            .toList();
     Score overall = Score.of(outcomes, RuleRuns.alarmSources(rules));
     List<RuleTuning> results = results();
     Optional<JudgedRules> old =
-        evaluators.size() > OLD ? Optional.of(judged(OLD)) : Optional.empty();
-    BuiltInRuleAdvisor advisor =
-        new BuiltInRuleAdvisor(
-            evaluators.get(RuleRuns.BUILT_IN).ruleSet(),
-            rules(RuleRuns.BUILT_IN),
-            ruleSet,
-            planned);
+        evaluators.size() > RuleRuns.OLD ? Optional.of(judged(RuleRuns.OLD)) : Optional.empty();
+    Optional<CoverageMap> map = maps.map(each -> each.of(judged));
     List<Tuning.GroupResult> groups =
-        new GroupAnalysis(judged, old, results, outcomes, setup.plan(), advisor).groups();
+        new GroupAnalysis(judged, old, results, outcomes, setup.plan(), advisor(map)).groups();
     List<Addition> additions = groups.stream().flatMap(each -> each.additions().stream()).toList();
     List<String> notes = new ArrayList<>(setupNotes);
     notes.addAll(notes(overall));
@@ -119,7 +122,22 @@ final class TuningAnalysis {
             .flatMap(each -> each.scenario().assumptions().stream())
             .distinct()
             .toList(),
-        judged.runtimes().sentences());
+        judged.runtimes().sentences(),
+        map,
+        old.flatMap(each -> maps.map(analysis -> analysis.of(each))));
+  }
+
+  /** Gives the rules to add for the faults that some rules miss. */
+  private BiFunction<List<NamedFault>, List<RuleTuning>, List<Addition>> advisor(
+      Optional<CoverageMap> map) {
+    List<RuleRuns> builtIn = rules(RuleRuns.BUILT_IN);
+    if (map.isPresent()) {
+      return (missed, team) -> maps.orElseThrow().additions(map.get(), builtIn, ruleSet);
+    }
+    List<PlannedFault> planned = setup.plan().stream().flatMap(TuningPlan::faults).toList();
+    return new BuiltInRuleAdvisor(
+            evaluators.get(RuleRuns.BUILT_IN).ruleSet(), builtIn, ruleSet, planned)
+        ::additionsFor;
   }
 
   private Comparison comparison(Score overall, JudgedRules old) {

@@ -1,12 +1,15 @@
 package dev.skew.rehearse.tune.advice;
 
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
-import dev.skew.rehearse.tune.Plans;
+import dev.skew.rehearse.tune.RoutineEvent;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
 import java.util.List;
@@ -20,6 +23,9 @@ public final class TuningPlan {
 
   /** Every seed runs every fault: two seeds select settings, and two validate them. */
   public static final int DEFAULT_SEEDS = 4;
+
+  /** The same on a team's own system, which has many more faults. */
+  public static final int SYSTEM_SEEDS = 2;
 
   private final Planner planner;
   private final Adoption adoption;
@@ -62,8 +68,69 @@ public final class TuningPlan {
             adopts,
             model);
     Planner planner =
-        new Planner(adoption, model, Stream.concat(against.stream(), Stream.of(ruleSet)).toList());
+        new BuiltInPlanner(
+            adoption, model, Stream.concat(against.stream(), Stream.of(ruleSet)).toList());
     return new TuningPlan(planner, adoption, List.of());
+  }
+
+  /**
+   * Plans the runs on a team's own system.
+   *
+   * @param sections those of its file
+   * @param system read from that file, with the team's monitoring profile
+   */
+  public static TuningPlan onSystem(
+      RuleSet ruleSet,
+      Optional<RuleSet> against,
+      ScenarioSections sections,
+      Scenario system,
+      boolean adopts) {
+    Adoption adoption =
+        Adoption.onSystem(
+            ruleSet.groups(), against.map(RuleSet::groups).orElse(List.of()), system, adopts);
+    List<RuleSet> ruleSets = Stream.concat(Stream.of(ruleSet), against.stream()).toList();
+    return new TuningPlan(
+        new SystemPlanner(adoption, sections.system(), ruleSets), adoption, List.of());
+  }
+
+  /** Whether it is for a team's own system, and so gives a coverage map. */
+  public boolean hasSystem() {
+    return systemPlanner().isPresent();
+  }
+
+  Optional<SystemPlanner> systemPlanner() {
+    return planner instanceof SystemPlanner own ? Optional.of(own) : Optional.empty();
+  }
+
+  /** The faults that the user has named. */
+  List<String> named() {
+    return named;
+  }
+
+  /** The routine events that apply to the team's system. */
+  public List<RoutineEvent> events() {
+    return systemPlanner().map(SystemPlanner::events).orElse(List.of());
+  }
+
+  /**
+   * The run of one fault of the team's system, under the names that the rules select. It begins as
+   * the runs of the map do, and lasts as long as the longest of them could.
+   *
+   * @throws IllegalArgumentException if the system has no such fault
+   */
+  public Scenario replay(String fault) throws BadFileException {
+    SystemPlanner own = systemPlanner().orElseThrow();
+    List<String> names = own.resolve(List.of(fault), List.of());
+    if (!names.contains(fault)) {
+      throw new IllegalArgumentException(
+          "%s is a component; name one of its faults: %s"
+              .formatted(fault, String.join(", ", names)));
+    }
+    Optional<String> profile = adoption.profileText(Optional.empty());
+    Scenario scenario = own.longest(fault);
+    return profile.isEmpty()
+        ? scenario
+        : scenario.withMonitoring(MonitoringProfile.read("profile.yml", profile.get()));
   }
 
   /** The names under which the rules are tested. */
@@ -73,10 +140,12 @@ public final class TuningPlan {
 
   /** What a report says about the runtime of the application, if that runs and has one. */
   public Optional<String> runtimeNote() {
-    String application = SystemChoice.APPLICATION.label();
     return adoption
         .runtimeNote()
-        .filter(note -> scenarios.stream().anyMatch(each -> each.name().equals(application)));
+        .filter(
+            note ->
+                scenarios.stream()
+                    .anyMatch(each -> each.name().equals(SystemChoice.APPLICATION.label())));
   }
 
   public List<PlannedScenario> scenarios() {
@@ -89,17 +158,10 @@ public final class TuningPlan {
    * @throws IllegalArgumentException if no system has a fault of that name
    */
   public TuningPlan only(List<String> faults) {
-    List<String> known =
-        Plans.ALL.stream().flatMap(each -> each.faults().stream()).map(PlannedFault::name).toList();
     List<String> planned = faults().map(PlannedFault::name).toList();
-    for (String fault : faults) {
-      if (!known.contains(fault)) {
-        throw new IllegalArgumentException(
-            "unknown fault '%s'; the plan for these rules has %s; docs/tuning.md lists all faults"
-                .formatted(fault, planned.isEmpty() ? "none" : String.join(", ", planned)));
-      }
-    }
-    return faults.isEmpty() ? this : new TuningPlan(planner, adoption, List.copyOf(faults));
+    return faults.isEmpty()
+        ? this
+        : new TuningPlan(planner, adoption, planner.resolve(faults, planned));
   }
 
   /** The planned faults that move what an alert reads, in the order of the plan. */
@@ -140,14 +202,12 @@ public final class TuningPlan {
             .findFirst());
   }
 
-  private Stream<PlannedFault> faults() {
+  Stream<PlannedFault> faults() {
     return scenarios.stream().flatMap(each -> each.faults().stream());
   }
 
   public List<Experiment> experiments() {
-    return scenarios.stream()
-        .map(each -> Experiment.byEntry(each.read().withMonitoring(adoption.profile())))
-        .toList();
+    return scenarios.stream().map(planner::experiment).toList();
   }
 
   /** A tuning of the rules that were planned for. */

@@ -2,7 +2,11 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.lint.Gap;
+import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.verdict.SilenceDiagnosis;
 import java.util.ArrayList;
@@ -32,10 +36,29 @@ public record UntestedRule(
     SKIPPED
   }
 
+  /** Why no planned run can test an alert, whatever its faults; empty if one can. */
+  static Optional<UntestedRule> of(String name, AdoptedAlert alert) {
+    if (!alert.coverage().isTestable()) {
+      Optional<String> unknown =
+          alert.coverage().gaps().stream()
+              .filter(gap -> gap.cause() == Gap.Cause.UNKNOWN_METRIC)
+              .flatMap(gap -> ExpressionTraits.metrics(gap.expression()).stream())
+              .findFirst();
+      return Optional.of(new UntestedRule(name, Cause.NO_SERIES, alert.reason(List.of()), unknown));
+    }
+    return new RuleInputs.Resolver(alert.groups())
+        .of(alert.rule())
+        .excess()
+        .map(reason -> new UntestedRule(name, Cause.TOO_LONG, reason));
+  }
+
   /** The untested rules of a file, in file order, followed by those that its reader skipped. */
   public static List<UntestedRule> in(RuleFile file, Tuning tuning, Optional<TuningPlan> plan) {
     List<UntestedRule> all = new ArrayList<>();
     for (RuleTuning rule : tuning.rules()) {
+      if (plan.flatMap(each -> each.adoption().of(rule.rule()).missingName()).isPresent()) {
+        continue; // it has a verdict: it cannot fire
+      }
       plan.flatMap(each -> each.untested(rule.rule()).or(() -> tooLong(rule)))
           .or(() -> observed(rule))
           .ifPresent(all::add);

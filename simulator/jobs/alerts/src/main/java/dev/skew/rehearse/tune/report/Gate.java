@@ -57,6 +57,10 @@ public record Gate(
     List<GroupResult> tested =
         tuning.groups().stream().filter(each -> isTested(each, untested)).toList();
     for (Requirement each : requirements) {
+      if (each.needsMap()) {
+        results.add(new MapGate(tuning, allowsUntested, allowsAssumed).evaluate(each));
+        continue;
+      }
       if (tested.isEmpty()) {
         String reason =
             assumed.isEmpty()

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * A requirement on a rule file as a whole, such as {@code p95-delay<=2m}.
  *
  * @param text as the user wrote it
- * @param bound a fraction, seconds, or alarms per week
+ * @param bound a fraction, a count, seconds, or alarms per week
  */
 public record Requirement(String text, Measure measure, boolean isUpper, double bound) {
 
@@ -32,7 +32,15 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
     P50_DELAY,
     P95_DELAY,
     P99_DELAY,
-    FALSE_PAGES;
+    FALSE_PAGES,
+    COVERAGE,
+    SILENT_HARM,
+    NEW_GAPS;
+
+    /** Whether it is a measure of the coverage map. */
+    boolean isOfMap() {
+      return compareTo(COVERAGE) >= 0;
+    }
 
     private double read(String text) {
       if (this == FALSE_PAGES) {
@@ -41,7 +49,11 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
         int perWeek = rate.group(2).equals("week") ? 1 : rate.group(2).equals("day") ? 7 : 168;
         return Double.parseDouble(rate.group(1)) * perWeek;
       }
-      if (this == RECALL || this == PAGE_RECALL || this == PRECISION) {
+      if (this == NEW_GAPS) {
+        require(text.matches("\\d{1,9}"), "a number such as 0", text);
+        return Double.parseDouble(text);
+      }
+      if (this == RECALL || this == PAGE_RECALL || this == PRECISION || isOfMap()) {
         double value =
             FRACTION.matcher(text).matches()
                 ? Double.parseDouble(text.replace("%", ""))
@@ -145,6 +157,16 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
         : result("", rate.value(), TuningFormat.rate(rate) + " per week");
   }
 
+  /** Whether it needs the coverage map of a system. */
+  public boolean needsMap() {
+    return measure.isOfMap();
+  }
+
+  /** Whether it needs earlier rules or an earlier system. */
+  public boolean needsBaseline() {
+    return measure == Measure.NEW_GAPS;
+  }
+
   boolean isPerFault() {
     return measure != Measure.PRECISION && measure != Measure.FALSE_PAGES;
   }
@@ -160,7 +182,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   }
 
   /** NaN means not measured, and meets no requirement. */
-  private RequirementResult result(String suffix, double value, String formatted) {
+  RequirementResult result(String suffix, double value, String formatted) {
     boolean isMet = isUpper ? value <= bound : value >= bound;
     Status failure = Double.isNaN(value) ? Status.NOT_TESTED : Status.NOT_MET;
     return new RequirementResult(text + suffix, isMet ? Status.MET : failure, formatted, List.of());

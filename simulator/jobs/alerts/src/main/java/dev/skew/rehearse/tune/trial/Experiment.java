@@ -149,7 +149,7 @@ public record Experiment(
   }
 
   /** A variant without auto-remediation, drill or measured expectations. */
-  static Scenario variant(
+  public static Scenario variant(
       Scenario scenario,
       List<TimelineEntry> timeline,
       Duration duration,

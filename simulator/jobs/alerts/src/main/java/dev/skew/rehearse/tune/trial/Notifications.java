@@ -15,12 +15,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /** Routes the alerts of one run and traces each notification back to its rules. */
@@ -33,16 +36,21 @@ final class Notifications {
   private final Routing routing;
 
   /** Alertmanager knows an alert only by its labels, so several rules can raise the same one. */
-  private final Map<Key, List<Firing>> firings = new HashMap<>();
+  private final Map<Key, List<Firing>> firings = new LinkedHashMap<>();
 
   private final Map<Integer, Set<Undelivered>> problems = new HashMap<>();
   private final Map<Integer, Set<String>> warnings = new HashMap<>();
   private final List<SentNotification> delivered = new ArrayList<>();
+  private final Map<Key, Long> resolvedMillis = new HashMap<>();
+  private final Map<Key, Page> firstNotifications = new HashMap<>();
+  private final Map<Key, Page> firstPages = new HashMap<>();
+  private final long startMillis;
 
   /** Takes the transitions of each alerting rule of the rule set. */
   Notifications(
       RuleSet ruleSet, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
     this.routing = ruleSet.routing();
+    this.startMillis = startMillis;
     List<Firing> changes = new ArrayList<>();
     for (int rule = 0; rule < transitions.size(); rule++) {
       for (AlertTransition each : transitions.get(rule)) {
@@ -60,7 +68,8 @@ final class Notifications {
             open.computeIfAbsent(change.labels(), labels -> new Key(labels, change.atMillis()));
         firings.computeIfAbsent(key, first -> new ArrayList<>()).add(each);
       } else if (change.from() == AlertState.FIRING) {
-        open.remove(change.labels());
+        Optional.ofNullable(open.remove(change.labels()))
+            .ifPresent(key -> resolvedMillis.put(key, change.atMillis()));
       }
     }
     List<AlertTransition> all =
@@ -68,13 +77,36 @@ final class Notifications {
             .flatMap(List::stream)
             .sorted(Comparator.comparingLong(AlertTransition::atMillis))
             .toList();
-    Set<Key> notified = deliver(Pager.pages(routing, List.of(), all, endMillis), startMillis);
+    Set<Key> notified = deliver(Pager.pages(routing, List.of(), all, endMillis));
     explain(all, notified, endMillis);
   }
 
   /** The first notification of each alert to each receiver; repetitions are left out. */
   List<SentNotification> delivered() {
     return delivered.stream().distinct().toList();
+  }
+
+  /** Every alert that fired, in time order. */
+  List<RaisedAlert> raised() {
+    List<RaisedAlert> all = new ArrayList<>();
+    firings.forEach((key, sources) -> sources.forEach(each -> all.add(raised(key, each))));
+    return all;
+  }
+
+  private RaisedAlert raised(Key key, Firing firing) {
+    Function<Optional<Long>, Long> inRun =
+        at -> at.map(millis -> millis - startMillis).orElse(RaisedAlert.NEVER);
+    Optional<Page> page = Optional.ofNullable(firstPages.get(key));
+    return new RaisedAlert(
+        firing.rule,
+        key.labels,
+        firing.transition.annotations(),
+        firing.transition.activeAtMillis() - startMillis,
+        firing.transition.atMillis() - startMillis,
+        inRun.apply(Optional.ofNullable(resolvedMillis.get(key))),
+        inRun.apply(Optional.ofNullable(firstNotifications.get(key)).map(Page::atMillis)),
+        inRun.apply(page.map(Page::atMillis)),
+        page.map(each -> each.receiver() + each.group()).orElse(""));
   }
 
   List<Undelivered> problems(int rule) {
@@ -85,7 +117,7 @@ final class Notifications {
     return List.copyOf(warnings.getOrDefault(rule, Set.of()));
   }
 
-  private Set<Key> deliver(List<Page> pages, long startMillis) {
+  private Set<Key> deliver(List<Page> pages) {
     Map<Key, Set<String>> receivers = new HashMap<>();
     for (Page page : pages) {
       for (Page.Alert alert : page.alerts()) {
@@ -93,6 +125,11 @@ final class Notifications {
         List<Firing> sources = firings.getOrDefault(key, List.of());
         if (alert.isFiring()
             && receivers.computeIfAbsent(key, each -> new HashSet<>()).add(page.receiver())) {
+          boolean isPaging = PagingPolicy.isPaging(routing, page.receiver(), alert.labels());
+          firstNotifications.putIfAbsent(key, page);
+          if (isPaging) {
+            firstPages.putIfAbsent(key, page);
+          }
           int first = sources.stream().mapToInt(Firing::rule).min().orElse(0);
           for (Firing firing : sources) {
             long fired = firing.transition.atMillis();
@@ -104,7 +141,7 @@ final class Notifications {
                     first,
                     firing.transition.activeAtMillis() - startMillis,
                     fired - startMillis,
-                    PagingPolicy.isPaging(routing, page.receiver(), alert.labels())));
+                    isPaging));
             add(warnings, firing.rule, routing.mutedAtOtherTimes(alert.labels()));
           }
         }

@@ -133,7 +133,7 @@ public record RuleEvaluator(
                   notifications.warnings(i))
               : Observation.untested(all.get(i).coverage, List.of()));
     }
-    return new RuleSetResult(observations, notifications.delivered());
+    return new RuleSetResult(observations, notifications.delivered(), notifications.raised());
   }
 
   private static void evaluate(

@@ -43,6 +43,9 @@ public record RuleRuns(
 
   public static final int BUILT_IN = 1;
 
+  /** That of the rules to compare with, if there are any. */
+  public static final int OLD = 2;
+
   private static final long STARTUP_MILLIS = 5 * 60_000;
 
   public static List<RuleRuns> of(RuleEvaluator rules, int setIndex, List<TrialOutcome> outcomes) {

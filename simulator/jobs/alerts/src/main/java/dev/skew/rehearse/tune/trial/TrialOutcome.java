@@ -21,7 +21,18 @@ public record TrialOutcome(
     boolean isComplete,
     List<FaultWindow> faultWindows,
     List<RuleSetResult> results,
-    Optional<String> defect) {
+    Optional<String> defect,
+    UserRequests requests) {
+  /** An outcome without the requests of users. */
+  public TrialOutcome(
+      Optional<TuningTrial> trial,
+      long durationMillis,
+      boolean isComplete,
+      List<FaultWindow> faultWindows,
+      List<RuleSetResult> results,
+      Optional<String> defect) {
+    this(trial, durationMillis, isComplete, faultWindows, results, defect, new UserRequests());
+  }
 
   /** Pairs a fault run with the idle run that is identical up to the fault. */
   public record Key(String scenario, long seed) {}
@@ -103,7 +114,13 @@ public record TrialOutcome(
    * @param rules one per alerting rule
    * @param pages the notifications, in time order
    */
-  public record RuleSetResult(List<Observation> rules, List<SentNotification> pages) {}
+  public record RuleSetResult(
+      List<Observation> rules, List<SentNotification> pages, List<RaisedAlert> alerts) {
+    /** A result that is not used for a coverage map. */
+    public RuleSetResult(List<Observation> rules, List<SentNotification> pages) {
+      this(rules, pages, List.of());
+    }
+  }
 
   /**
    * The first notification of an alert to a receiver.

@@ -101,7 +101,13 @@ public record TrialRunner(
             ? trial.event().flatMap(each -> listener.defect(each, nanos))
             : trial.event().map(each -> "an invariant was violated");
     return new TrialOutcome(
-        Optional.of(trial), durationMillis, isComplete, listener.faultWindows(), results, defect);
+        Optional.of(trial),
+        durationMillis,
+        isComplete,
+        listener.faultWindows(),
+        results,
+        defect,
+        listener.requests);
   }
 
   /** Adds ground truth to monitoring: when faults were present, and whether an event was benign. */
@@ -112,6 +118,7 @@ public record TrialRunner(
     private final DrillMonitor truth;
     private final List<FaultEvent> commands = new ArrayList<>();
     private final Map<String, Long> clearedNanos = new HashMap<>();
+    private final UserRequests requests = new UserRequests();
     private @Nullable HealthSampler signs;
 
     TrialListener(TuningTrial trial, Monitoring monitoring) {
@@ -139,6 +146,7 @@ public record TrialRunner(
     @Override
     public List<Onlooker> onlookers(Cluster cluster) {
       List<Onlooker> all = new ArrayList<>(monitoring.onlookers(cluster));
+      requests.follow(cluster);
       if (trial.fault().isPresent()) {
         all.addAll(truth.onlookers(cluster));
       } else if (trial.event().isPresent()) {

@@ -42,6 +42,10 @@ public record AlertFacts(
     return new AlertFacts(group, other, names, assumed, signals, findings, isPlanned, aimed);
   }
 
+  public AlertFacts withAimed(List<PlannedFault> faults) {
+    return new AlertFacts(group, basis, names, assumed, signals, findings, isPlanned, faults);
+  }
+
   public List<String> assumedMetrics() {
     return assumed.stream().map(AssumedBinding::metric).toList();
   }

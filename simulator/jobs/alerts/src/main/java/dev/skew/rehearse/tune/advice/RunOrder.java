@@ -1,0 +1,121 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.coverage.FaultRun;
+import dev.skew.rehearse.tune.coverage.Harm;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.TrialOutcome;
+import dev.skew.rehearse.tune.trial.TuningTrial;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Decides from earlier outcomes which faults of a team's system still need to run, and for how
+ * long. A family starts with its largest size. A fault that is not on the map runs only for a rule
+ * that nothing has fired yet.
+ *
+ * @param planned the faults that may run
+ * @param ruleSets the team's rules, by their index in an outcome
+ */
+record RunOrder(SystemPlanner planner, List<PlannedFault> planned, Map<Integer, RuleSet> ruleSets) {
+  /** The names of the faults to run next; empty at the end. */
+  Set<String> next(List<TrialOutcome> outcomes) {
+    Map<String, List<FaultRun>> runs = new HashMap<>(); // never iterated
+    outcomes.stream()
+        .filter(each -> each.fault().isPresent())
+        .map(FaultRun::new)
+        .forEach(run -> runs.computeIfAbsent(run.name(), key -> new ArrayList<>()).add(run));
+    Set<String> mapped = new HashSet<>(); // never iterated
+    planner.representatives().values().forEach(each -> mapped.add(each.name()));
+    Set<String> due = new TreeSet<>();
+    for (List<PlannedFault> family : families(mapped::contains)) {
+      for (PlannedFault each : family) {
+        List<FaultRun> own = runs.get(each.name());
+        if (own == null) {
+          due.add(each.name());
+        }
+        if (own == null || own.stream().noneMatch(this::callsForSmaller)) {
+          break;
+        }
+      }
+    }
+    if (due.isEmpty()) {
+      ruleSets.forEach((index, rules) -> addAimed(index, rules, runs, due));
+    }
+    return due;
+  }
+
+  private void addAimed(
+      int ruleSet, RuleSet rules, Map<String, List<FaultRun>> runs, Set<String> due) {
+    for (int i = 0; i < rules.alerts().size(); i++) {
+      int rule = i;
+      List<String> aimed = planner.aimedAt(rules.alerts().get(i));
+      boolean isSettled =
+          aimed.stream()
+              .filter(runs::containsKey)
+              .anyMatch(
+                  name ->
+                      runs.getOrDefault(name, List.of()).stream()
+                          .allMatch(run -> run.holds(ruleSet, rule)));
+      if (!isSettled) {
+        families(name -> aimed.contains(name) && !runs.containsKey(name))
+            .forEach(family -> due.add(family.get(0).name()));
+      }
+    }
+  }
+
+  /** Some faults by family, each from the largest size to the smallest. */
+  private Collection<List<PlannedFault>> families(Predicate<String> isSelected) {
+    return planned.stream()
+        .filter(each -> isSelected.test(each.name()))
+        .sorted(Comparator.comparingInt(each -> -each.size()))
+        .collect(Collectors.groupingBy(PlannedFault::family, TreeMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private boolean callsForSmaller(FaultRun run) {
+    return !run.isValid() || (doesDamage(run) && ruleSets.keySet().stream().anyMatch(run::pages));
+  }
+
+  private boolean doesDamage(FaultRun run) {
+    return run.harm().level() != Harm.Level.NONE
+        || !planner.fault(run.name()).entry().risk().isEmpty();
+  }
+
+  /** The same run with a longer fault, if a slow rule might still fire or send the first page. */
+  Optional<TuningTrial> longer(TrialOutcome outcome) {
+    FaultRun run = new FaultRun(outcome);
+    if (outcome.fault().isEmpty() || !run.isValid()) {
+      return Optional.empty();
+    }
+    Set<Rule.Alerting> fired = new HashSet<>(); // never iterated
+    ruleSets.forEach(
+        (index, rules) ->
+            run.alerts(index).forEach(each -> fired.add(rules.alerts().get(each.rule()))));
+    long millis = planner.aimedMillis(run.name(), rule -> !fired.contains(rule));
+    if (doesDamage(run) && !ruleSets.keySet().stream().allMatch(run::pages)) {
+      boolean hurts = run.harm().level() == Harm.Level.LASTING;
+      millis = Math.max(millis, planner.pagingMillis(run.name(), hurts));
+    }
+    if (millis <= run.millis()) {
+      return Optional.empty();
+    }
+    TuningTrial trial = outcome.trial().orElseThrow();
+    Scenario scenario = planner.lasting(run.name(), millis).withHistory(trial.scenario().history());
+    return Optional.of(
+        new TuningTrial(scenario, trial.seed(), trial.isHeldOut(), trial.fault(), trial.event()));
+  }
+}

@@ -1,0 +1,335 @@
+package dev.skew.rehearse.tune.advice;
+
+import dev.skew.kernel.text.Suggestions;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.binding.Binding;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.ApplicableFaults;
+import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.RoutineEvent;
+import dev.skew.rehearse.tune.coverage.Components;
+import dev.skew.rehearse.tune.coverage.Equivalents;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.rule.Severity;
+import dev.skew.rehearse.tune.trial.Experiment;
+import dev.skew.world.fault.TimelineEntry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Plans the faults of a team's own system: those of the coverage map, and those that are aimed at a
+ * rule. {@link RunOrder} decides which of them need to run.
+ */
+final class SystemPlanner implements Planner {
+  /**
+   * Longer ranges are filled with history, and lengthen a fault only if it fires nothing sooner.
+   */
+  private static final long SHORT_WINDOW_MILLIS = 5 * 60_000;
+
+  private static final long STARTUP_MILLIS = 2 * 60_000;
+
+  /** The limit of a scenario file. */
+  private static final int MAX_ENTRIES = 1_000;
+
+  private final Scenario system;
+  private final String topology;
+  private final Routing routing;
+  private final List<Workload> workloads;
+  private final int rate;
+  private final Map<String, ApplicableFault> faults = new LinkedHashMap<>();
+  private final List<RoutineEvent> events;
+  private final Components components;
+  private final List<SystemAims> aims = new ArrayList<>();
+  private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
+  private final Map<String, ApplicableFault> representatives;
+
+  /**
+   * @param topology the sections of its file, as {@link ScenarioSections#system} gives them
+   */
+  SystemPlanner(Adoption adoption, String topology, List<RuleSet> ruleSets) {
+    this.system = adoption.system().orElseThrow().withMonitoring(adoption.profile());
+    this.topology = topology;
+    this.routing = ruleSets.get(0).routing();
+    this.workloads = steady(system);
+    this.rate =
+        (int)
+            Math.max(
+                1,
+                workloads.stream()
+                    .mapToDouble(
+                        each ->
+                            each.arrival() instanceof Workload.Arrival.Open open
+                                ? open.perSecond()
+                                : 0)
+                    .sum());
+    ApplicableFaults applicable = ApplicableFaults.of(system);
+    List<ApplicableFault> all = applicable.faults();
+    all.forEach(each -> faults.put(each.name(), each));
+    this.events = applicable.events();
+    this.components = new Components(system, all);
+    List<Binding> bindings = adoption.profile().metrics().allBindings(system.model());
+    for (RuleSet rules : ruleSets) {
+      List<String> names = rules.names();
+      for (int i = 0; i < names.size(); i++) {
+        if (!ExpressionTraits.isHeartbeat(rules.alerts().get(i))) {
+          aim(names.get(i), adoption.of(rules.alerts().get(i)), bindings, all);
+        }
+      }
+    }
+    this.representatives =
+        new Equivalents(components, aims.stream().map(SystemAims::alert).toList(), mapped())
+            .representatives();
+  }
+
+  /**
+   * The workloads of the middle of the scenario never stop; the others are events of its timeline.
+   */
+  private static List<Workload> steady(Scenario system) {
+    Duration middle = system.duration().dividedBy(2);
+    List<Workload> running =
+        system.workloads().stream()
+            .filter(each -> each.start().compareTo(middle) <= 0)
+            .filter(
+                each ->
+                    Objects.requireNonNullElse(each.stop(), system.duration()).compareTo(middle)
+                        > 0)
+            .toList();
+    return (running.isEmpty() ? system.workloads() : running)
+        .stream().map(each -> each.withStop(null)).toList();
+  }
+
+  private void aim(
+      String name, AdoptedAlert alert, List<Binding> bindings, List<ApplicableFault> all) {
+    Optional<UntestedRule> excluded = UntestedRule.of(name, alert);
+    if (excluded.isPresent()) {
+      untested.put(alert.rule(), excluded.get());
+    } else {
+      aims.add(SystemAims.of(alert, bindings, all, components));
+    }
+  }
+
+  Scenario system() {
+    return system;
+  }
+
+  Components components() {
+    return components;
+  }
+
+  List<RoutineEvent> events() {
+    return events;
+  }
+
+  List<ApplicableFault> mapped() {
+    return faults.values().stream().filter(ApplicableFault::isMapped).toList();
+  }
+
+  ApplicableFault fault(String name) {
+    return Objects.requireNonNull(faults.get(name), name);
+  }
+
+  /** By the name of each fault of the map, the one that runs in its place. */
+  Map<String, ApplicableFault> representatives() {
+    return representatives;
+  }
+
+  /** Labels of its series can decide the route of an alert, so only a low severity rules it out. */
+  boolean mayPage(Rule.Alerting rule) {
+    boolean isTemplated =
+        rule.labels().entrySet().stream()
+            .anyMatch(each -> Severity.isLabel(each.getKey()) && !each.getValue().isConstant());
+    return isTemplated
+        || Severity.of(rule) == Severity.CRITICAL
+        || PagingPolicy.whyNotPaging(routing, SelectorCoverage.staticLabels(rule)).isEmpty();
+  }
+
+  @Override
+  public List<String> resolve(List<String> names, List<String> planned) {
+    Set<String> all = new LinkedHashSet<>();
+    for (String name : names) {
+      List<String> own =
+          faults.containsKey(name)
+              ? List.of(name)
+              : mapped().stream()
+                  .filter(each -> each.component().equals(name))
+                  .map(ApplicableFault::name)
+                  .toList();
+      if (own.isEmpty()) {
+        throw new IllegalArgumentException(
+            "%s has no fault or component '%s'%s; skew tune --dry-run lists the faults of a system"
+                .formatted(
+                    system.name(),
+                    name,
+                    Suggestions.closest(name, faults.keySet())
+                        .map(" (did you mean %s?)"::formatted)
+                        .orElse("")));
+      }
+      all.addAll(own);
+    }
+    return List.copyOf(all);
+  }
+
+  @Override
+  public List<String> aimedAt(Rule.Alerting rule) {
+    return aims.stream()
+        .filter(each -> each.alert().rule().equals(rule))
+        .flatMap(each -> each.hits().stream().filter(hit -> each.millisFor(hit, rate) > 0))
+        .map(hit -> hit.fault().name())
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public List<String> defaultsFor(List<Rule.Alerting> rules) {
+    return Stream.concat(
+            representatives.values().stream().map(ApplicableFault::name),
+            rules.stream().flatMap(each -> aimedAt(each).stream()))
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public Optional<UntestedRule> untested(Rule.Alerting rule, List<PlannedScenario> scenarios) {
+    return Optional.ofNullable(untested.get(rule));
+  }
+
+  @Override
+  public boolean isLeftOut(Rule.Alerting rule, String scenario, boolean isRoutine) {
+    return false;
+  }
+
+  @Override
+  public List<PlannedScenario> scenarios(List<String> named) {
+    Set<String> names =
+        Set.copyOf(
+            named.isEmpty()
+                ? defaultsFor(aims.stream().map(each -> each.alert().rule()).toList())
+                : named);
+    Map<String, Long> millis = new LinkedHashMap<>();
+    faults.keySet().stream()
+        .filter(names::contains)
+        .forEach(name -> millis.put(name, firstMillis(name)));
+    return millis.isEmpty() ? List.of() : List.of(scenario(millis));
+  }
+
+  /** The length of the first run of a fault. */
+  private long firstMillis(String name) {
+    long buildUp = FaultSelection.buildUpMillis(fault(name).fault());
+    return aims.stream()
+        .mapToLong(
+            each ->
+                each.millisFor(name, each.hits(), rate)
+                    - PlanTiming.wholeMinutes(
+                        Math.max(
+                            0,
+                            Math.min(
+                                    each.inputs().windowMillis(),
+                                    PlanTiming.MAX_FAULT_WINDOW_MILLIS)
+                                - SHORT_WINDOW_MILLIS)))
+        .reduce(Math.max(PlanTiming.MIN_FAULT_MILLIS, buildUp + SHORT_WINDOW_MILLIS), Math::max);
+  }
+
+  /** How long a fault must last for those of some rules that are aimed at it. */
+  long aimedMillis(String name, Predicate<Rule.Alerting> isSelected) {
+    return aims.stream()
+        .filter(each -> isSelected.test(each.alert().rule()))
+        .mapToLong(each -> each.millisFor(name, each.hits(), rate))
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * How long a fault must last until no rule can page for it any more.
+   *
+   * @param hurts whether it hurts users, so that any rule may notice it
+   */
+  long pagingMillis(String name, boolean hurts) {
+    Aiming.Hit any = new Aiming.Hit(fault(name).fault(), 0, 0);
+    return aims.stream()
+        .filter(each -> mayPage(each.alert().rule()))
+        .flatMapToLong(
+            each ->
+                LongStream.of(
+                    each.millisFor(name, each.hits(), rate),
+                    each.millisFor(name, each.others(), rate),
+                    hurts && each.inputs().forMillis() <= PlanTiming.MAX_FOR_MILLIS
+                        ? each.millisFor(any, rate)
+                        : 0))
+        .max()
+        .orElse(0);
+  }
+
+  /** The scenario in which one fault lasts as long as any run of it can. */
+  Scenario longest(String name) {
+    long millis =
+        Math.max(
+            firstMillis(name), Math.max(aimedMillis(name, rule -> true), pagingMillis(name, true)));
+    return lasting(name, millis);
+  }
+
+  Scenario lasting(String name, long millis) {
+    PlannedScenario planned = scenario(Map.of(name, millis));
+    return variant(planned, planned.read().timeline());
+  }
+
+  private PlannedScenario scenario(Map<String, Long> millis) {
+    long window = aims.stream().mapToLong(each -> each.inputs().windowMillis()).max().orElse(0);
+    long started = workloads.stream().mapToLong(each -> each.start().toMillis()).max().orElse(0);
+    long history =
+        Math.max(
+            system.history().toMillis(),
+            window > SHORT_WINDOW_MILLIS ? PlanTiming.wholeMinutes(window) : 0);
+    PlanTiming timing =
+        new PlanTiming(
+            history,
+            PlanTiming.wholeMinutes(Math.min(window, SHORT_WINDOW_MILLIS) + STARTUP_MILLIS)
+                + started / 60_000 * 60_000,
+            Collections.max(millis.values()),
+            PlanTiming.RECOVERY_MILLIS);
+    List<PlannedFault> planned = millis.keySet().stream().map(name -> fault(name).fault()).toList();
+    return new PlannedScenario(
+        system.name(), system.model(), topology, timing, planned, millis, "");
+  }
+
+  /** The benign entries of the system's own timeline remain routine events. */
+  @Override
+  public Experiment experiment(PlannedScenario planned) {
+    List<String> names = planned.faults().stream().map(PlannedFault::name).toList();
+    List<TimelineEntry> timeline = new ArrayList<>();
+    for (int from = 0; from < names.size(); from += MAX_ENTRIES) {
+      List<String> some = names.subList(from, Math.min(names.size(), from + MAX_ENTRIES));
+      timeline.addAll(planned.only(some).read().timeline());
+    }
+    system.timeline().stream().filter(TimelineEntry::benign).forEach(timeline::add);
+    return Experiment.byEntry(variant(planned, timeline));
+  }
+
+  private Scenario variant(PlannedScenario planned, List<TimelineEntry> timeline) {
+    PlanTiming timing = planned.timing();
+    return Experiment.variant(
+            system, timeline, Duration.ofMillis(timing.durationMillis()), workloads)
+        .withHistory(Duration.ofMillis(timing.historyMillis()));
+  }
+}

@@ -1,0 +1,107 @@
+package dev.skew.rehearse.tune.coverage;
+
+import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.trial.RaisedAlert;
+import dev.skew.rehearse.tune.trial.TrialOutcome;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * One run of a planned fault, which ends {@link PlanTiming#RECOVERY_MILLIS} before the run does.
+ */
+public record FaultRun(TrialOutcome outcome) {
+  /** An alert that resolves later than this before the end of the fault did not go quiet. */
+  private static final long QUIET_MILLIS = 2 * 60_000;
+
+  /** Pages within this time of the first arrive at once. */
+  private static final long BURST_MILLIS = 5 * 60_000;
+
+  public String name() {
+    return outcome.fault().orElseThrow().label();
+  }
+
+  /** False if its command was refused, or an invariant violation ended the run. */
+  public boolean isValid() {
+    return outcome.isComplete() && !outcome.faultWindows().isEmpty();
+  }
+
+  long startMillis() {
+    return outcome.trial().orElseThrow().scenario().timeline().get(0).window().from().toMillis();
+  }
+
+  private long endMillis() {
+    return outcome.durationMillis() - PlanTiming.RECOVERY_MILLIS;
+  }
+
+  /** The length of the fault. */
+  public long millis() {
+    return endMillis() - startMillis();
+  }
+
+  public Harm harm() {
+    return Harm.of(outcome.requests(), startMillis(), endMillis());
+  }
+
+  /**
+   * The alerts of a rule set whose conditions became true during the fault, and that fired in it.
+   */
+  public List<RaisedAlert> alerts(int ruleSet) {
+    return outcome.results().get(ruleSet).alerts().stream()
+        .filter(each -> each.activeMillis() >= startMillis() && each.firedMillis() <= endMillis())
+        .toList();
+  }
+
+  /** The same without those that fire at that time in the run without a fault. */
+  List<RaisedAlert> caused(int ruleSet, TrialOutcome idle) {
+    List<RaisedAlert> usual = idle.results().get(ruleSet).alerts();
+    return alerts(ruleSet).stream()
+        .filter(
+            alert ->
+                usual.stream()
+                    .noneMatch(
+                        each ->
+                            each.labels().equals(alert.labels())
+                                && each.isFiringAt(alert.firedMillis())))
+        .toList();
+  }
+
+  public boolean pages(int ruleSet) {
+    return alerts(ruleSet).stream().anyMatch(RaisedAlert::isPaging);
+  }
+
+  /** Whether a rule fired, and still did when the fault ended. */
+  public boolean holds(int ruleSet, int rule) {
+    return alerts(ruleSet).stream()
+        .anyMatch(each -> each.rule() == rule && each.isFiringAt(endMillis()));
+  }
+
+  /** When the last of some alerts resolved, if users were still hurt as before; else empty. */
+  OptionalLong quietAfterMillis(List<RaisedAlert> alerts) {
+    long last = alerts.stream().mapToLong(RaisedAlert::resolvedMillis).max().orElse(endMillis());
+    if (last > endMillis() - QUIET_MILLIS) {
+      return OptionalLong.empty();
+    }
+    double later =
+        Harm.shareIn(outcome.requests(), startMillis(), endMillis() - QUIET_MILLIS, endMillis());
+    return later > 0 && later >= harm().share() / 2
+        ? OptionalLong.of(last - startMillis())
+        : OptionalLong.empty();
+  }
+
+  /** The most separate pages that some alerts send in a short time. */
+  static int burst(List<RaisedAlert> alerts) {
+    List<RaisedAlert> paging = alerts.stream().filter(RaisedAlert::isPaging).toList();
+    return paging.stream()
+        .mapToInt(
+            first ->
+                (int)
+                    paging.stream()
+                        .filter(each -> each.pagedMillis() >= first.pagedMillis())
+                        .filter(each -> each.pagedMillis() - first.pagedMillis() <= BURST_MILLIS)
+                        .map(RaisedAlert::page)
+                        .distinct()
+                        .count())
+        .max()
+        .orElse(0);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.skew.rehearse.tune.coverage;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.tune.trial.UserRequests;
+
+/**
+ * What a fault did to the requests of users, beyond what went wrong before it.
+ *
+ * @param share the fraction of the requests that failed or took more than a second
+ * @param isMostlySlow whether more of them were slow than failed
+ * @param millis for how long any were affected
+ */
+public record Harm(Level level, double share, boolean isMostlySlow, long millis) {
+  /** A smaller share of the requests does not count as harm. */
+  private static final double MIN_SHARE = 0.01;
+
+  /** The longest harm that counts as brief, if it ends while the fault continues. */
+  private static final long BRIEF_MILLIS = 2 * 60_000;
+
+  /** Requests before this time may meet a system that is still starting. */
+  private static final long STARTUP_MILLIS = 30_000;
+
+  /** From the mildest to the worst. */
+  public enum Level implements Keyword {
+    NONE,
+    /** The system recovered by itself, as after a failover. */
+    BRIEF,
+    LASTING
+  }
+
+  /** Compares the requests during a fault with those before it. */
+  public static Harm of(UserRequests requests, long fromMillis, long untilMillis) {
+    UserRequests.Count before = before(requests, fromMillis);
+    UserRequests.Count during = requests.between(fromMillis, untilMillis);
+    long millis = 0;
+    for (long at = fromMillis; at < untilMillis; at += UserRequests.PERIOD_MILLIS) {
+      boolean isHurt = excess(requests.between(at, at + UserRequests.PERIOD_MILLIS), before) > 0;
+      millis += isHurt ? UserRequests.PERIOD_MILLIS : 0;
+    }
+    double share = excess(during, before);
+    double late = excess(requests.between(fromMillis + BRIEF_MILLIS, untilMillis), before);
+    double early = excess(requests.between(fromMillis, fromMillis + BRIEF_MILLIS), before);
+    Level level = late > 0 ? Level.LASTING : early > 0 ? Level.BRIEF : Level.NONE;
+    return new Harm(
+        level,
+        level == Level.LASTING ? Math.max(share, late) : early,
+        during.slow() > during.failed(),
+        level == Level.NONE ? 0 : millis);
+  }
+
+  /** The share of the requests of a later range that a fault hurts. */
+  static double shareIn(
+      UserRequests requests, long faultMillis, long fromMillis, long untilMillis) {
+    return excess(requests.between(fromMillis, untilMillis), before(requests, faultMillis));
+  }
+
+  static UserRequests.Count before(UserRequests requests, long faultMillis) {
+    return requests.between(STARTUP_MILLIS, faultMillis);
+  }
+
+  /** Of the requests that would have been served well; 0 if chance could explain it. */
+  private static double excess(UserRequests.Count during, UserRequests.Count before) {
+    double usual = before.badShare();
+    double noise =
+        3
+            * Math.sqrt(
+                usual
+                    * (1 - usual)
+                    * (1.0 / Math.max(1, during.total()) + 1.0 / Math.max(1, before.total())));
+    double more = during.badShare() - usual;
+    return more > noise && more >= MIN_SHARE ? more / (1 - usual) : 0;
+  }
+}

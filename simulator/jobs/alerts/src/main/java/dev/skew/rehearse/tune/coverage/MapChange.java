@@ -1,0 +1,82 @@
+package dev.skew.rehearse.tune.coverage;
+
+import dev.skew.kernel.text.Keyword;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A failure that has another result than with the earlier rules or system.
+ *
+ * @param before empty if the earlier system has no such fault
+ */
+public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
+  /** Smaller changes in the time to page can come from the phase of an evaluation. */
+  private static final long MIN_MILLIS = 45_000;
+
+  /** From the worst to the best. */
+  public enum Kind implements Keyword {
+    /** It hurts users or does other damage, and no longer pages. */
+    LOSES_PAGE,
+    /** It is new or was harmless, and now hurts users without a page. */
+    NEW_GAP,
+    PAGES_LATER,
+    /** It does no harm, and now pages. */
+    NEW_NOISE,
+    LESS_NOISE,
+    PAGES_SOONER,
+    /** It no longer hurts users. */
+    HARMLESS,
+    GAINS_PAGE;
+
+    /** Whether a failure now hurts users without a page. */
+    public boolean opensGap() {
+      return compareTo(NEW_GAP) <= 0;
+    }
+  }
+
+  /** Compares the faults that both maps ran, and those that are new. */
+  public static List<MapChange> between(CoverageMap old, CoverageMap now) {
+    List<MapChange> all = new ArrayList<>();
+    for (Failure after : now.failures()) {
+      Optional<Failure> before = old.failure(after.name()).or(() -> standIn(old, after.name()));
+      boolean isNew =
+          old.skipped().stream().noneMatch(each -> each.fault().name().equals(after.name()));
+      before
+          .map(each -> kindOf(each, after))
+          .orElse(Optional.of(Kind.NEW_GAP).filter(kind -> isNew && after.isGap()))
+          .ifPresent(kind -> all.add(new MapChange(kind, before, after)));
+    }
+    all.sort(Comparator.comparing(MapChange::kind));
+    return all;
+  }
+
+  private static Optional<Failure> standIn(CoverageMap map, String name) {
+    return map.skipped().stream()
+        .filter(each -> each.reason() == CoverageMap.Reason.EQUIVALENT)
+        .filter(each -> each.fault().name().equals(name))
+        .flatMap(each -> map.failure(each.instead()).stream())
+        .findFirst();
+  }
+
+  private static Optional<Kind> kindOf(Failure before, Failure after) {
+    boolean paged = before.response() == Failure.Response.PAGES;
+    boolean pages = after.response() == Failure.Response.PAGES;
+    if (after.isGap() && !before.isGap()) {
+      return Optional.of(paged ? Kind.LOSES_PAGE : Kind.NEW_GAP);
+    }
+    if (before.hurts() && !after.hurts()) {
+      return Optional.of(Kind.HARMLESS);
+    }
+    if (before.pagesWithoutHarm() != after.pagesWithoutHarm() && !after.hurts()) {
+      return Optional.of(after.pagesWithoutHarm() ? Kind.NEW_NOISE : Kind.LESS_NOISE);
+    }
+    if (paged != pages) {
+      return Optional.of(pages ? Kind.GAINS_PAGE : Kind.LOSES_PAGE);
+    }
+    long later = pages ? after.pages().get(0).millis() - before.pages().get(0).millis() : 0;
+    return Optional.of(later > 0 ? Kind.PAGES_LATER : Kind.PAGES_SOONER)
+        .filter(kind -> Math.abs(later) >= MIN_MILLIS);
+  }
+}

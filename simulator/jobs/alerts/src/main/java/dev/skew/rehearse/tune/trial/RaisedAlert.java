@@ -1,0 +1,34 @@
+package dev.skew.rehearse.tune.trial;
+
+import dev.skew.observe.telemetry.Labels;
+import java.util.Map;
+
+/**
+ * One alert of a run, from its firing to its resolution. Times count from the start of the run, and
+ * are {@link #NEVER} for what did not happen.
+ *
+ * @param rule the index of its rule
+ * @param activeMillis when its condition became true
+ * @param notifiedMillis its first notification to any receiver
+ * @param page the receiver and the group of its first page; alerts that share it arrive together
+ */
+public record RaisedAlert(
+    int rule,
+    Labels labels,
+    Map<String, String> annotations,
+    long activeMillis,
+    long firedMillis,
+    long resolvedMillis,
+    long notifiedMillis,
+    long pagedMillis,
+    String page) {
+  public static final long NEVER = Long.MAX_VALUE;
+
+  public boolean isPaging() {
+    return pagedMillis != NEVER;
+  }
+
+  public boolean isFiringAt(long atMillis) {
+    return firedMillis <= atMillis && atMillis < resolvedMillis;
+  }
+}

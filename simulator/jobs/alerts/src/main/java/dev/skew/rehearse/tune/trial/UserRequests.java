@@ -1,0 +1,61 @@
+package dev.skew.rehearse.tune.trial;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.workload.Completion;
+import dev.skew.world.workload.Invocation;
+import java.util.Arrays;
+
+/** Counts the requests of a run by the period in which users sent them. */
+public final class UserRequests {
+  public static final long PERIOD_MILLIS = 10_000;
+
+  /** For each period: all requests, those that failed, and those that were slow. */
+  private int[] counts = new int[0];
+
+  /**
+   * The requests of a time range.
+   *
+   * @param slow those that succeeded, but took more than a second
+   */
+  public record Count(long total, long failed, long slow) {
+    /** The fraction that failed or was slow; 0 if there were none. */
+    public double badShare() {
+      return total == 0 ? 0 : (double) (failed + slow) / total;
+    }
+  }
+
+  void follow(Cluster cluster) {
+    cluster.observeCompletions(this::onCompleted);
+  }
+
+  private void onCompleted(Invocation invocation, Completion completion) {
+    add(
+        invocation.invokedNanos() / SimTime.MILLISECOND,
+        !OperationMeters.isServed(invocation, completion),
+        completion.atNanos() - invocation.invokedNanos() > SimTime.SECOND);
+  }
+
+  /** Adds a request that was sent at this time. */
+  public void add(long atMillis, boolean hasFailed, boolean isSlow) {
+    int index = 3 * Math.toIntExact(atMillis / PERIOD_MILLIS);
+    if (index >= counts.length) {
+      counts = Arrays.copyOf(counts, 2 * index + 3);
+    }
+    counts[index]++;
+    if (hasFailed || isSlow) {
+      counts[index + (hasFailed ? 1 : 2)]++;
+    }
+  }
+
+  /** Both times are rounded down to a period, and the end is excluded. */
+  public Count between(long fromMillis, long untilMillis) {
+    long[] sums = new long[3];
+    long end = Math.min(counts.length, 3 * (untilMillis / PERIOD_MILLIS));
+    for (int i = 3 * Math.toIntExact(Math.max(0, fromMillis) / PERIOD_MILLIS); i < end; i++) {
+      sums[i % 3] += counts[i];
+    }
+    return new Count(sums[0], sums[1], sums[2]);
+  }
+}
