@@ -7,6 +7,18 @@ public final class Counts {
 
   private Counts() {}
 
+  /** The probability that all servers are busy in a system without a queue. */
+  public static double erlangB(int servers, double offered) {
+    if (servers > offered + 8 * StrictMath.sqrt(offered) + 8) { // below one in a billion
+      return 0;
+    }
+    double blocking = 1;
+    for (int i = 1; i <= servers; i++) {
+      blocking = offered * blocking / (i + offered * blocking);
+    }
+    return blocking;
+  }
+
   /** The successes among independent trials. One trial uses the stream as {@code nextBoolean}. */
   public static int binomial(RandomSource random, int trials, double probability) {
     if (trials == 1) {

@@ -85,7 +85,7 @@ final class SampledOccupancy implements Occupancy {
       return 0;
     }
     double utilization = Math.min(load / limit, MAX_UTILIZATION);
-    double blocking = erlangB(limit, utilization * limit);
+    double blocking = Counts.erlangB(limit, utilization * limit);
     if (!context.random.nextBoolean(blocking / (1 - utilization * (1 - blocking)))) {
       shownInUse = Math.min(shownInUse, limit - 1);
       return 0;
@@ -114,7 +114,7 @@ final class SampledOccupancy implements Occupancy {
     }
     // The sum peaks at an arrival, half a sample above its mean.
     double offered = (arrivals - count / 2.0) / windowNanos() * meanHoldNanos();
-    return context.draw(count, erlangB(limit, offered));
+    return context.draw(count, Counts.erlangB(limit, offered));
   }
 
   @Override
@@ -221,17 +221,5 @@ final class SampledOccupancy implements Occupancy {
     holds *= keptLonger;
     holdNanos *= keptLonger;
     squaredHoldNanos *= keptLonger;
-  }
-
-  /** The probability that all servers are busy in a system without a queue. */
-  static double erlangB(int servers, double offered) {
-    if (servers > offered + 8 * StrictMath.sqrt(offered) + 8) { // below one in a billion
-      return 0;
-    }
-    double blocking = 1;
-    for (int i = 1; i <= servers; i++) {
-      blocking = offered * blocking / (i + offered * blocking);
-    }
-    return blocking;
   }
 }

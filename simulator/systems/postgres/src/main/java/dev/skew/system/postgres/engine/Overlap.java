@@ -1,5 +1,7 @@
 package dev.skew.system.postgres.engine;
 
+import dev.skew.kernel.Counts;
+
 /**
  * Decides when sampled traffic grows a pool that opens connections on demand. Brief statements
  * overlap by chance, which those of a sample do not show.
@@ -27,11 +29,7 @@ public final class Overlap {
     }
     lastNanos = nowNanos;
     double load = busyNanos / Math.max(1, spanNanos);
-    double share = 1; // Erlang's B formula
-    for (int i = 1; i <= open; i++) {
-      share = load * share / (i + load * share);
-    }
-    blocked += (count - 1) * share;
+    blocked += (count - 1) * Counts.erlangB(open, load);
     boolean isNeeded = blocked >= 1;
     blocked = isNeeded ? 0 : blocked;
     return isNeeded;
