@@ -52,6 +52,9 @@ final class Job {
 
   boolean cancelled;
 
+  /** Whether its calls wait for a pooled connection. */
+  boolean mayWait = true;
+
   /** A recorder of responses. */
   @FunctionalInterface
   interface Tally {

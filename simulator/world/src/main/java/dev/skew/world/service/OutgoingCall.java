@@ -126,6 +126,9 @@ final class OutgoingCall {
             dependency.releasePermits(count());
           };
     }
+    if (!job.mayWait) {
+      waiting.giveUp();
+    }
   }
 
   /** Fails the requests that wait for a connection. */

@@ -119,9 +119,8 @@ final class RequestProcessor {
 
   void onCancel(NodeId caller, ServiceMessage.Cancel cancel) {
     if (!context.graph().propagation().cancellation()) {
-      Job active = activeJobs.get(new CallKey(caller, cancel.id()));
-      if (active != null && context.server.cancelsWaits()) {
-        List.copyOf(active.outstanding).forEach(OutgoingCall::stopWaiting);
+      if (context.server.cancelsWaits()) {
+        cancelWaits(caller, cancel.id());
       }
       return;
     }
@@ -138,6 +137,19 @@ final class RequestProcessor {
           Result.TIMEOUT, context.nowNanos() - job.arrivedNanos, job.unanswered);
     }
     job.cancel();
+  }
+
+  /** Ends the waits of a call for a worker and for connections, including those yet to come. */
+  private void cancelWaits(NodeId caller, long call) {
+    Job queued = admission.cancelQueued(caller, call);
+    if (queued != null) {
+      context.reject(queued, queued.unanswered - queued.running, Result.EXPIRED, "canceled");
+    }
+    Job active = activeJobs.get(new CallKey(caller, call));
+    if (active != null) {
+      active.mayWait = false;
+      List.copyOf(active.outstanding).forEach(OutgoingCall::stopWaiting);
+    }
   }
 
   /** Starts requests that have got a worker, skipping the work of a duplicate write. */

@@ -139,6 +139,40 @@ class RuntimeBehaviorTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCheckThatIsCanceledInTheQueueNeverRuns(boolean cancels) {
+    String service =
+        "concurrency: 1, health: { path: /up, counted: true }, cancelsWaits: " + cancels;
+    try (ApplicationRun run = run(service, "timeout: none")) {
+      run.advanceTo(10).perform(FREEZE_DATABASE).advanceTo(49);
+
+      // A check is sent every 4 s while they time out, and the only worker is free again at 50 s.
+      // Only the last check and the next one are still wanted.
+      assertThat(run.increase(51, "web", REQUEST_DURATION, "/up"))
+          .isBetween(cancels ? 0.0 : 9.0, cancels ? 2.0 : 11.0);
+    }
+  }
+
+  @Test
+  void aRequestThatIsCanceledDuringItsWorkDoesNotWaitForAConnection() {
+    String services =
+        """
+        defaultEdge: { retry: { attempts: 0 } }
+        graph: [{ name: web }, { name: api, work: 2s, cancelsWaits: true }]
+        edges:
+          - { from: web, to: api, timeout: 1s }
+          - { from: api, to: mysql, timeout: none, pool: { size: 1, wait: none } }
+        """;
+    try (ApplicationRun run =
+        new ApplicationRun("web api mysql", services, "open: { rate: 5/s }")) {
+      run.advanceTo(10).perform(FREEZE_DATABASE).advanceTo(20);
+
+      assertThat(run.value("api", POOL_PENDING)).isZero();
+      assertThat(run.value("api", POOL_TIMEOUTS)).isGreaterThan(30);
+    }
+  }
+
   @Test
   void aFailedRequestNamesTheOriginOfItsException() {
     String services = "graph: [{ name: web }, { name: api }]\nedges: [{ from: web, to: api }]";
