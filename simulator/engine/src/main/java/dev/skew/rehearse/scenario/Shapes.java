@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -38,6 +39,11 @@ public final class Shapes {
   }
 
   public static <E> Shape<E> choice(List<E> values, Function<E, String> label) {
+    return lazyChoice(() -> values, label);
+  }
+
+  /** A choice whose values are requested only when they are needed. */
+  public static <E> Shape<E> lazyChoice(Supplier<List<E>> values, Function<E, String> label) {
     return new ChoiceShape<>(values, label);
   }
 
@@ -76,12 +82,13 @@ public final class Shapes {
   private static final int MAX_LISTED_CHOICES = 12;
 
   /** One of a fixed set of names. */
-  private record ChoiceShape<E>(List<E> values, Function<E, String> label) implements Shape<E> {
+  private record ChoiceShape<E>(Supplier<List<E>> values, Function<E, String> label)
+      implements Shape<E> {
 
     @Override
     public @Nullable E read(Node node, Place place, @Nullable E base) {
       if (YamlNodes.isText(node)) {
-        for (E value : values) {
+        for (E value : values.get()) {
           if (label.apply(value).equals(YamlNodes.text(node))) {
             return value;
           }
@@ -102,7 +109,7 @@ public final class Shapes {
     }
 
     private List<String> labels() {
-      return values.stream().map(label).toList();
+      return values.get().stream().map(label).toList();
     }
 
     @Override
@@ -112,20 +119,20 @@ public final class Shapes {
 
     @Override
     public String type() {
-      return values.size() > MAX_LISTED_CHOICES
+      return values.get().size() > MAX_LISTED_CHOICES
           ? "name"
           : "`" + String.join("`, `", labels()) + "`";
     }
 
     @Override
     public String description() {
-      return values.size() > MAX_LISTED_CHOICES
+      return values.get().size() > MAX_LISTED_CHOICES
           ? "one of the names in the scenario reference"
           : choices();
     }
 
     private String choices() {
-      return values.size() > 2
+      return values.get().size() > 2
           ? "one of " + String.join(", ", labels())
           : String.join(" or ", labels());
     }

@@ -87,6 +87,16 @@ class TuneRuntimesTest {
   }
 
   @Test
+  void aServiceCanStateThatItHasNoRuntime() throws IOException {
+    files.write("none.yaml", small().replace("runtime: spring-boot", "runtime: none"));
+
+    JsonNode report = files.json(OWN + "none.yaml");
+
+    assertThat(report.get("summary").toString()).doesNotContain("runtime");
+    assertThat(verdicts(report)).containsEntry("PoolPending", "not-reached known");
+  }
+
+  @Test
   void aStoppedDatabaseIsRefusedWithTheCommandToUse() throws IOException {
     files.write("stopped.yaml", small().replace("node crash --kind kill", "unit stop"));
 

@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * How the process of an application server treats checks, scrapes and stuck requests.
  *
- * @param runtime the name of the stack whose defaults it has; empty for none
+ * @param runtime the name of the stack whose defaults it has, or {@link #NO_RUNTIME}; empty if it
+ *     is not stated
  * @param scrapesNeedWorker whether the workers also serve the metrics
  * @param workerTimeout the time after which a worker is replaced, and its request is dropped
  * @param timesQueue whether the duration of a request includes its wait for a worker
@@ -22,6 +23,8 @@ public record Server(
     boolean timesQueue,
     boolean cancelsWaits,
     long idleBytes) {
+
+  public static final String NO_RUNTIME = "none";
 
   public static final Server DEFAULT =
       new Server("", Health.DEFAULT, false, Optional.empty(), true, false, 128L << 20);

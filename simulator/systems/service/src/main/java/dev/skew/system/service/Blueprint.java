@@ -189,7 +189,7 @@ record Blueprint(
             .map(callee -> Step.of(callee, 1, false))
             .toList();
     return new Server(
-        service.runtime().equals(ServiceRuntime.NONE) ? "" : service.runtime().name(),
+        service.runtime().name(),
         new Server.Health(
             parts.health().path().orElse(Server.Health.DEFAULT.path()),
             checks,

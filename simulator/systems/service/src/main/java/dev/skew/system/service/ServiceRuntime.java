@@ -19,10 +19,18 @@ import java.util.List;
  */
 record ServiceRuntime(String name, ServerParts server, Edge edge, PoolParts pool) {
 
+  /** That of a service that states none. Unlike {@code runtime: none}, it has no name. */
   static final ServiceRuntime NONE =
-      new ServiceRuntime("none", ServerParts.NONE, Edge.of(Call.DEFAULT), PoolParts.NONE);
+      new ServiceRuntime("", ServerParts.NONE, Edge.of(Call.DEFAULT), PoolParts.NONE);
 
-  static final List<ServiceRuntime> ALL = read();
+  /** Reads the file on first use. */
+  private static final class Bundled {
+    static final List<ServiceRuntime> ALL = read();
+  }
+
+  static List<ServiceRuntime> all() {
+    return Bundled.ALL;
+  }
 
   private static List<ServiceRuntime> read() {
     ObjectShape.Builder<ServerParts> server = ObjectShape.of("server", ServerParts.NONE, "");

@@ -76,7 +76,7 @@ final class ServiceTable {
   private static final Field<Declared, ServiceRuntime> RUNTIME =
       Field.of(
           "runtime",
-          Shapes.choice(ServiceRuntime.ALL, ServiceRuntime::name),
+          Shapes.lazyChoice(ServiceRuntime::all, ServiceRuntime::name),
           Declared::runtime,
           "The [stack](../docs/services.md#runtimes) whose defaults apply to the settings that the file does not state.");
 

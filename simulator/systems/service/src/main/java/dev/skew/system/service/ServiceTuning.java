@@ -39,7 +39,7 @@ interface ServiceTuning extends TuningSupport {
   @Override
   default Optional<String> withRuntime(String topology, String runtime, int rate) {
     ServiceRuntime defaults =
-        ServiceRuntime.ALL.stream()
+        ServiceRuntime.all().stream()
             .filter(each -> each.name().equals(runtime))
             .findFirst()
             .orElseThrow();

@@ -56,7 +56,11 @@ class RuntimeSettingsTest {
     CallGraph graph = graph("default: { runtime: gunicorn }", "runtime: none", "");
 
     assertThat(graph.application().serverOf("api").runtime()).isEqualTo("gunicorn");
-    assertThat(graph.application().serverOf("web")).isEqualTo(Server.DEFAULT);
+    assertThat(graph.application().serverOf("web"))
+        .returns(Server.NO_RUNTIME, Server::runtime)
+        .usingRecursiveComparison()
+        .ignoringFields("runtime")
+        .isEqualTo(Server.DEFAULT);
     assertThat(graph.application().serverOf("cache")).isEqualTo(Server.DEFAULT);
     assertThat(graph.services())
         .extracting(CallGraph.Service::concurrency)

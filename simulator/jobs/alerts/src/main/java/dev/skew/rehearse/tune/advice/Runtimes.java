@@ -12,6 +12,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.world.application.Kind;
+import dev.skew.world.application.Server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +82,7 @@ record Runtimes(List<String> sentences, Set<String> openMetrics) {
             .stack()
             .map(each -> each.stack().runtime())
             .filter(each -> !runtimes.containsValue(each) && !shown.containsValue(each));
+    runtimes.values().removeIf(Server.NO_RUNTIME::equals);
     runtimes.forEach(
         (name, runtime) -> {
           if (!runtime.isEmpty()) {
