@@ -51,7 +51,9 @@ public interface ClientProtocol {
     return null;
   }
 
-  /** Whether its servers reject a request whose {@link ClientRequest#login} is not valid. */
+  /**
+   * Whether its servers reject a wrong {@link ClientRequest#login}, and answer one without a query.
+   */
   default boolean checksLogins() {
     return false;
   }

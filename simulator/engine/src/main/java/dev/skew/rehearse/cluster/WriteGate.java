@@ -60,7 +60,7 @@ public final class WriteGate {
 
       @Override
       public void send(NodeId to, ClientRequest request, Invocation invocation) {
-        if (rejects(target, invocation)) {
+        if (!request.isOnlyLogin() && rejects(target, invocation)) {
           ClientResponse rejection =
               new ClientResponse(request.id(), Outcome.FAILED, List.of(), "", 0, FROZEN);
           queue.schedule(

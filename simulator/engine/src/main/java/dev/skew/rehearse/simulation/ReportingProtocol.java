@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record ReportingProtocol(ClientProtocol store, Predicate<NodeId> isSilent)
     implements ClientProtocol {
 
-  private static final String REFUSED = "connection refused";
+  static final String REFUSED = "connection refused";
   private static final String TIMED_OUT = "connection timed out";
 
   @Override
@@ -79,6 +79,11 @@ record ReportingProtocol(ClientProtocol store, Predicate<NodeId> isSilent)
   @Override
   public @Nullable ClientResponse response(WireMessage message) {
     return store.response(message);
+  }
+
+  @Override
+  public boolean checksLogins() {
+    return store.checksLogins();
   }
 
   @Override

@@ -10,13 +10,17 @@ import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Login;
 import dev.skew.world.kv.Operation;
+import dev.skew.world.kv.Outcome;
 import dev.skew.world.kv.PoolOpened;
+import dev.skew.world.kv.Weight;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.node.NodeContext;
+import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Arrival;
 import dev.skew.world.workload.ClientActor;
@@ -34,7 +38,7 @@ import dev.skew.world.workload.RequestPolicy;
 import dev.skew.world.workload.TargetPolicy;
 import dev.skew.world.workload.WorkloadProfile;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StorePort {
 
+  private final Cluster cluster;
   private final StoreUse use;
   private final String writer;
   private final WorkloadTarget target;
@@ -58,10 +63,6 @@ public final class StorePort {
 
   /** The pool that each connected server knows. */
   private final Map<NodeId, PoolOpened> announced = new HashMap<>(); // never iterated
-
-  /** The logins of the operations in flight that are not valid. */
-  private final IdentityHashMap<Operation, Login> logins =
-      new IdentityHashMap<>(); // never iterated
 
   private final Endpoints endpoints;
 
@@ -76,6 +77,7 @@ public final class StorePort {
 
   StorePort(Cluster cluster, Topology.Node node, StoreUse use, NodeContext context) {
     Deployment store = cluster.deployment(use.store());
+    this.cluster = cluster;
     this.use = use;
     // A guest can have the name of an earlier one.
     this.writer =
@@ -91,7 +93,7 @@ public final class StorePort {
     this.host = new ClientHost(node.id(), cluster.network());
     this.endpoints =
         store.endpoints(node, new ConfiguredEndpoints(cluster, store.entryPoints(), node));
-    ClientPort port = announcing(host.port(protocol));
+    ClientPort port = announcing(node.id(), host.port(protocol));
     this.client =
         new EmbeddedClient(
             new ClientSetup(
@@ -130,38 +132,39 @@ public final class StorePort {
    */
   public void submit(
       Operation operation, boolean critical, long timeoutNanos, Consumer<Completion> done) {
-    for (String key : operation.keys()) {
-      check(key.startsWith(use.keyPrefix()), "key %s lacks the prefix %s", key, use.keyPrefix());
-    }
-    client.submit(operation, critical, timeoutNanos, done);
+    submit(operation, Weight.ONE, Login.VALID, critical, timeoutNanos, done);
   }
 
   /**
    * Makes one attempt that stands for a number of real ones. The store accounts for all of them,
-   * but the checkers see only this one.
+   * but the checkers see only this one, and no login {@linkplain Login#WITHOUT_QUERY without a
+   * query}.
    */
   public void submit(
       Operation operation,
       int count,
+      Login login,
       boolean critical,
       long timeoutNanos,
       Consumer<Completion> done) {
-    RequestWeights known = weights;
-    if (known == null || !known.add(operation, count, context.nowNanos())) {
-      submit(operation, critical, timeoutNanos, done);
-    } else {
-      submit(operation, critical, timeoutNanos, done.andThen(any -> known.remove(operation)));
-    }
+    Weight weight =
+        weights == null || login == Login.WITHOUT_QUERY
+            ? Weight.ONE
+            : weights.next(count, context.nowNanos());
+    submit(operation, weight, login, critical, timeoutNanos, done);
   }
 
-  /** Sets the login of an operation, and returns the callback with which to submit it. */
-  public Consumer<Completion> withLogin(
-      Operation operation, Login login, Consumer<Completion> done) {
-    if (login == Login.VALID) {
-      return done;
+  private void submit(
+      Operation operation,
+      Weight weight,
+      Login login,
+      boolean critical,
+      long timeoutNanos,
+      Consumer<Completion> done) {
+    for (String key : operation.keys()) {
+      check(key.startsWith(use.keyPrefix()), "key %s lacks the prefix %s", key, use.keyPrefix());
     }
-    logins.put(operation, login);
-    return done.andThen(any -> logins.remove(operation));
+    client.submit(operation, weight, login, critical, timeoutNanos, done);
   }
 
   /** A value that no other write has, by which the checkers recognize a write. */
@@ -194,16 +197,18 @@ public final class StorePort {
     return protocol.isConnectionFailure(completion.error());
   }
 
-  private ClientPort announcing(ClientPort port) {
+  private ClientPort announcing(NodeId self, ClientPort port) {
     return new ClientPort() {
       @Override
       public void send(NodeId to, ClientRequest request, Invocation invocation) {
         if (protocol.countsConnections() && !pool.equals(announced.put(to, pool))) {
           context.send(to, protocol.channel(), pool);
         }
-        ClientRequest sent = weights == null ? request : weights.apply(request);
-        Login login = logins.isEmpty() ? null : logins.get(request.operation());
-        port.send(to, login == null ? sent : sent.withLogin(login), invocation);
+        if (request.isOnlyLogin() && !protocol.checksLogins()) {
+          answerLogin(self, to, request.id());
+        } else {
+          port.send(to, request, invocation);
+        }
       }
 
       @Override
@@ -211,6 +216,16 @@ public final class StorePort {
         port.cancel(to, requestId);
       }
     };
+  }
+
+  /** A server whose protocol has no login accepts a connection while its process runs. */
+  private void answerLogin(NodeId self, NodeId server, long id) {
+    NodeHandle handle = cluster.handle(server);
+    if (handle != null && !handle.isPaused() && !cluster.isSilent(self, server)) {
+      Outcome outcome = handle.isUp() ? Outcome.OK : Outcome.FAILED;
+      String error = handle.isUp() ? "" : ReportingProtocol.REFUSED;
+      post(new ClientActor.Deliver(id, new ClientResponse(id, outcome, List.of(), "", 0, error)));
+    }
   }
 
   private void post(@Nullable Object command) {
@@ -233,10 +248,6 @@ public final class StorePort {
 
   void onExit() {
     announced.clear();
-    logins.clear();
-    if (weights != null) {
-      weights.clear();
-    }
     pinned = null;
     client.onExit();
   }

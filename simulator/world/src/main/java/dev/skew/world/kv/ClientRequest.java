@@ -11,7 +11,7 @@ import dev.skew.world.network.WireMessage;
  * @param context the session's opaque causal context; may be empty
  * @param valueBytes size of each value on the wire and on disk
  * @param weight the real requests that it stands for
- * @param login a server rejects the request unless it is valid
+ * @param login a server rejects the request if it is wrong
  */
 public record ClientRequest(
     long id, Operation operation, String context, int valueBytes, Weight weight, Login login)
@@ -24,13 +24,9 @@ public record ClientRequest(
     this(id, operation, context, valueBytes, Weight.ONE, Login.VALID);
   }
 
-  /** A copy that stands for several requests. */
-  public ClientRequest withWeight(Weight other) {
-    return new ClientRequest(id, operation, context, valueBytes, other, login);
-  }
-
-  public ClientRequest withLogin(Login other) {
-    return new ClientRequest(id, operation, context, valueBytes, weight, other);
+  /** Whether it only opens a connection, so that a server must not execute its operation. */
+  public boolean isOnlyLogin() {
+    return login == Login.WITHOUT_QUERY;
   }
 
   @Override
@@ -46,7 +42,11 @@ public record ClientRequest(
   @Override
   public void describe(TraceFields fields) {
     fields.put("request", id);
-    operation.describe(fields);
+    if (isOnlyLogin()) {
+      fields.put("operation", "login");
+    } else {
+      operation.describe(fields);
+    }
     if (weight.count() != 1) { // absent from the traces of frozen models
       fields.put("count", weight.count());
     }

@@ -34,6 +34,11 @@ public record ClientResponse(
     return reason.text();
   }
 
+  /** The response to a request that is {@linkplain ClientRequest#isOnlyLogin only a login}. */
+  public static ClientResponse loggedIn(long id) {
+    return new ClientResponse(id, Outcome.OK, List.of(), "", 0, "");
+  }
+
   @Override
   public String kind() {
     return "client-response";

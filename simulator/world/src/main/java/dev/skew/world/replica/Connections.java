@@ -154,6 +154,17 @@ final class Connections {
     return connection;
   }
 
+  /** Fills a client's pool, and returns whether it has an idle connection. */
+  boolean logIn(NodeId client) {
+    sweep(context.localNanos());
+    Connection connection = borrow(client.name(), 1);
+    if (connection != null) {
+      pool(client.name()).addLast(connection);
+      fill(client.name(), context.localNanos());
+    }
+    return connection != null;
+  }
+
   private @Nullable Connection borrow(String host, int attempts) {
     Connection idle = pool(host).pollLast();
     return idle != null ? idle : connect(Account.APP, host, attempts);

@@ -1,7 +1,7 @@
 package dev.skew.world.replica;
 
 import dev.skew.world.kv.ClientRequest;
-import dev.skew.world.kv.Login;
+import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.replica.ServerThread.State;
 import dev.skew.world.topology.NodeId;
@@ -43,12 +43,12 @@ final class StatementRule {
    * on a frozen server never sends its statement and uses no connection.
    */
   void onRequest(NodeId client, ClientRequest request) {
-    if (request.login() != Login.VALID) {
+    if (request.login().isWrong()) {
       context.counters.add(ServerCounter.CONNECTS, request.weight().count());
       context.counters.add(ServerCounter.CONNECTS_ABORTED, request.weight().count());
       context.reject(client, request.id(), SqlError.rejectedLogin(request.login(), client.name()));
     } else if (context.settings.server().legacyProtocol() || context.connections.hasIdle(client)) {
-      begin(client, request);
+      accept(client, request);
     } else {
       handshakes.put(++lastHandshake, new Handshake(client, request));
       context.setTimer(ReplicaTimer.Kind.HANDSHAKE, lastHandshake, 0);
@@ -58,15 +58,29 @@ final class StatementRule {
   void onHandshake(long number) {
     Handshake handshake = handshakes.remove(number);
     if (handshake != null) {
-      begin(handshake.client(), handshake.request());
+      accept(handshake.client(), handshake.request());
     }
+  }
+
+  private void accept(NodeId client, ClientRequest request) {
+    if (!request.isOnlyLogin()) {
+      begin(client, request);
+    } else if (context.connections.logIn(client)) {
+      context.respond(client, ClientResponse.loggedIn(request.id()));
+    } else {
+      refuse(client, request);
+    }
+  }
+
+  private void refuse(NodeId client, ClientRequest request) {
+    context.reject(
+        client, request.id(), context.connections.connectError(Account.APP, client.name()));
   }
 
   private void begin(NodeId client, ClientRequest request) {
     Connection connection = context.connections.begin(client, request);
     if (connection == null) {
-      context.reject(
-          client, request.id(), context.connections.connectError(Account.APP, client.name()));
+      refuse(client, request);
       return;
     }
     context.counters.add(

@@ -87,7 +87,7 @@ final class ConnectionPool {
     }
   }
 
-  /** Handles the result of a query that belongs to no call. */
+  /** Handles the result of a login or query that belongs to no call. */
   void onQueried(ServiceInput.Queried queried) {
     Reconnection current = reconnection;
     if (current == null || current.queryId != queried.id()) {
@@ -146,7 +146,7 @@ final class ConnectionPool {
     return Math.min(connections.reportedLength(), workers);
   }
 
-  /** Repeats the query that lost its connection, to learn when the server accepts one again. */
+  /** Logs in to the server that a failed query needed, until it accepts a connection again. */
   private final class Reconnection {
     private final ServiceRequest request;
     private long pauseNanos = FIRST_PAUSE_NANOS;
@@ -168,7 +168,7 @@ final class ConnectionPool {
     private void connect() {
       queryId = context.nextCallId();
       timer = context.after(MAX_PAUSE_NANOS, () -> retry("connection timed out"));
-      context.query(queryId, peer, request, MAX_PAUSE_NANOS, 1, Login.VALID);
+      context.query(queryId, peer, request, MAX_PAUSE_NANOS, 1, Login.WITHOUT_QUERY);
     }
   }
 

@@ -4,8 +4,10 @@ import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.SequenceMap;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
+import dev.skew.world.kv.Login;
 import dev.skew.world.kv.Operation;
 import dev.skew.world.kv.Outcome;
+import dev.skew.world.kv.Weight;
 import dev.skew.world.topology.NodeId;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -283,20 +285,30 @@ final class ClientDriver {
   }
 
   /** Starts an operation of the first session, apart from the profile's load. */
-  void submit(Operation operation, boolean critical, long timeoutNanos, Consumer<Completion> done) {
-    begin(0, operation, critical, timeoutNanos, done);
+  void submit(
+      Operation operation,
+      Weight weight,
+      Login login,
+      boolean critical,
+      long timeoutNanos,
+      Consumer<Completion> done) {
+    // A follower would accept the login, but not the write.
+    NodeId leader =
+        login == Login.WITHOUT_QUERY && operation.isWrite() ? targets.awaitedLeader() : null;
+    NodeId node = leader == null ? choose(operation, null) : leader;
+    Invocation invocation = invoke(0, operation, critical, node);
+    PendingOperation submitted =
+        new PendingOperation(invocation, contextOf(invocation), timeoutNanos, done);
+    submitted.weight = weight;
+    submitted.login = login;
+    begin(submitted, node);
   }
 
   /** The process has exited, so nobody learns the outcome of the operations in flight. */
   void onExit() {
     for (PendingOperation operation : pending.values()) {
       pending.remove(operation.requestId);
-      trackTimeout(operation);
-      setup
-          .history()
-          .completed(
-              operation.invocation,
-              Completion.unanswered(timers.nowNanos(), Completion.CLIENT_EXITED));
+      record(operation, Completion.unanswered(timers.nowNanos(), Completion.CLIENT_EXITED), true);
     }
     for (int i = 0; i < sessions.length; i++) {
       setup.counters().retain(-sessions[i].estimatedBytes());
@@ -309,32 +321,33 @@ final class ClientDriver {
 
   private void begin(int sessionNumber, Operation operation) {
     boolean critical = criticality.nextBoolean(policy.criticalShare());
-    begin(sessionNumber, operation, critical, policy.timeoutNanos(), null);
+    NodeId node = choose(operation, null);
+    Invocation invocation = invoke(sessionNumber, operation, critical, node);
+    begin(
+        new PendingOperation(invocation, contextOf(invocation), policy.timeoutNanos(), null), node);
   }
 
-  private void begin(
-      int sessionNumber,
-      Operation operation,
-      boolean critical,
-      long timeoutNanos,
-      @Nullable Consumer<Completion> done) {
-    long nowNanos = timers.nowNanos();
+  private Invocation invoke(
+      int sessionNumber, Operation operation, boolean critical, @Nullable NodeId node) {
     Session session = sessions[sessionNumber];
-    session.lastBeginNanos = nowNanos;
+    session.lastBeginNanos = timers.nowNanos();
     session.busy = true;
-    NodeId node = choose(operation, null);
-    Invocation invocation =
-        new Invocation(
-            setup.history().nextId(),
-            setup.id(),
-            sessionNumber,
-            nextRequestId++,
-            node == null ? targets.next(operation) : node,
-            operation,
-            critical,
-            nowNanos);
-    setup.history().invoked(invocation);
-    send(new PendingOperation(invocation, contextOf(invocation), timeoutNanos, done), node);
+    return new Invocation(
+        setup.history().nextId(),
+        setup.id(),
+        sessionNumber,
+        nextRequestId++,
+        node == null ? targets.next(operation) : node,
+        operation,
+        critical,
+        timers.nowNanos());
+  }
+
+  private void begin(PendingOperation operation, @Nullable NodeId node) {
+    if (operation.isInHistory()) {
+      setup.history().invoked(operation.invocation);
+    }
+    send(operation, node);
   }
 
   private void send(PendingOperation operation, @Nullable NodeId node) {
@@ -362,7 +375,9 @@ final class ClientDriver {
                 operation.requestId,
                 invocation.operation(),
                 operation.context,
-                policy.valueBytes()),
+                policy.valueBytes(),
+                operation.weight,
+                operation.login),
             invocation);
   }
 
@@ -396,11 +411,9 @@ final class ClientDriver {
       return;
     }
     Completion completion = overallOutcome(operation, result);
-    if (operation.attempts == 1 && completion.outcome() == Outcome.UNKNOWN) {
-      trackTimeout(operation);
-    }
     generator.onCompleted(operation.invocation.operation(), completion);
-    setup.history().completed(operation.invocation, completion);
+    record(
+        operation, completion, operation.attempts == 1 && completion.outcome() == Outcome.UNKNOWN);
     Session session = sessions[operation.invocation.session()];
     session.busy = false;
     if (operation.done != null) {
@@ -411,6 +424,15 @@ final class ClientDriver {
           generator.merge(operation.invocation.operation().keys().get(0)));
     } else if (running && setup.profile().arrival() instanceof Arrival.ClosedLoop closed) {
       scheduleNext(closed, operation.invocation.session());
+    }
+  }
+
+  private void record(PendingOperation operation, Completion completion, boolean mayAnswerLate) {
+    if (operation.isInHistory()) {
+      if (mayAnswerLate) {
+        trackTimeout(operation);
+      }
+      setup.history().completed(operation.invocation, completion);
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.skew.world.workload;
 
+import dev.skew.world.kv.Login;
 import dev.skew.world.kv.Operation;
+import dev.skew.world.kv.Weight;
 import dev.skew.world.node.NodeContext;
 import java.util.function.Consumer;
 
@@ -36,8 +38,13 @@ public final class EmbeddedClient {
 
   /** Starts an operation. Its result arrives in a later step of the process. */
   public void submit(
-      Operation operation, boolean critical, long timeoutNanos, Consumer<Completion> done) {
-    driver.submit(operation, critical, timeoutNanos, done);
+      Operation operation,
+      Weight weight,
+      Login login,
+      boolean critical,
+      long timeoutNanos,
+      Consumer<Completion> done) {
+    driver.submit(operation, weight, login, critical, timeoutNanos, done);
   }
 
   /** Handles a command during a step of the process. */

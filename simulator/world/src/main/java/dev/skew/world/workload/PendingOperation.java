@@ -1,5 +1,7 @@
 package dev.skew.world.workload;
 
+import dev.skew.world.kv.Login;
+import dev.skew.world.kv.Weight;
 import dev.skew.world.topology.NodeId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,8 @@ final class PendingOperation {
   /** Receives the result of a submitted operation; null for a generated one. */
   final @Nullable Consumer<Completion> done;
 
+  Weight weight = Weight.ONE;
+  Login login = Login.VALID;
   long requestId;
 
   /** The session context of the current attempt. */
@@ -50,5 +54,10 @@ final class PendingOperation {
     this.context = context;
     this.requestId = invocation.requestId();
     this.node = invocation.node();
+  }
+
+  /** A login alone is no operation on the store. */
+  boolean isInHistory() {
+    return login != Login.WITHOUT_QUERY;
   }
 }

@@ -13,6 +13,7 @@ final class TargetChooser {
   private final TargetPolicy policy;
   private final Endpoints endpoints;
   private int cursor;
+  private @Nullable NodeId lastLeader;
 
   TargetChooser(TargetPolicy policy, Endpoints endpoints) {
     this.policy = policy;
@@ -30,6 +31,11 @@ final class TargetChooser {
   NodeId nextOtherThan(Operation operation, NodeId previous) {
     NodeId node = next(operation);
     return node.equals(previous) ? next(operation) : node;
+  }
+
+  /** The leader, or the last one while there is none; null if no request has gone to a leader. */
+  @Nullable NodeId awaitedLeader() {
+    return lastLeader == null ? null : endpoints.leader().orElse(lastLeader);
   }
 
   /** Whether it uses several nodes round-robin. */
@@ -60,6 +66,7 @@ final class TargetChooser {
     }
     if (chosenPolicy instanceof TargetPolicy.Leader) {
       Optional<NodeId> leader = endpoints.leader();
+      lastLeader = leader.orElse(lastLeader);
       return leader.isPresent() ? leader.get() : roundRobin(endpoints.all());
     }
     return roundRobin(endpoints.all());

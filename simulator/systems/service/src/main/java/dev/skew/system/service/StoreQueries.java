@@ -80,18 +80,16 @@ final class StoreQueries {
     port.submit(
         operation,
         query.count(),
+        query.login(),
         request.critical(),
         query.timeoutNanos(),
-        port.withLogin(
-            operation,
-            query.login(),
-            result -> {
-              if (!result.error().equals(Completion.TIMED_OUT)) {
-                results.accept(
-                    new ServiceInput.Queried(
-                        query.id(), errorOf(result), port.isConnectionFailure(result)));
-              }
-            }));
+        result -> {
+          if (!result.error().equals(Completion.TIMED_OUT)) {
+            results.accept(
+                new ServiceInput.Queried(
+                    query.id(), errorOf(result), port.isConnectionFailure(result)));
+          }
+        });
   }
 
   /** Keeps the number at the end of a request's key, and with it the workload's skew. */

@@ -3,7 +3,7 @@ package dev.skew.system.postgres.engine;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.system.postgres.engine.Samples.Sample;
 import dev.skew.world.kv.ClientRequest;
-import dev.skew.world.kv.Login;
+import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
 import dev.skew.world.topology.NodeId;
@@ -63,13 +63,18 @@ public final class DirectConnections implements Frontend {
   public void onRequest(NodeId client, ClientRequest request) {
     Pool pool = pools.computeIfAbsent(client, Pool::new);
     Postgres server = control.running().orElse(null);
-    if (server != null && request.login() != Login.VALID) {
+    if (server != null && request.login().isWrong()) {
       refuse(client, request, server.backends().reject(request.login()));
       return;
     }
     Backend backend = server == null ? null : takeOver(server, pool);
     if (server == null || backend == null) {
       refuse(client, request, control.refusal(Role.APP).orElseThrow());
+      return;
+    }
+    if (request.isOnlyLogin()) {
+      giveBack(server, pool, backend);
+      program.send(client, Channel.CLIENT_REPLY, ClientResponse.loggedIn(request.id()));
       return;
     }
     Call call = new Call(client, request.id());

@@ -16,6 +16,7 @@ import dev.skew.system.postgres.engine.Samples.Sample;
 import dev.skew.system.postgres.engine.ServerControl;
 import dev.skew.system.postgres.engine.Statements;
 import dev.skew.world.kv.ClientRequest;
+import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Login;
 import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
@@ -89,6 +90,11 @@ public final class PgBouncer implements Frontend {
   private boolean isPaused;
   private boolean isDispatching;
 
+  /**
+   * Only until its first server connection does a login wait for one ({@code welcome_msg_ready}).
+   */
+  private boolean knowsServer;
+
   public PgBouncer(Program program, ServerControl control, PoolerSettings settings) {
     this.program = program;
     this.control = control;
@@ -99,7 +105,7 @@ public final class PgBouncer implements Frontend {
 
   @Override
   public void onRequest(NodeId from, ClientRequest request) {
-    if (request.login() != Login.VALID) {
+    if (request.login().isWrong()) {
       refuse(from, request, request.login() == Login.WRONG_PASSWORD ? WRONG_PASSWORD : NO_DATABASE);
       return;
     }
@@ -114,9 +120,18 @@ public final class PgBouncer implements Frontend {
       return;
     }
     Sample<Client> sample = samples.begin(client, request.weight());
+    if (request.isOnlyLogin() && knowsServer) {
+      welcome(request, sample);
+      return;
+    }
     waiting.put(new Call(from, request.id()), new Waiting(request, sample));
     dispatch();
     samples.watch(sample);
+  }
+
+  private void welcome(ClientRequest login, Sample<Client> sample) {
+    release(sample);
+    program.send(sample.client.node, Channel.CLIENT_REPLY, ClientResponse.loggedIn(login.id()));
   }
 
   private boolean take(Client client) {
@@ -260,6 +275,7 @@ public final class PgBouncer implements Frontend {
     Optional<Backend> opened =
         control.running().map(server -> server.backends().connect(Role.APP, "app", program.self()));
     opened.ifPresent(idle::addFirst);
+    knowsServer |= opened.isPresent();
     while (opened.isEmpty() && active.isEmpty() && !waiting.isEmpty()) {
       failFirst(LOGIN_FAILING);
     }
@@ -269,8 +285,12 @@ public final class PgBouncer implements Frontend {
   private void execute(Postgres server) {
     Call call = waiting.keySet().iterator().next();
     Waiting next = Objects.requireNonNull(waiting.remove(call));
-    long startNanos = program.nowNanos();
     Sample<Client> sample = next.sample();
+    if (next.request().isOnlyLogin()) {
+      welcome(next.request(), sample);
+      return;
+    }
+    long startNanos = program.nowNanos();
     Backend backend = link(sample.client);
     long count = sample.weight.count();
     sample.first = backend;
