@@ -4,7 +4,6 @@ topology:
   nodes:
     - { role: service, service: orders, count: 3 }
     - { role: service, service: payments, count: 2 }
-    - { role: client }
 services:
   graph:
     - { name: orders, endpoints: [{ name: POST /orders, calls: [payments] }] }

@@ -9,7 +9,6 @@ duration: 4m
 topology:
   nodes:
     - { role: etcd, count: 3 }
-    - { role: client }
 
 workloads:
   - name: config

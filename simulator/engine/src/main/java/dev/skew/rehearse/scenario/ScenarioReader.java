@@ -104,6 +104,7 @@ public final class ScenarioReader {
       return null;
     }
     values.put(ScenarioTable.MODEL.key(), model.number());
+    ScenarioTable.addImpliedNodes(values, problems::noneBelow);
     Names names = ScenarioTable.names(values, problems::noneBelow);
     deferredChecks.forEach(check -> check.accept(names));
     return ScenarioTable.SCENARIO.make(values);

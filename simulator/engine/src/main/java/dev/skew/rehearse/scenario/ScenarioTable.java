@@ -9,6 +9,7 @@ import dev.skew.world.fault.nemesis.PlannedEntry;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -259,6 +260,34 @@ final class ScenarioTable {
         values.reject(
             DRILL, "the timeline's cause \"%s\" is missing; add it to causes".formatted(cause));
       }
+    }
+  }
+
+  /** Completes a valid topology with the nodes that the other keys imply. */
+  static void addImpliedNodes(Values values, Predicate<String> isValidPath) {
+    Names written = names(values, isValidPath);
+    if (!written.certain()) {
+      return;
+    }
+    // A workload with an error still needs its client, or references to that would be errors too.
+    boolean isValid = isValidPath.test(WORKLOADS.key());
+    List<Workload> workloads = isValid ? values.get(WORKLOADS) : List.of();
+    Topology topology = values.get(TOPOLOGY);
+    List<Region> clients = new ArrayList<>();
+    if (topology.withRole(Topology.CLIENT).isEmpty() && (!isValid || !workloads.isEmpty())) {
+      clients.add(topology.regions().get(0));
+      topology.regions().stream()
+          .skip(1)
+          .filter(region -> workloads.stream().anyMatch(each -> region.equals(each.region())))
+          .forEach(clients::add);
+    }
+    topology = TopologyTable.withImpliedNodes(topology, written, clients);
+    values.put(TOPOLOGY.key(), topology);
+    if (topology.nodes().size() > TopologyTable.MAX_NODES) {
+      values.reject(
+          TOPOLOGY,
+          "has %d nodes with clients and external services; the limit is %d"
+              .formatted(topology.nodes().size(), TopologyTable.MAX_NODES));
     }
   }
 

@@ -62,6 +62,11 @@ public interface SystemSchema extends UnitNamed {
     return List.of();
   }
 
+  /** Those that others operate, for which a scenario need not list nodes. */
+  default List<String> externalServices(FaultScope scope) {
+    return List.of();
+  }
+
   /** The data stores that its servers use as clients. */
   default List<StoreUse> storeUses(Scenario scenario) {
     return List.of();

@@ -23,6 +23,8 @@ final class TopologyTable {
 
   static final int MAX_NODES = 2_000;
 
+  private static final Version DEFAULT_VERSION = new Version(2, 1, 0);
+
   /** A group of nodes of one role, assigned to regions round-robin. */
   private record Group(
       String role,
@@ -76,7 +78,7 @@ final class TopologyTable {
   private static final ObjectShape<Group> GROUP =
       ObjectShape.of(
               "node-group",
-              new Group("", Optional.empty(), 1, List.of(), new Version(2, 1, 0), false),
+              new Group("", Optional.empty(), 1, List.of(), DEFAULT_VERSION, false),
               "Nodes of one role.")
           .with(ROLE, SERVICE)
           .field("count", Scalars.count(1, MAX_NODES), Group::count, "Number of nodes.")
@@ -94,7 +96,8 @@ final class TopologyTable {
           "nodes",
           Shapes.list(GROUP, 1, 200),
           Parts::groups,
-          "Node groups, up to %d nodes in total.".formatted(MAX_NODES));
+          "Node groups, up to %d nodes in total. Skew appends one node for each `external` service that has none, in the order of `services.graph`, and then one client if there are workloads but no client. These nodes are in the first region. Each other region that a workload names then gets a client too, in the order of `regions`."
+              .formatted(MAX_NODES));
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("topology", new Parts(List.of("local"), List.of()), "Regions and nodes.")
           .with(REGIONS, GROUPS)
@@ -197,7 +200,7 @@ final class TopologyTable {
                         "has machines for %s, which also runs as a workload; remove one of them"
                             .formatted(service));
                   } else if (hasInstances
-                      && !named.contains(service)
+                      && !hasNodes(service, system, names)
                       && !placed.contains(service)) {
                     values.reject(
                         GROUPS,
@@ -211,6 +214,45 @@ final class TopologyTable {
                 }
               });
     }
+  }
+
+  private static boolean hasNodes(String service, SystemSchema system, Names names) {
+    return names.withRole(system.name()).stream()
+        .anyMatch(node -> node.id().name().equals(service + "-0"));
+  }
+
+  /**
+   * Appends the nodes of external services, and then clients, as if the file ended with their
+   * groups.
+   *
+   * @param clients the region of each client to add
+   */
+  static Topology withImpliedNodes(Topology written, Names names, List<Region> clients) {
+    List<Node> nodes = new ArrayList<>(written.nodes());
+    for (SystemSchema system : SystemSchema.all()) {
+      // A graph without any instance is valid, and does not run.
+      if (!Placed.hasServers(system.name(), names)) {
+        continue;
+      }
+      List<String> placed =
+          Placed.ofRole(system.name(), names).stream().map(Placed::program).toList();
+      for (String service : system.externalServices(names)) {
+        boolean isRole =
+            !names.withRole(service).isEmpty()
+                || (service.equals(Topology.CLIENT) && !clients.isEmpty());
+        if (!isRole && !placed.contains(service) && !hasNodes(service, system, names)) {
+          append(nodes, service + "-0", system.name(), written.regions().get(0));
+        }
+      }
+    }
+    for (int i = 0; i < clients.size(); i++) {
+      append(nodes, Topology.CLIENT + "-" + i, Topology.CLIENT, clients.get(i));
+    }
+    return new Topology(written.regions(), nodes);
+  }
+
+  private static void append(List<Node> nodes, String name, String role, Region region) {
+    nodes.add(new Node(new NodeId(nodes.size(), name), role, region, DEFAULT_VERSION, false));
   }
 
   private static int total(List<Group> groups) {

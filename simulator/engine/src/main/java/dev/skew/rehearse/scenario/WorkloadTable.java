@@ -399,9 +399,6 @@ final class WorkloadTable {
                 values.reject(
                     TARGET, "requires nodes of role " + role + "; add them to topology.nodes");
               }
-              if (names.certain() && names.withRole(Topology.CLIENT).isEmpty()) {
-                values.reject("requires nodes of role client; add them to topology.nodes");
-              }
             });
   }
 

@@ -120,6 +120,16 @@ public final class ServiceSystem
     return scope.find(CallGraph.class).map(CallGraph::serviceNames).orElse(List.of());
   }
 
+  @Override
+  public List<String> externalServices(FaultScope scope) {
+    return scope.find(CallGraph.class).stream()
+        .flatMap(
+            graph ->
+                graph.serviceNames().stream()
+                    .filter(name -> graph.application().kindOf(name) instanceof Kind.External))
+        .toList();
+  }
+
   /** A workload that happens to be named like a service of the default graph does not run it. */
   @Override
   public List<String> programs(FaultScope scope) {

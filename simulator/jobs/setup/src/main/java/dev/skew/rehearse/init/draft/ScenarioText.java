@@ -61,11 +61,10 @@ final class ScenarioText {
       Integer count = node.instances() == 1 ? null : node.instances();
       if (node.role == Node.Role.SYSTEM) {
         groups.add(Entries.of("role", node.name, "count", count));
-      } else if (!node.isHosted()) {
+      } else if (!node.isHosted() && (node.role != Node.Role.EXTERNAL || count != null)) {
         groups.add(ServiceGraph.nodes(node.name, count));
       }
     }
-    groups.add(Entries.of("role", "client"));
     yaml.begin("topology").begin("nodes").source(YamlText.compactItems(groups)).end().end();
   }
 
