@@ -1,6 +1,7 @@
 package dev.skew.serve.report;
 
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.serve.result.DisplayText;
 import java.util.Comparator;
@@ -76,15 +77,24 @@ public record Detection(
     return episode.labels().get("severity");
   }
 
+  boolean includes(Labels instance) {
+    return alert.equals(instance.get("alertname")) && severity.equals(instance.get("severity"));
+  }
+
   /** For example {@code 41 s after #3}. */
   public String timeToDetect() {
+    return delayUntil(firedNanos);
+  }
+
+  /** The same for a later time, such as that of its page. */
+  public String delayUntil(long atNanos) {
     if (isSpurious) {
       return "not tested: no series";
     }
     return after
         .map(
             fault ->
-                Math.round((firedNanos - fault.startNanos()) / 1e9) + " s after #" + fault.number())
+                Math.round((atNanos - fault.startNanos()) / 1e9) + " s after #" + fault.number())
         .orElse("no earlier fault");
   }
 

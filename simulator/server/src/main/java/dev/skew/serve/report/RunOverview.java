@@ -3,6 +3,9 @@ package dev.skew.serve.report;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Page;
+import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -34,6 +37,7 @@ public final class RunOverview implements RunListener {
 
   private final long durationNanos;
   private final ClientTraffic traffic;
+  private final Optional<UserImpact> impact;
   private final @Nullable Monitoring monitoring;
   private final boolean ownsMonitoring;
   private final Map<String, InjectedFault> faults = new LinkedHashMap<>();
@@ -42,6 +46,7 @@ public final class RunOverview implements RunListener {
   private RunOverview(RunRequest request, @Nullable Monitoring monitoring, boolean ownsMonitoring) {
     this.durationNanos = request.endNanos();
     this.traffic = new ClientTraffic(durationNanos);
+    this.impact = UserImpact.of(request);
     this.monitoring = monitoring;
     this.ownsMonitoring = ownsMonitoring;
   }
@@ -70,6 +75,7 @@ public final class RunOverview implements RunListener {
   public List<Onlooker> onlookers(Cluster cluster) {
     cluster.trace().listen(this::onFaultEvent, List.of(FaultEvent.class));
     traffic.attach(cluster);
+    impact.ifPresent(each -> cluster.observeCompletions(each::onCompleted));
     return monitoring != null && ownsMonitoring ? monitoring.onlookers(cluster) : List.of();
   }
 
@@ -102,6 +108,11 @@ public final class RunOverview implements RunListener {
     return traffic;
   }
 
+  /** Empty unless the scenario is an application. */
+  public Optional<UserImpact> impact() {
+    return impact;
+  }
+
   public List<InjectedFault> faults() {
     return List.copyOf(faults.values());
   }
@@ -125,6 +136,26 @@ public final class RunOverview implements RunListener {
         new AlertHistory(new RunDates(monitoring.millisAt(0)), monitoring.episodes(), List.of()),
         faults(),
         audit::isSpurious);
+  }
+
+  /** When each of the {@link #detections} first paged someone, in order of time. */
+  public Map<Detection, Long> pagedNanos(Routing routing, long endNanos) {
+    Map<Detection, Long> paged = new LinkedHashMap<>();
+    if (monitoring == null) {
+      return paged;
+    }
+    List<Detection> detections = detections();
+    AlertHistory history = monitoring.alerts(routing, endNanos);
+    for (Page page : history.pages()) {
+      for (Page.Alert alert : page.alerts()) {
+        if (alert.isFiring() && PagingPolicy.isPaging(routing, page.receiver(), alert.labels())) {
+          detections.stream()
+              .filter(each -> each.includes(alert.labels()))
+              .forEach(each -> paged.putIfAbsent(each, history.nanosAt(page.atMillis())));
+        }
+      }
+    }
+    return paged;
   }
 
   /** A time worth inspecting: a second after the median alert fired, or else mid-run. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Renders a run as one HTML page that loads nothing else. The template escapes all values. */
 public final class RunPage {
@@ -30,13 +31,17 @@ public final class RunPage {
     values.put("alerts", overview.detections().stream().map(RunPage::row).toList());
     values.put("expectations", report.expectations().stream().map(RunPage::row).toList());
     values.put("violations", report.violations().stream().map(RunPage::row).toList());
-    values.put("criteria", report.criteria().stream().map(RunPage::row).toList());
+    Optional<UserImpact> impact = overview.impact();
+    values.put("impact", rows(impact.map(UserImpact::rows).orElse(Map.of())));
+    List<Criterion> criteria = impact.map(each -> each.criteria(report)).orElse(report.criteria());
+    values.put("criteria", criteria.stream().map(RunPage::row).toList());
     values.put("timeline", report.timeline().stream().map(RunPage::row).toList());
     values.put(
         "measures",
-        ReportText.measures(report).entrySet().stream()
-            .map(each -> TableRow.of(each.getKey(), each.getValue()))
-            .toList());
+        rows(
+            impact
+                .map(each -> each.measures(report))
+                .orElseGet(() -> ReportText.measures(report))));
     values.put("report", report);
     values.put("description", description);
     values.put("assumptionsHeading", Assumptions.HEADING);
@@ -102,6 +107,12 @@ public final class RunPage {
             Chart.x(from),
             Math.max(3, Chart.x(to) - Chart.x(from)),
             bars.size() * ROW_HEIGHT));
+  }
+
+  private static List<TableRow> rows(Map<String, String> pairs) {
+    return pairs.entrySet().stream()
+        .map(each -> TableRow.of(each.getKey(), each.getValue()))
+        .toList();
   }
 
   private static TableRow row(InjectedFault fault) {

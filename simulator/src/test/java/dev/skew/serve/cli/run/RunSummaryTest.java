@@ -8,6 +8,7 @@ import dev.skew.serve.cli.Terminal.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,6 +28,17 @@ class RunSummaryTest {
         - { name: config, target: consensus, open: { rate: 4/s, sessions: 40 }, mix: { write: 1 }, start: 10s }
       timeline:
         - { at: 30s, for: 80s, fault: "chaos node crash --nodes etcd-0,etcd-1" }
+      """;
+
+  private static final String APPLICATION =
+      """
+      name: app
+      duration: 4m
+      topology: { nodes: [{ role: service, service: web }] }
+      services: { graph: [{ name: web }] }
+      workloads: [{ name: users, target: services, open: { rate: 2/s } }]
+      timeline: [{ at: 1m, for: 2m, fault: chaos node crash --nodes web-0 }]
+      expect: [{ measure: request-success, comparator: at-most, value: 60% }]
       """;
 
   @TempDir private Path directory = Path.of("");
@@ -112,6 +124,53 @@ class RunSummaryTest {
         .contains("SCENARIO and --report name the same file");
     assertThat(run(terminal, SCENARIO, "--report", "r.html", "--seeds", "1..2").err())
         .contains("--report requires a single run");
+  }
+
+  @Test
+  void applicationLeadsWithUserImpactAndPages() throws IOException {
+    String piped =
+        run(new Terminal(new Simulation()), APPLICATION, "--rules", rules("critical")).out();
+
+    for (String out : List.of(piped, onTerminal(APPLICATION, "--rules", rules("critical")))) {
+      assertThat(out.lines()).hasSizeLessThanOrEqualTo(30);
+      assertThat(out)
+          .containsSubsequence(
+              "User impact",
+              "1:00-3:00 (2 min)  100.0 % of requests failed",
+              "Faults and",
+              "Alerts",
+              "First page: Down, 90 s after #1",
+              "Expectations")
+          .containsPattern("Down +critical +1:59 +2:29 +3:59 +60 s after #1")
+          .doesNotContain("Timeline", "Measurements", "Notifications");
+    }
+  }
+
+  @Test
+  void notificationThatIsNoPageIsListedOnlyOnRequest() throws IOException {
+    assertThat(onTerminal(APPLICATION, "--rules", rules("warning"), "--alerts"))
+        .containsSubsequence("User impact", "Nobody was paged.", "team notified of Down");
+  }
+
+  @Test
+  void fullReportsOfAnApplicationLeaveOutDataStores() throws IOException {
+    Path page = directory.resolve("run.html");
+    String out = onTerminal(APPLICATION, "--verbose", "--report", page.toString());
+
+    for (String report : List.of(out, Files.readString(page))) {
+      assertThat(report)
+          .containsSubsequence("User impact", "whole run", "Expectations", "Timeline")
+          .contains("goodput", "degradation, not failure")
+          .doesNotContain("conflicts", "data loss", "data-loss", "write-gap", "read-p99");
+    }
+    assertThat(onTerminal(APPLICATION, "--format", "json"))
+        .contains("conflicts-resolved", "read-p99");
+  }
+
+  private String rules(String severity) throws IOException {
+    String text =
+        "groups: [{ name: a, rules: [{ alert: Down, expr: up == 0, labels: { severity: %s } }] }]";
+    return Files.writeString(directory.resolve("rules.yml"), text.formatted(severity)).toString();
   }
 
   private String onTerminal(String scenario, String... options) throws IOException {

@@ -17,6 +17,7 @@ import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.report.ReportText;
+import dev.skew.serve.report.UserImpact;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.ResultWriter;
@@ -46,6 +47,31 @@ public record TextResults(Console console, String replayCommand) implements Resu
     expectations("Expectations", report.expectations());
     measures(ReportText.measures(report));
     criteria(report.criteria());
+    Assumptions.lines(report.assumptions()).forEach(console::println);
+    verdict(run);
+  }
+
+  /**
+   * Prints an application's run, which starts with the given lines.
+   *
+   * @param isFull whether to add the timeline, the measures and the criteria that are met
+   */
+  public void writeApplication(
+      FinishedRun run, List<String> lead, UserImpact impact, boolean isFull) {
+    Report report = run.report();
+    console.println(console.paint(Paint.STRONG, report.scenario()) + ", seed " + report.seed());
+    lead.forEach(console::println);
+    violations(report);
+    expectations("Expectations", report.expectations());
+    alerts(run.alerts());
+    if (isFull) {
+      timeline(report.timeline());
+      measures(impact.measures(report));
+    }
+    criteria(
+        impact.criteria(report).stream()
+            .filter(each -> isFull || each.judgement() == Judgement.NOT_MET)
+            .toList());
     Assumptions.lines(report.assumptions()).forEach(console::println);
     verdict(run);
   }

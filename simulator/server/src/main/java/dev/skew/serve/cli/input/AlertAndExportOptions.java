@@ -2,17 +2,20 @@ package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.report.RunOverview;
+import dev.skew.serve.report.UserImpact;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import java.nio.file.Path;
@@ -48,6 +51,7 @@ public final class AlertAndExportOptions {
               + " unit test; requires --alerts) or parquet. Repeatable.")
   private List<Export> exports = List.of();
 
+  private boolean isImplied;
   private RuleFiles ruleFiles = RuleFiles.NONE;
   private AlertingConfig config = AlertingConfig.of(List.of());
 
@@ -63,6 +67,23 @@ public final class AlertAndExportOptions {
     return enablingOption().isEmpty()
         ? Optional.empty()
         : Optional.of(new Monitoring(request, alerts ? config.rules() : List.of()));
+  }
+
+  /**
+   * Makes {@code --rules} and {@code --routing} imply {@code --alerts}. Call before {@link #read}.
+   */
+  public void implyAlerts() {
+    isImplied = !alerts && (hasRules() || hasRouting());
+    alerts |= isImplied;
+  }
+
+  /** Whether the user asked for every alert instance and notification. */
+  public boolean listsAlerts() {
+    return alerts && !isImplied;
+  }
+
+  public Routing routing(Model model) {
+    return config.routingFor(model);
   }
 
   /** Reads the rules and routing by which the scenario's expectations are evaluated. */
@@ -112,8 +133,13 @@ public final class AlertAndExportOptions {
     if (alerts) {
       return RunOverview.reading(request, monitoring.orElseThrow());
     }
+    Scenario scenario = request.scenario();
+    if (hasRules()) {
+      return RunOverview.evaluating(request, config.rules());
+    }
     return RunOverview.evaluating(
-        request, !hasRules() ? request.scenario().model().rules() : config.rules());
+        request,
+        UserImpact.isApplication(scenario) ? scenario.builtInRules() : scenario.model().rules());
   }
 
   public List<String> ignored() {
@@ -126,7 +152,7 @@ public final class AlertAndExportOptions {
 
   /** The options that affect the verdict or the alerts, each after a space. */
   public String arguments() {
-    return (alerts ? " --alerts" : "") + options.arguments() + ignoreArguments(ignored);
+    return (listsAlerts() ? " --alerts" : "") + options.arguments() + ignoreArguments(ignored);
   }
 
   /** The options that ignore these alerts, each after a space. */
@@ -166,7 +192,6 @@ public final class AlertAndExportOptions {
 
   /** Adds the monitoring system's alerts to a finished run. */
   public FinishedRun withAlerts(Monitoring monitoring, FinishedRun run) {
-    return run.with(
-        monitoring.alerts(config.routingFor(run.report().model()), run.report().virtualNanos()));
+    return run.with(monitoring.alerts(routing(run.report().model()), run.report().virtualNanos()));
   }
 }

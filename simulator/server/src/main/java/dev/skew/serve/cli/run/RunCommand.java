@@ -3,6 +3,7 @@ package dev.skew.serve.cli.run;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -22,6 +23,7 @@ import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ScenarioFile;
 import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.report.RunPage;
+import dev.skew.serve.report.UserImpact;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.SweepSummary;
@@ -48,7 +50,8 @@ import picocli.CommandLine.Parameters;
       "Run a scenario and check its expectations.",
       "",
       "The same scenario and seed produce the same history and trace hash on every machine. A"
-          + " terminal shows a one-screen summary; --verbose and piped output give the full report."
+          + " terminal shows a one-screen summary; --verbose gives the full report, and so does"
+          + " piped output unless all workloads target services."
           + " A sweep (--seeds) reports runs in seed order and prints the command that reproduces"
           + " the first failure."
     })
@@ -159,13 +162,18 @@ public final class RunCommand extends CliCommand {
 
   private int runOne(ScenarioFile file) throws IOException {
     RunRequest request = request(file, seeds.single);
+    boolean leadsWithImpact =
+        format == OutputFormat.TEXT && UserImpact.isApplication(file.scenario());
+    if (leadsWithImpact) {
+      monitoringOptions.implyAlerts();
+    }
     RunListener alerting = monitoringOptions.read(file.scenario(), console);
     Calibration.warningsOf(request).forEach(console::warn);
     Optional<Monitoring> monitoring = monitoringOptions.createMonitoring(request);
     Optional<AlertWarnings> warnings = monitoring.flatMap(monitoringOptions::warnings);
     boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
     Optional<RunOverview> overview =
-        isSummary || report != null
+        isSummary || leadsWithImpact || report != null
             ? Optional.of(monitoringOptions.overview(request, monitoring))
             : Optional.empty();
     RunFiles.requireWritable(file.file(), outputs());
@@ -200,24 +208,41 @@ public final class RunCommand extends CliCommand {
     }
     if (isSummary) {
       summarize(run, overview.orElseThrow());
+    } else if (leadsWithImpact) {
+      describeApplication(run, overview.orElseThrow());
     } else {
       format.results(console, "").writeSingle(run);
     }
     if (report != null) {
-      Files.writeString(
-          report,
-          RunPage.render(
-              run.report(),
-              file.scenario().description(),
-              overview.orElseThrow(),
-              replayCommand() + " " + seeds.single));
-      console.err().println("report written to " + report);
+      writePage(report, run, file, overview.orElseThrow());
     }
     return run.passed() ? ExitCode.MET : ExitCode.FAILED;
   }
 
+  private void writePage(Path page, FinishedRun run, ScenarioFile file, RunOverview overview)
+      throws IOException {
+    String command = replayCommand() + " " + seeds.single;
+    Files.writeString(
+        page, RunPage.render(run.report(), file.scenario().description(), overview, command));
+    console.err().println("report written to " + page);
+  }
+
+  private RunSummary summary(FinishedRun run, RunOverview overview) {
+    return new RunSummary(console, run, overview, monitoringOptions.routing(run.report().model()));
+  }
+
+  private void describeApplication(FinishedRun run, RunOverview overview) {
+    new TextResults(console, "")
+        .writeApplication(
+            verbose || monitoringOptions.listsAlerts() ? run : run.with(AlertHistory.NONE),
+            summary(run, overview).lead(),
+            overview.impact().orElseThrow(),
+            verbose);
+  }
+
   private void summarize(FinishedRun run, RunOverview overview) {
-    if (!run.alerts().episodes().isEmpty()) {
+    boolean isApplication = overview.impact().isPresent();
+    if (!isApplication && !run.alerts().episodes().isEmpty()) {
       new TextResults(console, "").alerts(run.alerts());
       console.println();
     }
@@ -238,7 +263,10 @@ public final class RunCommand extends CliCommand {
       steps.add(services.program() + " dashboard truth-health" + source);
       steps.add(services.program() + " shell" + source);
     }
-    new RunSummary(console, run, overview).print(steps);
+    summary(run, overview).print(steps);
+    if (isApplication && monitoringOptions.listsAlerts()) {
+      new TextResults(console, "").alerts(run.alerts());
+    }
   }
 
   private int sweep(ScenarioFile file, SeedRange range, int threads)

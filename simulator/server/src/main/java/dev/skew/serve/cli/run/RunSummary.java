@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Criterion;
@@ -12,6 +13,7 @@ import dev.skew.serve.report.Detection;
 import dev.skew.serve.report.InjectedFault;
 import dev.skew.serve.report.ReportText;
 import dev.skew.serve.report.RunOverview;
+import dev.skew.serve.report.UserImpact;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -35,8 +38,10 @@ final class RunSummary {
   private final FinishedRun run;
   private final Report report;
   private final RunOverview overview;
+  private final Routing routing;
 
-  RunSummary(Console console, FinishedRun run, RunOverview overview) {
+  RunSummary(Console console, FinishedRun run, RunOverview overview, Routing routing) {
+    this.routing = routing;
     this.console = console;
     this.run = run;
     this.report = run.report();
@@ -65,9 +70,9 @@ final class RunSummary {
   void print(List<String> nextSteps) {
     Section next = section("Next steps");
     nextSteps.forEach(step -> next.notes.add("  " + step));
-    List<Section> sections =
-        new ArrayList<>(
-            List.of(verdict(), faults(), alerts(), availability(), expectations(), next));
+    List<Section> sections = new ArrayList<>(List.of(verdict()));
+    sections.addAll(events());
+    sections.addAll(List.of(availability(), expectations(), next));
     if (!report.assumptions().isEmpty()) {
       sections.add(sections.size() - 1, assumptions());
     }
@@ -78,6 +83,27 @@ final class RunSummary {
       longest.dropped++;
     }
     sections.stream().flatMap(Section::lines).skip(1).forEach(console::println);
+  }
+
+  /** The user impact, faults and alerts, without a limit of lines. */
+  List<String> lead() {
+    return events().stream().flatMap(Section::lines).toList();
+  }
+
+  private List<Section> events() {
+    return Stream.concat(
+            overview.impact().map(this::impact).stream(), Stream.of(faults(), alerts()))
+        .toList();
+  }
+
+  private Section impact(UserImpact impact) {
+    Section section = section("User impact");
+    Map<String, String> rows = impact.rows();
+    int width = rows.keySet().stream().mapToInt(String::length).max().orElse(1);
+    rows.forEach(
+        (when, what) ->
+            section.rows.add(console.fit(String.format("  %-" + width + "s  %s", when, what))));
+    return section;
   }
 
   private Section section(String heading) {
@@ -128,11 +154,16 @@ final class RunSummary {
     if (detections.isEmpty()) {
       return section("Alerts: " + overview.noDetectionsReason());
     }
+    boolean showsPages = overview.impact().isPresent();
+    Map<Detection, Long> paged =
+        showsPages ? overview.pagedNanos(routing, report.virtualNanos()) : Map.of();
     int width =
         2 + detections.stream().mapToInt(each -> each.alert().length()).reduce(4, Math::max);
-    String layout = "%-" + width + "s  %-8s %7s %9s  %s";
+    String layout = "%-" + width + "s  %-8s %7s" + (showsPages ? " %6$7s" : "") + " %9s  %s";
     Section section =
-        section(String.format(layout, "Alerts", "severity", "fired", "resolved", "time to detect"));
+        section(
+            String.format(
+                layout, "Alerts", "severity", "fired", "resolved", "time to detect", "paged"));
     for (Detection each : detections) {
       section.rows.add(
           console.fit(
@@ -142,7 +173,11 @@ final class RunSummary {
                   each.severity(),
                   DisplayText.shortClock(each.firedNanos()),
                   each.resolved(),
-                  each.timeToDetect())));
+                  each.timeToDetect(),
+                  Optional.ofNullable(paged.get(each)).map(DisplayText::shortClock).orElse("-"))));
+    }
+    if (showsPages) {
+      section.notes.add(console.fit(firstPage(paged)));
     }
     if (overview.faults().size() > 1) {
       section.notes.add(
@@ -151,6 +186,16 @@ final class RunSummary {
               "  Measured from the latest fault before the alert, which may not be its cause."));
     }
     return section;
+  }
+
+  private static String firstPage(Map<Detection, Long> paged) {
+    return paged.entrySet().stream()
+        .min(Map.Entry.comparingByValue())
+        .map(
+            page ->
+                "  First page: %s, %s"
+                    .formatted(page.getKey().alert(), page.getKey().delayUntil(page.getValue())))
+        .orElse("  Nobody was paged.");
   }
 
   private Section availability() {

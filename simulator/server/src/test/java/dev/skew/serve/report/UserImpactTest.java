@@ -1,0 +1,34 @@
+package dev.skew.serve.report;
+
+import static dev.skew.kernel.SimTime.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import org.junit.jupiter.api.Test;
+
+class UserImpactTest {
+  private final UserImpact impact = new UserImpact(600 * SECOND, false);
+
+  @Test
+  void periodsSpanShortPausesAndIgnoreBackgroundErrors() {
+    for (int second = 0; second < 600; second++) {
+      for (int i = 0; i < 20; i++) {
+        boolean fails =
+            (second >= 60 && second <= 170 && second % 10 == 0) || (second % 100 == 25 && i == 0);
+        boolean isSlow = second >= 360 && second < 390 && i < 5;
+        impact.add(second * SECOND, (second + (isSlow ? 2 : 1)) * SECOND, !fails);
+      }
+    }
+
+    assertThat(impact.rows())
+        .containsExactly(
+            entry("1:00-2:51 (2 min)", "10.9 % of requests failed, 0 % took over 1 s"),
+            entry("6:00-6:30 (30 s)", "0 % of requests failed, 25.0 % took over 1 s"),
+            entry("whole run", "2.1 % of requests failed, 1.3 % took over 1 s"));
+  }
+
+  @Test
+  void runWithoutRequestsSaysSo() {
+    assertThat(impact.rows()).containsExactly(entry("whole run", "no requests completed"));
+  }
+}
