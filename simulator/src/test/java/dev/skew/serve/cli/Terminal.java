@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,7 @@ public final class Terminal {
 
   private final SimulationRunner runner;
   private boolean isInteractive;
+  private Path directory = Path.of("");
   private InputStream stdin = InputStream.nullInputStream();
 
   public Terminal(SimulationRunner runner) {
@@ -37,6 +39,12 @@ public final class Terminal {
     return this;
   }
 
+  /** Sets where commands look for a project. Relative arguments are not affected. */
+  public Terminal in(Path workingDirectory) {
+    directory = workingDirectory;
+    return this;
+  }
+
   /** Sets standard input. */
   public Terminal piped(String text) {
     stdin = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
@@ -48,7 +56,8 @@ public final class Terminal {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     AtomicLong clockNanos = new AtomicLong();
     Services services =
-        new Services(runner, "1.2.3", "./skew", () -> clockNanos.addAndGet(1_000_000_000L));
+        new Services(
+            runner, "1.2.3", "./skew", () -> clockNanos.addAndGet(1_000_000_000L), directory);
 
     Console console =
         new Console(

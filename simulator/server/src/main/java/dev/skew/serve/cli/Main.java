@@ -54,6 +54,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,7 +136,8 @@ public final class Main {
             Preloader.before(new Simulation(), arguments),
             version(),
             DisplayText.quoted(System.getProperty("skew.program", "skew")),
-            System::nanoTime);
+            System::nanoTime,
+            Path.of(""));
 
     int exitCode = new Main(services, console).run(arguments);
     out.flush();

@@ -4,6 +4,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.result.FinishedRun;
+import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,9 +13,14 @@ import java.util.function.LongSupplier;
  * @param version of this program
  * @param program how it was started, for commands that the user may copy
  * @param wallNanos the wall clock, only for measuring elapsed time
+ * @param directory the working directory, in which commands look for a project
  */
 public record Services(
-    SimulationRunner runner, String version, String program, LongSupplier wallNanos) {
+    SimulationRunner runner,
+    String version,
+    String program,
+    LongSupplier wallNanos,
+    Path directory) {
 
   /** Runs a simulation and measures its wall time. */
   public FinishedRun run(RunRequest request, RunListener listener) {

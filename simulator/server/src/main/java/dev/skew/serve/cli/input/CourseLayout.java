@@ -207,7 +207,7 @@ record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> 
     }
   }
 
-  private static Optional<Path> resolve(Path file, YamlValue value) {
+  static Optional<Path> resolve(Path file, YamlValue value) {
     String name = value.text().strip().replace('\\', '/');
     if (name.matches("\\P{Cc}+") && Files.exists(file.resolveSibling(name))) {
       return Optional.of(file.resolveSibling(name).normalize());

@@ -226,7 +226,7 @@ public final class CourseReader {
           case PROFILE -> "name it profile.yml";
           case RUNBOOK -> "move it to runbooks/";
           case SCENARIO -> text.contains("timeline") ? "it has no drill section" : "";
-          case RULE_TESTS, DECISION -> "";
+          case RULE_TESTS, DECISION, PROJECT -> "";
         };
     if (!remedy.isEmpty()) {
       console.warn(path + ": not part of the course; " + remedy);

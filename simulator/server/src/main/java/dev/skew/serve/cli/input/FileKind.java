@@ -23,7 +23,9 @@ public enum FileKind {
   PROFILE,
   /** A decision for the truth debt ledger to price. */
   DECISION,
-  RUNBOOK;
+  RUNBOOK,
+  /** The manifest of a {@link Project}, which only its name identifies. */
+  PROJECT;
 
   private static final Pattern KEY = Pattern.compile("^(\\w+) *:", Pattern.MULTILINE);
   private static final Set<String> SCENARIO_KEYS = Set.of("topology", "timeline", "expect");

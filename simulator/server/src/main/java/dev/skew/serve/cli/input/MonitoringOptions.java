@@ -105,6 +105,32 @@ public final class MonitoringOptions {
     return deferred == null ? console::warn : deferred::add;
   }
 
+  /** Takes the files that no option names from a project, and returns those. */
+  public List<Path> defaultTo(Project project) {
+    List<Path> taken = new ArrayList<>();
+    if (!profile.isGiven() && project.profile().isPresent()) {
+      profile.select(project.profile().get());
+      taken.add(project.profile().get());
+    }
+    if (rules.isEmpty()) {
+      rules = project.rules();
+      taken.addAll(rules);
+    }
+    if (routing == null && project.routing().isPresent()) {
+      routing = project.routing().get();
+      taken.add(routing);
+    }
+    return taken;
+  }
+
+  /** The same, and says that a command uses those files and the system, which it returns. */
+  public Path useProject(Project project, Console console) {
+    List<Path> files = new ArrayList<>(List.of(project.system()));
+    files.addAll(defaultTo(project));
+    ProjectOption.announce(files, console);
+    return project.system();
+  }
+
   public ProfileOption profile() {
     return profile;
   }

@@ -28,6 +28,11 @@ public final class ProfileOption {
     return file != null;
   }
 
+  void select(Path other) {
+    file = other;
+    profile = null;
+  }
+
   /** The selected profile, or the default one. */
   public MonitoringProfile value() {
     if (profile == null) {

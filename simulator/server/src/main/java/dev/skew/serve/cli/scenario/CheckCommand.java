@@ -22,6 +22,7 @@ import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
+import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.result.CheckedRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public final class CheckCommand extends CliCommand {
       arity = "0..*",
       description =
           "Scenarios, rules, rule tests, Alertmanager configurations, profiles, decisions or"
-              + " runbooks, as files, directories or built-in names."
+              + " runbooks, as files, directories or built-in names (default: the project in the working directory)."
               + " May be preceded by the word rules or scenario.")
   private List<Path> files = List.of();
 
@@ -183,7 +184,9 @@ public final class CheckCommand extends CliCommand {
   private List<Path> inputPaths() {
     List<Path> all = Stream.concat(files.stream(), rules.stream()).toList();
     if (all.isEmpty() && routing == null) {
-      throw new BadInputException("missing FILE; name a file, directory or built-in to check");
+      return Project.require(
+              services.directory(), "missing FILE; name a file, directory or built-in to check")
+          .files();
     }
     boolean isKind =
         all.size() > 1 && KINDS.contains(all.get(0).toString()) && !Files.exists(all.get(0));

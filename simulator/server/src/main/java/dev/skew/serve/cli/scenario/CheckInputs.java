@@ -5,6 +5,7 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.input.CourseReader;
 import dev.skew.serve.cli.input.FileKind;
 import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.cli.input.RuleDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ final class CheckInputs {
   private static Input read(Path file) {
     try {
       String text = InputFiles.anyText(file);
-      FileKind kind = FileKind.of(text);
+      FileKind kind = Project.isManifest(file) ? FileKind.PROJECT : FileKind.of(text);
       boolean hasBase = kind == FileKind.SCENARIO && ScenarioBase.isNamedIn(text);
       return new Input(file, hasBase ? InputFiles.scenarioText(file) : text, kind, List.of());
     } catch (BadInputException e) {

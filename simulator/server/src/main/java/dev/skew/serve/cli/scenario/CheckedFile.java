@@ -13,6 +13,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.cli.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ record CheckedFile(
             ProfileWarnings.of(
                     ReferenceSeries.scenario().withMonitoring(MonitoringProfile.read(name, text)))
                 .forEach(warning -> notes.add(name + ": " + warning));
+        case PROJECT -> Project.read(file);
         case DECISION -> Decision.read(name, text);
         case RUNBOOK -> Runbook.check(name, text, Shell::validate);
         case SCENARIO ->

@@ -1,0 +1,164 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.catalog.ScenarioBase;
+import dev.skew.rehearse.init.draft.Starter;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.input.CourseLayout.Part;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a directory that {@code skew init} wrote: as its manifest says, or else by the names
+ * that a course uses.
+ *
+ * @param system the scenario
+ * @param rules files and directories
+ */
+public record Project(
+    Path system, Optional<Path> profile, List<Path> rules, Optional<Path> routing) {
+
+  public static final String MANIFEST = "skew-project.yaml";
+
+  private static final YamlTree.Kind KIND = new YamlTree.Kind("a project", "system or rules");
+
+  /**
+   * Empty if the directory is no project.
+   *
+   * @param directory the working directory, which is {@code Services.directory()} in a command
+   * @throws BadInputException if the manifest is invalid, or the names are ambiguous
+   */
+  public static Optional<Project> find(Path directory) {
+    Path manifest = directory.resolve(MANIFEST);
+    if (Files.exists(manifest)) {
+      return Optional.of(read(manifest));
+    }
+    // Other tools also have a scenario.yaml.
+    Path system = directory.resolve(Starter.SCENARIO_FILE);
+    return hasKey(system, "topology|" + ScenarioBase.KEY)
+        ? Optional.of(complete(directory, system, List.of(), List.of(), List.of()))
+        : Optional.empty();
+  }
+
+  /** The project of a command that has no other input, and reports it as missing otherwise. */
+  public static Project require(Path directory, String missing) {
+    return find(directory)
+        .orElseThrow(
+            () ->
+                new BadInputException(
+                    missing + ", or run this in a directory that skew init wrote"));
+  }
+
+  public static boolean isManifest(Path file) {
+    return file.endsWith(MANIFEST);
+  }
+
+  /** Reads a manifest, and reports all of its problems. */
+  public static Project read(Path manifest) {
+    Problems problems = new Problems(manifest.toString());
+    YamlValue root = YamlValue.read(InputFiles.text(manifest, "a project"), KIND, problems);
+    Map<String, YamlValue> fields =
+        root == null ? Map.of() : root.fields("system", "profile", "rules", "routing");
+    List<Path> system = paths(manifest, fields.get("system"), false);
+    List<Path> profile = paths(manifest, fields.get("profile"), false);
+    List<Path> rules = paths(manifest, fields.get("rules"), true);
+    List<Path> routing = paths(manifest, fields.get("routing"), false);
+    if (problems.count() > 0) {
+      throw new BadInputException(problems.inOrder());
+    }
+    Path scenario =
+        system.isEmpty() ? manifest.resolveSibling(Starter.SCENARIO_FILE) : system.get(0);
+    if (!Files.exists(scenario)) {
+      throw new BadInputException(
+          "%s: there is no %s beside it; set system to the path of your scenario"
+              .formatted(manifest, Starter.SCENARIO_FILE));
+    }
+    return complete(manifest.resolveSibling(""), scenario, profile, rules, routing);
+  }
+
+  private static List<Path> paths(Path manifest, @Nullable YamlValue value, boolean allowsMany) {
+    if (value == null) {
+      return List.of();
+    }
+    if (value.isList() && value.items().isEmpty()) {
+      value.reject("is empty; give a path relative to this file, or remove the key");
+      return List.of();
+    }
+    List<Path> paths =
+        (allowsMany && value.isList() ? value.items() : List.of(value))
+            .stream().flatMap(each -> CourseLayout.resolve(manifest, each).stream()).toList();
+    if (!allowsMany && paths.stream().anyMatch(Files::isDirectory)) {
+      value.reject("is a directory; name one file");
+    }
+    return paths;
+  }
+
+  /** Finds the files that are not named. The scenario's own profile replaces one beside it. */
+  private static Project complete(
+      Path directory, Path system, List<Path> profile, List<Path> rules, List<Path> routing) {
+    return new Project(
+        system,
+        profile.isEmpty() && hasKey(system, "monitoring")
+            ? Optional.empty()
+            : orUsual(profile, directory, Part.PROFILE).stream().findFirst(),
+        orUsual(rules, directory, Part.RULES),
+        orUsual(routing, directory, Part.ROUTING).stream().findFirst());
+  }
+
+  private static List<Path> orUsual(List<Path> named, Path directory, Part part) {
+    List<Path> paths = named.isEmpty() ? CourseLayout.usualFiles(directory, Set.of(part)) : named;
+    if (part.isSingle() && paths.size() > 1) {
+      throw new BadInputException(
+          "%s: a project has one %s; remove one, or set %2$s in %s"
+              .formatted(RuleDirectory.listing(paths), part.label(), MANIFEST));
+    }
+    return paths;
+  }
+
+  /** Does not parse the file, so that a scenario with errors is still found and then reported. */
+  private static boolean hasKey(Path file, String keys) {
+    try {
+      return Files.isRegularFile(file)
+          && Files.size(file) <= YamlTree.MAX_STREAM_CHARACTERS
+          && Pattern.compile("(?m)^\\x{FEFF}?[\"']?(" + keys + ")[\"']? *:")
+              .matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+              .find();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** The text of a manifest. The paths are relative to its directory. */
+  public static String manifest(List<Path> rules, Optional<Path> routing) {
+    StringBuilder text =
+        new StringBuilder("# The files that skew uses in this directory, relative to it.\n")
+            .append("system: " + Starter.SCENARIO_FILE + "\n")
+            .append(rules.isEmpty() ? "" : "rules:\n");
+    rules.forEach(each -> text.append("  - " + value(each) + "\n"));
+    routing.ifPresent(each -> text.append("routing: " + value(each) + "\n"));
+    return text.toString();
+  }
+
+  private static String value(Path path) {
+    return YamlText.blockValue(path.toString().replace('\\', '/'));
+  }
+
+  /** The system, followed by the other files. */
+  public List<Path> files() {
+    return Stream.of(Stream.of(system), profile.stream(), rules.stream(), routing.stream())
+        .flatMap(each -> each)
+        .toList();
+  }
+}
