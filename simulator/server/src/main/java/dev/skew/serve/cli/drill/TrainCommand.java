@@ -10,6 +10,7 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.drill.Training.Debrief;
 import dev.skew.serve.cli.input.CourseReader;
 import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.terminal.LineEditor;
 import dev.skew.serve.result.DisplayText;
@@ -47,7 +48,7 @@ public final class TrainCommand extends CliCommand {
       hideParamSyntax = true,
       arity = "0..2",
       description =
-          "Your team's course directory, drill file or scenario (default: the built-in course), and a drill from --list (default: the first one without a medal).")
+          "Your team's course directory, drill file or scenario (default: the project in the working directory, or else the built-in course), and a drill from --list (default: the first one without a medal).")
   private List<String> arguments = List.of();
 
   @Option(names = "--surprise", description = "Play a random drill without its briefing.")
@@ -104,12 +105,14 @@ public final class TrainCommand extends CliCommand {
 
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
 
+  @Mixin private ProjectOption project = new ProjectOption();
+
   @Override
   public Integer call() throws IOException {
     if (abandons && server == null) {
       throw new BadInputException("--abandon requires --server");
     }
-    Path source = source();
+    Path source = arguments.isEmpty() ? projectSystem() : source();
     if (source != null && server == null && IncidentSource.isScenario(source)) {
       return generate(source);
     }
@@ -211,11 +214,20 @@ public final class TrainCommand extends CliCommand {
     }
   }
 
-  /** The path among the arguments. The name of a built-in drill is not a path. */
-  private @Nullable Path source() {
-    if (arguments.isEmpty()) {
+  /** Null if there is no project, or an option refers to a course. */
+  private @Nullable Path projectSystem() {
+    if (server != null || token != null || isSurprise || showsList || showsOverview) {
       return null;
     }
+    return project
+        .find(services)
+        .filter(found -> IncidentSource.isScenario(found.system()))
+        .map(found -> monitoring.useProject(found, console))
+        .orElse(null);
+  }
+
+  /** The path among the arguments. The name of a built-in drill is not a path. */
+  private @Nullable Path source() {
     String first = arguments.get(0);
     boolean isPath =
         arguments.size() > 1

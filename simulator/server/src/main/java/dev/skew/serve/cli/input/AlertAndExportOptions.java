@@ -86,6 +86,12 @@ public final class AlertAndExportOptions {
     return config.routingFor(model);
   }
 
+  /** Takes the files that no option names from a project. Rules or routing turn alerts on. */
+  public void defaultTo(Project project) {
+    options.defaultTo(project);
+    alerts |= hasRules() || hasRouting();
+  }
+
   /** Reads the rules and routing by which the scenario's expectations are evaluated. */
   public AlertingConfig read(Scenario scenario, Console console) {
     List<Probe> probes = scenario.expect().stream().map(Expectation::probe).toList();

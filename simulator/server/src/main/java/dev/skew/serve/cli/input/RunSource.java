@@ -4,6 +4,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -38,6 +39,11 @@ public sealed class RunSource permits RunSelection {
   /** Whether a scenario or a recording was specified. */
   public boolean isSpecified() {
     return source.recording != null || source.scenario != null;
+  }
+
+  /** Whether the scenario is a file, and not a built-in name or a recording. */
+  public boolean isScenarioFile() {
+    return source.scenario != null && Files.isRegularFile(source.scenario);
   }
 
   /** Rejects {@code --model} when the command reads another source. */

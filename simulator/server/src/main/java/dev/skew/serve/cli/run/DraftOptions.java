@@ -52,6 +52,11 @@ final class DraftOptions {
     return file != null;
   }
 
+  boolean replaces(Path other) {
+    return file != null
+        && file.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
+  }
+
   boolean isDrill() {
     return drill;
   }

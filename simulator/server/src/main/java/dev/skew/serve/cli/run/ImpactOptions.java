@@ -62,7 +62,8 @@ final class ImpactOptions {
   @Option(
       names = "--on",
       paramLabel = "SCENARIO",
-      description = "Replay the incident on the system and workloads of this scenario.")
+      description =
+          "Replay the incident on the system and workloads of this scenario (default: that of the project in the working directory).")
   private @Nullable Path system;
 
   @Option(names = "--no-input", description = "Never ask for a missing fact.")
@@ -108,6 +109,14 @@ final class ImpactOptions {
             flag -> {
               throw new BadInputException(flag + " requires --write FILE");
             });
+  }
+
+  boolean hasSystem() {
+    return system != null;
+  }
+
+  void replayOn(@Nullable Path scenario) {
+    system = scenario;
   }
 
   Draft applyTo(Draft draft) {

@@ -30,8 +30,12 @@ import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.Project;
+import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
+import dev.skew.serve.cli.input.ScenarioFile;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +84,8 @@ public final class ImportCommand extends CliCommand {
 
   @Mixin private MonitoringOptions options = new MonitoringOptions();
 
+  @Mixin private ProjectOption project = new ProjectOption();
+
   @Mixin private TextOrJson format = new TextOrJson();
 
   @Override
@@ -124,6 +130,9 @@ public final class ImportCommand extends CliCommand {
   }
 
   private void draft(Timeline timeline, boolean writes, boolean hasMetrics) {
+    if (!impact.hasSystem()) {
+      draftOnProject(timeline);
+    }
     try {
       Draft read = impact.applyTo(Draft.of(timeline));
       boolean mayAsk = !hasMetrics && !format.isJson() && !output.isDrill();
@@ -135,6 +144,26 @@ public final class ImportCommand extends CliCommand {
     } catch (IllegalArgumentException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** An incident that does not fit the project's system is drafted as it is without a project. */
+  private void draftOnProject(Timeline timeline) {
+    try {
+      Path system = project.find(services).map(Project::system).orElse(null);
+      if (system != null && !output.replaces(system)) {
+        impact.replayOn(system);
+        impact.applyTo(Draft.of(timeline)); // throws if it does not fit
+        ProjectOption.announce(List.of(system), console);
+      }
+    } catch (BadInputException | IllegalArgumentException e) {
+      impact.replayOn(null);
+      warnOfProject(e);
+    }
+  }
+
+  private void warnOfProject(RuntimeException e) {
+    console.warn(
+        "not using the project: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
   }
 
   private record Fitted(Analysis analysis, Fit fit) {}
@@ -211,7 +240,11 @@ public final class ImportCommand extends CliCommand {
 
   /** Prints the comparison, and returns whether the replay of a recording diverged. */
   private boolean compare(Timeline timeline) throws BadFileException {
-    InputRun input = options.apply(source.open(services, console), console);
+    InputRun opened = source.open(services, console);
+    if (source.isScenarioFile()) {
+      monitorAsProject(opened.request().scenario());
+    }
+    InputRun input = options.apply(opened, console);
     AlertingConfig alerting = options.alerting(input, console);
     LongUnaryOperator clock = clock(timeline, input.request().scenario());
     RunRequest request = IncidentComparison.request(timeline, input.request(), clock);
@@ -247,6 +280,23 @@ public final class ImportCommand extends CliCommand {
       console.printJson(json -> write(json, report, comparison, check));
     }
     return input.reportDivergence(services, console);
+  }
+
+  /** A scenario on the project's system, such as a draft, gets the project's other files. */
+  private void monitorAsProject(Scenario scenario) {
+    try {
+      Project found = project.find(services).orElse(null);
+      Scenario system =
+          found == null ? null : ScenarioFile.read(found.system(), scenario.model()).scenario();
+      if (found != null
+          && system != null
+          && system.topology().equals(scenario.topology())
+          && system.monitoring().equals(scenario.monitoring())) {
+        ProjectOption.announce(options.defaultTo(found), console);
+      }
+    } catch (BadInputException e) {
+      warnOfProject(e);
+    }
   }
 
   /** The timeline as a draft reads it; empty if it cannot be drafted, which a comparison allows. */

@@ -20,6 +20,7 @@ import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.AlertWarnings;
 import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.cli.input.ScenarioFile;
 import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.report.RunPage;
@@ -57,7 +58,13 @@ import picocli.CommandLine.Parameters;
     })
 public final class RunCommand extends CliCommand {
 
-  @Parameters(paramLabel = "SCENARIO", description = "Scenario file or built-in name.")
+  @Parameters(
+      paramLabel = "SCENARIO",
+      arity = "0..1",
+      description =
+          "Scenario file or built-in name (default: the project in the working directory, with its profile, rules and routing).")
+  private @Nullable Path argument;
+
   private Path scenario = Path.of("");
 
   @ArgGroup private Seeds seeds = new Seeds();
@@ -148,6 +155,14 @@ public final class RunCommand extends CliCommand {
   }
 
   private ScenarioFile readScenario() {
+    if (argument != null) {
+      scenario = argument;
+    } else {
+      Project project =
+          Project.require(services.directory(), "missing SCENARIO; name a file or a built-in");
+      scenario = project.system();
+      monitoringOptions.defaultTo(project);
+    }
     ScenarioFile file = ScenarioFile.read(scenario, model.value());
     if (until != null) {
       until.requireWithin(file.scenario().duration(), "--until");
