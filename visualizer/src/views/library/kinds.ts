@@ -4,6 +4,7 @@ type Scenario = Schema<"Scenario">;
 
 /** The built-in kinds, in display order. */
 const KINDS: readonly (readonly [kind: string, title: string, summary: string])[] = [
+  ["project", "Your system", "the project in which the server was started"],
   ["course", "Course", "recovery drills; start them from the Course page to hide the seed"],
   ["drills", "Drills", "diagnose and remediate hidden faults"],
   ["faults", "Faults", "a single fault and the guarantees that survive it"],

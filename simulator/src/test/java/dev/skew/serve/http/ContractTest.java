@@ -105,6 +105,7 @@ class ContractTest {
               HttpSettings.of(config.getConfig("skew")),
               MemoryBudget.of(config.getConfig("skew.limits")),
               Course.standard(),
+              null,
               "test")
           .endpoints()
           .forEach(

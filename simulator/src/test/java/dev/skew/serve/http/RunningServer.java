@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.rehearse.course.Course;
+import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.testkit.Poll;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** A server on a free port, and a client for it. */
 public final class RunningServer implements AutoCloseable {
@@ -33,6 +35,11 @@ public final class RunningServer implements AutoCloseable {
   }
 
   public RunningServer(Path directory, String settings, Course course) {
+    this(directory, settings, course, null);
+  }
+
+  public RunningServer(
+      Path directory, String settings, Course course, @Nullable ProjectScenario project) {
     Config config =
         ConfigFactory.parseString(
                 """
@@ -41,7 +48,7 @@ public final class RunningServer implements AutoCloseable {
                     .formatted(directory, settings))
             .withFallback(ConfigFactory.load());
     try {
-      this.server = Server.start(config, "test", course).toCompletableFuture().join();
+      this.server = Server.start(config, "test", course, project).toCompletableFuture().join();
     } catch (JournalException e) {
       throw new AssertionError(e);
     }

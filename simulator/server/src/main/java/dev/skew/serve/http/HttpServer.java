@@ -33,6 +33,7 @@ import dev.skew.serve.http.sandbox.RunbookEndpoints;
 import dev.skew.serve.http.sandbox.SandboxEndpoints;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.sandbox.ShellEndpoints;
+import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.serve.http.scenario.RuleFileEndpoints;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.http.scenario.ScenarioEndpoints;
@@ -67,6 +68,7 @@ import org.apache.pekko.http.javadsl.coding.Coder;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.stream.Materializer;
+import org.jspecify.annotations.Nullable;
 
 /** Assembles the endpoints and binds them to a port. */
 public final class HttpServer {
@@ -94,6 +96,7 @@ public final class HttpServer {
       HttpSettings settings,
       MemoryBudget budget,
       Course course,
+      @Nullable ProjectScenario project,
       String version) {
     this.system = system;
     this.settings = settings;
@@ -104,8 +107,7 @@ public final class HttpServer {
     ServerMetrics metrics = new ServerMetrics(events::openStreams);
     Executor blocking = system.dispatchers().lookup(LONG_WORK);
     ClusterPeers peers = new ClusterPeers(system, url);
-    Catalog catalog = Catalog.served(settings.scenarios());
-    ScenarioDirectory scenarios = new ScenarioDirectory(catalog);
+    var scenarios = new ScenarioDirectory(Catalog.served(settings.scenarios()), project);
     SandboxFactory factory = new SandboxFactory(sandboxes, limits, budget);
     BudgetedRunner runner = new BudgetedRunner(budget);
     Database database = new Database(journal(system));
@@ -127,7 +129,7 @@ public final class HttpServer {
                 new CourseEndpoints(archiver, factory, course).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new SearchEndpoints(jobs, scenarios, factory).all(),
-                new DebtEndpoints(sweeps, catalog, scenarios, factory).all(),
+                new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
                 new RuleFileEndpoints(blocking).all(),
                 new TuningEndpoints(jobs, scenarios, factory, blocking).all(),
                 events.all(),

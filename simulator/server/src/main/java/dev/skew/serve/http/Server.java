@@ -13,6 +13,7 @@ import dev.skew.serve.http.routing.HttpSettings;
 import dev.skew.serve.http.sandbox.CourseEndpoints;
 import dev.skew.serve.http.sandbox.RunArchiver;
 import dev.skew.serve.http.sandbox.RunbookDirectory;
+import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
@@ -48,6 +49,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.remote.RemoteTransportException;
+import org.jspecify.annotations.Nullable;
 
 /** Starts and stops a server with its journal, actor system and HTTP listener. */
 public final class Server {
@@ -69,6 +71,12 @@ public final class Server {
     return start(config, version, Course.standard());
   }
 
+  /** Starts a server without a project. */
+  public static CompletionStage<Server> start(Config config, String version, Course course)
+      throws JournalException {
+    return start(config, version, course, null);
+  }
+
   /**
    * Starts a server.
    *
@@ -77,7 +85,8 @@ public final class Server {
    * @return completes once the server is listening, or fails if the port cannot be bound
    * @throws JournalException if the journal cannot be used
    */
-  public static CompletionStage<Server> start(Config config, String version, Course course)
+  public static CompletionStage<Server> start(
+      Config config, String version, Course course, @Nullable ProjectScenario project)
       throws JournalException {
     HttpSettings settings = HttpSettings.of(config.getConfig("skew"));
     settings.requireTokenUnlessLoopback();
@@ -121,12 +130,12 @@ public final class Server {
                 .orElse(ConfigFactory.empty())
                 .withFallback(journal.pekkoConfig())
                 .withFallback(config));
-    CompletionStage<Done> terminated =
-        system.getWhenTerminated().whenComplete((done, failure) -> release(lock));
+    var terminated = system.getWhenTerminated().whenComplete((done, failure) -> release(lock));
     return archiverReady
         .thenCompose(
             archiver ->
-                new HttpServer(system, archiver, url, settings, budget, course, version).start())
+                new HttpServer(system, archiver, url, settings, budget, course, project, version)
+                    .start())
         .thenApply(binding -> new Server(system, binding.localAddress(), terminated))
         .whenComplete(
             (server, failure) -> {

@@ -8,7 +8,12 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.CourseReader;
+import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.serve.cli.input.Project;
+import dev.skew.serve.cli.input.ProjectOption;
+import dev.skew.serve.cli.input.ScenarioFile;
 import dev.skew.serve.http.Server;
+import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.serve.journal.JournalException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -62,7 +67,8 @@ public final class ServeCommand extends CliCommand {
   @Option(
       names = "--scenarios",
       paramLabel = "DIR",
-      description = "Directory of scenarios to serve (default: the built-in scenarios).")
+      description =
+          "Directory of scenarios to serve (default: the built-in scenarios, and that of the project in the working directory).")
   private @Nullable Path scenarios;
 
   @Option(
@@ -81,6 +87,8 @@ public final class ServeCommand extends CliCommand {
       names = "--cluster",
       description = "Form a cluster with all servers that use the same PostgreSQL journal.")
   private boolean isInCluster;
+
+  @Mixin private ProjectOption project = new ProjectOption();
 
   @Override
   public Integer call() {
@@ -114,13 +122,37 @@ public final class ServeCommand extends CliCommand {
           directory.isEmpty()
               ? Course.standard()
               : CourseReader.course(Path.of(directory), null, console);
-      return Server.start(config, services.version(), served).toCompletableFuture().join();
+      return Server.start(config, services.version(), served, projectScenario())
+          .toCompletableFuture()
+          .join();
     } catch (JournalException | ConfigException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     } catch (CompletionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new BadInputException("cannot listen: " + cause.getMessage());
     }
+  }
+
+  /** Null if the user chose the scenarios. An invalid project does not keep the server down. */
+  private @Nullable ProjectScenario projectScenario() {
+    Config withoutDefault = options.load(options.fromFile()).withoutPath("skew.scenarios");
+    if (scenarios != null
+        || preferUserScenarios(options.fromFile(), withoutDefault).hasPath("skew.scenarios")) {
+      return null;
+    }
+    try {
+      return project.find(services).map(this::read).orElse(null);
+    } catch (BadInputException e) {
+      console.warn("not serving the project: " + e.problems().get(0));
+      return null;
+    }
+  }
+
+  private ProjectScenario read(Project found) {
+    MonitoringOptions files = new MonitoringOptions();
+    ScenarioFile file = ScenarioFile.read(files.useProject(found, console), null);
+    return ProjectScenario.of(
+        file.scenario(), file.text(), CourseReader.files(file, files, console));
   }
 
   private Config config() {

@@ -88,7 +88,9 @@ public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFac
   private CompletionStage<HttpResponse> start(Call call, SearchBody body) {
     ScenarioDirectory.ScenarioSource source =
         scenarios.resolve(body.scenario()).withModel(body.model());
-    MonitoringRequest given = new MonitoringRequest(body.rules(), body.routing(), body.profile());
+    MonitoringRequest given =
+        scenarios.monitoring(
+            source, new MonitoringRequest(body.rules(), body.routing(), body.profile()));
     Scenario scenario = factory.read(source, given);
     MonitoringSetup setup = factory.monitoring(given, scenario);
     SearchRequest request = request(body, source, scenario.duration(), setup);

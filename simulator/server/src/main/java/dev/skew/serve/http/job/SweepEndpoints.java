@@ -58,7 +58,8 @@ public record SweepEndpoints(Sweeps sweeps, ScenarioDirectory scenarios, Sandbox
     ScenarioDirectory.ScenarioSource scenario =
         scenarios.resolve(request.scenario()).withModel(request.model());
     MonitoringRequest given =
-        new MonitoringRequest(request.rules(), request.routing(), request.profile());
+        scenarios.monitoring(
+            scenario, new MonitoringRequest(request.rules(), request.routing(), request.profile()));
     Scenario parsed = factory.read(scenario, given);
     MonitoringSetup setup = factory.monitoring(given, parsed);
     Workload workload =

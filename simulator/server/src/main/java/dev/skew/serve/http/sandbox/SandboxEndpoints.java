@@ -111,12 +111,14 @@ public record SandboxEndpoints(
     ScenarioDirectory.ScenarioSource source =
         scenarios.resolve(request.scenario()).withModel(request.model());
     MonitoringRequest given =
-        new MonitoringRequest(
-            request.rules(),
-            request.routing(),
-            request.profile(),
-            request.runbooks(),
-            request.dashboards());
+        scenarios.monitoring(
+            source,
+            new MonitoringRequest(
+                request.rules(),
+                request.routing(),
+                request.profile(),
+                request.runbooks(),
+                request.dashboards()));
     Scenario scenario = factory.read(source, given);
     MonitoringSetup setup = factory.monitoring(given, scenario);
     long seed = request.seed() == null ? 1 : request.seed();

@@ -10,10 +10,11 @@ import dev.skew.serve.http.routing.HttpProblem;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The directory of scenarios that requests can select by name. */
-public record ScenarioDirectory(Catalog catalog) {
+/** The scenarios that requests can select by name: those of a directory, and of a project. */
+public record ScenarioDirectory(Catalog catalog, @Nullable ProjectScenario project) {
 
   /** The name of a scenario that is sent in the request. */
   public static final String INLINE = "scenario";
@@ -81,9 +82,25 @@ public record ScenarioDirectory(Catalog catalog) {
     return load(name).text();
   }
 
+  /** The files of a request, completed by those of the project if it selects its scenario. */
+  public MonitoringRequest monitoring(ScenarioSource source, MonitoringRequest given) {
+    return project != null && project.name().equals(source.file())
+        ? project.complete(given)
+        : given;
+  }
+
+  private Optional<ScenarioSource> ofProject() {
+    return Optional.ofNullable(project).map(own -> new ScenarioSource(own.name(), own.text()));
+  }
+
+  private Optional<ScenarioSource> named(String name) {
+    return ofProject()
+        .filter(own -> own.file().equals(name))
+        .or(() -> entry(name).map(ScenarioDirectory::source));
+  }
+
   private ScenarioSource load(String name) {
-    return entry(name)
-        .map(ScenarioDirectory::source)
+    return named(name)
         .orElseThrow(() -> HttpProblem.badRequest("unknown scenario '" + name + "'" + hint(name)));
   }
 
@@ -93,7 +110,7 @@ public record ScenarioDirectory(Catalog catalog) {
    * @throws HttpProblem if several scenarios have this last part
    */
   public Optional<String> find(String name) {
-    return entry(name).map(Catalog.Entry::name);
+    return named(name).map(ScenarioSource::file);
   }
 
   private Optional<Catalog.Entry> entry(String name) {
@@ -115,9 +132,12 @@ public record ScenarioDirectory(Catalog catalog) {
         name, Suggestions.closest(name, lastParts).isPresent() ? lastParts : names);
   }
 
-  /** All scenarios, sorted by name. */
+  /** The project's scenario, and then the others by name. */
   List<ScenarioSource> all() {
-    return catalog.list(EntryKind.SCENARIO).stream().map(ScenarioDirectory::source).toList();
+    return Stream.concat(
+            ofProject().stream(),
+            catalog.list(EntryKind.SCENARIO).stream().map(ScenarioDirectory::source))
+        .toList();
   }
 
   private static ScenarioSource source(Catalog.Entry entry) {

@@ -1,0 +1,34 @@
+package dev.skew.serve.http.scenario;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.skew.rehearse.course.DrillFiles;
+import dev.skew.rehearse.scenario.Scenario;
+import org.jspecify.annotations.Nullable;
+
+/** The scenario of the project in which the server was started, with the team's files. */
+public record ProjectScenario(String name, String text, DrillFiles files) {
+
+  public static ProjectScenario of(Scenario scenario, String text, DrillFiles files) {
+    return new ProjectScenario(
+        "project/" + scenario.name().replaceAll("[^\\w-]+", "-"), text, files);
+  }
+
+  /** A request with these files in place of those that it lacks. */
+  MonitoringRequest complete(MonitoringRequest given) {
+    ArrayNode rules = JsonNodeFactory.instance.arrayNode();
+    files
+        .rules()
+        .forEach(each -> rules.addObject().put("name", each.name()).put("text", each.text()));
+    return new MonitoringRequest(
+        RuleField.isAbsent(given.rules()) && !rules.isEmpty() ? rules : given.rules(),
+        either(given.routing(), files.routing()),
+        either(given.profile(), files.profile()),
+        given.runbooks() == null ? files.runbooks() : given.runbooks(),
+        given.dashboards() == null ? files.dashboards() : given.dashboards());
+  }
+
+  private static @Nullable String either(@Nullable String given, String own) {
+    return given != null || own.isEmpty() ? given : own;
+  }
+}
