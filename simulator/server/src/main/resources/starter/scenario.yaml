@@ -1,4 +1,4 @@
-# Run it: skew run scenario.yaml --rules rules.yml
+# Run it: skew run
 # For more examples, see "skew list" and "skew show NAME".
 name: starter
 description: >

@@ -1,13 +1,13 @@
 # Fails if the rules are invalid, or if an expectation of the scenario is not met on any seed.
 # Set the repository variable SKEW_ARCHIVE_URL to the location of your skew-VERSION.tar.gz.
-# Paths are relative to the repository root. In another CI system, use the same commands.
+# The commands run in the repository root. In another CI system, use the same commands.
 name: Skew
 on: [push, pull_request]
 jobs:
   alerts:
     runs-on: ubuntu-latest
     env:
-      SKEW_CACHE: "off" # a startup cache does not pay off for two commands
+      SKEW_CACHE: "off" # a startup cache does not pay off for three commands
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -24,5 +24,6 @@ jobs:
           echo "$RUNNER_TEMP/skew/bin" >> "$GITHUB_PATH"
       - name: Validate alerts
         run: |
-          skew check scenario.yaml rules.yml
-          skew run scenario.yaml --rules rules.yml --seeds 1..20
+          skew check
+          skew run --seeds 1..20
+          skew tune

@@ -13,6 +13,7 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.HistoryConnection;
 import dev.skew.serve.cli.input.MatchOption;
+import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,8 +36,11 @@ import picocli.CommandLine.Parameters;
       "",
       "Writes scenario.yaml, rules.yml and .github/workflows/skew.yml. With --from, drafts"
           + " scenario.yaml and profile.yml from your files, and lists what it assumed or could not"
-          + " model. It runs nothing from them and copies no secret. If any of the files to write"
-          + " exists, nothing is written."
+          + " model. It runs nothing from them and copies no secret. The paths of your rules and"
+          + " routing go to skew-project.yaml. If any of the files to write exists, nothing is"
+          + " written.",
+      "",
+      "In that directory, check, tune, run, train, import and serve find these files."
     })
 public final class InitCommand extends CliCommand {
   private static final List<String> FILES =
@@ -53,7 +57,8 @@ public final class InitCommand extends CliCommand {
       paramLabel = "PATH_OR_URL",
       arity = "1..*",
       description =
-          "Files or directories with manifests, rendered Helm output, Compose files, rules, Grafana"
+          "Files or directories with manifests, rendered Helm output, Compose files, rules, an"
+              + " Alertmanager configuration, Grafana"
               + " dashboards, /metrics pages or OpenMetrics dumps; or the URL of a /metrics page or"
               + " a Prometheus server.")
   private List<String> sources = new ArrayList<>();
@@ -88,9 +93,7 @@ public final class InitCommand extends CliCommand {
         targets.stream()
             .map(file -> BundledText.read(InitCommand.class, "/starter/" + file.getFileName()))
             .toList());
-    console.printf(
-        "%nNext steps%n  %1$s run %2$s --rules %3$s%n  %1$s tune %3$s --scenario %2$s%n  %1$s train %2$s%n",
-        services.program(), quoted(targets.get(0)), quoted(targets.get(1)));
+    listNextSteps(true);
   }
 
   private void draft() throws BadFileException {
@@ -102,33 +105,44 @@ public final class InitCommand extends CliCommand {
         new InitSources(
             inputs, measurements, notes, url -> connection.client(url, System.getenv(), console));
     Starter starter;
+    InitManifest manifest;
     try {
       for (String source : sources) {
         opened.add(source);
       }
+      manifest = InitManifest.of(inputs, sources, notes);
       starter = Starter.draft(inputs, measurements, notes);
     } catch (InitException e) {
       throw new BadInputException(e.problems());
     }
+    List<Path> manifests = freeTargets(manifest.isEmpty() ? List.of() : List.of(Project.MANIFEST));
     console.println("read " + inputs.summary());
     write(targets, List.of(starter.scenario(), starter.profile()));
+    write(manifests, List.of(manifest.text(directory)));
     list("Calls", starter.calls());
     notes.sections().forEach(this::list);
+    listNextSteps(!manifest.rules().isEmpty());
+  }
 
-    String run = quoted(targets.get(0)) + " --profile " + quoted(targets.get(1));
-    List<String> files = inputs.ruleFiles();
-    String rules = files.size() == 1 ? quoted(Path.of(files.get(0))) : "RULES";
-    list(
-        "Next steps",
-        List.of(
-            "%s run %s --alerts%s"
-                .formatted(services.program(), run, files.size() == 1 ? " --rules " + rules : ""),
-            "%s tune %s --scenario %s --seeds 1..4".formatted(services.program(), rules, run),
-            "%s train %s%s"
-                .formatted(
-                    services.program(),
-                    quoted(targets.get(0)),
-                    files.size() == 1 ? " --rules " + rules : "")));
+  private void listNextSteps(boolean hasRules) {
+    List<String> steps = new ArrayList<>();
+    String program = services.program();
+    if (!absolute(directory).equals(absolute(services.directory()))) {
+      steps.add("cd " + quoted(directory));
+      boolean isRelativePath = program.matches("[^/'].*/.*");
+      program = isRelativePath ? quoted(absolute(Path.of(program))) : program;
+    }
+    steps.add(
+        program
+            + " tune    # which failures page nobody"
+            + (hasRules ? "" : "; put your alerts in rules.yml"));
+    steps.add(program + " run     # run the scenario");
+    steps.add(program + " train   # handle an incident on this system");
+    list("Next steps", steps);
+  }
+
+  private static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
   }
 
   private void list(String heading, List<String> lines) {

@@ -6,6 +6,7 @@ import dev.skew.observe.alert.HelmTemplate;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Inventory;
@@ -32,7 +33,8 @@ public final class Inputs {
 
   private static final Pattern COMPOSE_NAME = Pattern.compile("(?i).*compose[^/\\\\]*");
   private static final Pattern KNOWN_KEY =
-      Pattern.compile("\\b(kind|services|include|image|groups|rules|panels|rows)[\"']? *:");
+      Pattern.compile(
+          "\\b(kind|services|include|image|groups|rules|panels|rows|receivers)[\"']? *:");
   private static final String TEMPLATE =
       "an unrendered Helm template; run helm template CHART > manifests.yaml and pass that file";
 
@@ -43,6 +45,7 @@ public final class Inputs {
   private final List<SourceFile> composeFiles = new ArrayList<>();
   private final List<RuleGroup> groups = new ArrayList<>();
   private final List<RuleGroup> queries = new ArrayList<>();
+  private final List<String> routingFiles = new ArrayList<>();
   private final List<String> templates = new ArrayList<>();
   private final Map<String, Integer> counts = new LinkedHashMap<>();
   private @Nullable Platform platform;
@@ -65,10 +68,13 @@ public final class Inputs {
       addCompose(file);
     } else if (!addDocuments(file)) {
       documents.throwIfInvalid();
+      if (Routing.isConfiguration(file.text())) {
+        Routing.read(file.name(), file.text()); // reports why it is invalid
+      }
       throw new InitException(
           file.name()
-              + ": unknown kind of input; expected manifests, a Compose file, rules, a Grafana"
-              + " dashboard or metrics");
+              + ": unknown kind of input; expected manifests, a Compose file, rules, an"
+              + " Alertmanager configuration, a Grafana dashboard or metrics");
     }
   }
 
@@ -184,8 +190,28 @@ public final class Inputs {
       groups.addAll(
           RuleFile.read(file.name(), file.text(), MonitoringProfile.DEFAULT.dialect()).groups());
     }
+    if (hasValidRouting(file)) {
+      routingFiles.add(file.name());
+      kinds.add("Alertmanager configuration");
+    }
     kinds.forEach(this::count);
     return !kinds.isEmpty();
+  }
+
+  private boolean hasValidRouting(SourceFile file) {
+    if (!Routing.isConfiguration(file.text())) {
+      return false;
+    }
+    try {
+      Routing.read(file.name(), file.text());
+      return true;
+    } catch (BadFileException e) {
+      // The OpenTelemetry Collector has receivers too, but no route.
+      if (file.text().contains("route:")) {
+        notes.omit("Invalid Alertmanager configurations; see skew check", file.name());
+      }
+      return false;
+    }
   }
 
   /** Counts an input for the summary. */
@@ -226,6 +252,11 @@ public final class Inputs {
   /** The rules, followed by the queries of dashboards. */
   public List<RuleGroup> rules() {
     return Stream.concat(groups.stream(), queries.stream()).toList();
+  }
+
+  /** The names of the files that have a valid Alertmanager configuration. */
+  public List<String> routingFiles() {
+    return List.copyOf(routingFiles);
   }
 
   /** The names of the files that have rules. */
