@@ -69,10 +69,7 @@ public final class AdoptedAlert {
 
   /** Why its selectors match nothing, and why any of their names were not adopted. */
   public String reason(List<SkippedRule> skipped) {
-    String gaps = coverage().reason(skipped);
-    List<String> lines = refusals.lines();
-    return missingName()
-        .orElse(gaps.isEmpty() || lines.isEmpty() ? gaps : String.join("; ", lines) + "; " + gaps);
+    return refusals.explain(coverage(), coverage().reason(skipped));
   }
 
   /** The name that the system states differently, if the alert can never fire because of it. */

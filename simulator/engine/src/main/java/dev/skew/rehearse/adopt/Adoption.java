@@ -5,6 +5,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.monitor.ScrapedTarget;
 import dev.skew.rehearse.monitor.Stack;
 import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.rehearse.scenario.Model;
@@ -112,6 +113,9 @@ public final class Adoption {
     this.choice =
         new MetricChoice(
             asDeclared,
+            system.isEmpty()
+                ? asDeclared
+                : new KnownSeries(Optional.empty(), declared, isRead, hasRuntimes),
             selections,
             name -> !spellings.contains(name) && evidence.isMisspelled(name, spellings));
     MonitoringProfile profile = choice.profile();
@@ -182,7 +186,7 @@ public final class Adoption {
             evidence,
             tracer(written.rule()).fileOf(written.rule()),
             written.trace());
-    if (draft.naming().steps().isEmpty() && draft.refusals().lines().isEmpty()) {
+    if (draft.naming().steps().isEmpty() && draft.refusals().isEmpty()) {
       return written;
     }
     AdoptedAlert named =
@@ -228,12 +232,32 @@ public final class Adoption {
                                 || step.label().equals("job"))
                     .filter(step -> !selected.contains(step.label()) || namesService(step))
                     .toList());
+    naming = naming.with(labelsOfJobs(naming));
     if (naming.equals(alert.naming())) {
       return alert;
     }
     AdoptedAlert sharing =
         alert(alert.rule(), alert.trace(), naming, alert.ownNaming(), alert.refusals());
     return alert.isBetterThan(sharing) ? alert : sharing;
+  }
+
+  /** The target labels that a system's profile copies from a job's name follow an adopted one. */
+  private List<Naming.Step> labelsOfJobs(Naming naming) {
+    List<Naming.Step> steps = new ArrayList<>();
+    for (Naming.Step job : naming.steps()) {
+      shared.known().targets().stream()
+          .map(ScrapedTarget::discovered)
+          .filter(each -> system.isPresent() && job.label().equals("job") && job.isTarget())
+          .filter(each -> Source.of(each).equals(job.source()))
+          .limit(1)
+          .flatMap(each -> each.settings(profile()).labels().entrySet().stream())
+          .filter(each -> each.getValue().equals("${job}"))
+          .forEach(
+              each ->
+                  steps.add(
+                      new Naming.Step(job.source(), true, each.getKey(), job.from(), job.to())));
+    }
+    return steps;
   }
 
   private boolean namesService(Naming.Step step) {

@@ -49,10 +49,15 @@ final class MetricChoice {
 
   /**
    * @param known the series under the declared profile
+   * @param reference those of the reference cluster, which tell whose a metric is that a system
+   *     lacks
    * @param isMisspelled whether the name of a metric is probably a mistake
    */
   MetricChoice(
-      KnownSeries known, Collection<Selection> selections, Predicate<String> isMisspelled) {
+      KnownSeries known,
+      KnownSeries reference,
+      Collection<Selection> selections,
+      Predicate<String> isMisspelled) {
     this.known = known;
     this.declared = known.profile();
     this.entries.addAll(declared.metrics().entries());
@@ -63,7 +68,8 @@ final class MetricChoice {
         byMetric.keySet().stream().map(KnownSeries::prefixOf).collect(Collectors.toSet());
     byMetric.forEach(
         (metric, uses) -> {
-          if (needsBinding(metric, uses, prefixes)) {
+          if (needsBinding(
+              known.of(metric).isEmpty() ? reference : known, metric, uses, prefixes)) {
             unknown.put(metric, uses);
           }
         });
@@ -98,7 +104,8 @@ final class MetricChoice {
    *
    * @param prefixes the first words of all metrics that the rules read
    */
-  private boolean needsBinding(String metric, List<Selection> uses, Set<String> prefixes) {
+  private boolean needsBinding(
+      KnownSeries known, String metric, List<Selection> uses, Set<String> prefixes) {
     if (metric.isEmpty() || declared.metrics().entryOf(metric).isPresent()) {
       return false;
     }

@@ -308,7 +308,7 @@ final class NamingDraft {
   }
 
   /** A health check and a route of users never stand for each other. */
-  private static List<String> ofSameKind(WantedValue wanted, List<String> values) {
+  static List<String> ofSameKind(WantedValue wanted, List<String> values) {
     boolean wantsCheck =
         values.stream().anyMatch(Stack::isHealthPath)
             && wanted.constant().filter(CheckRequests::isCheck).isPresent();

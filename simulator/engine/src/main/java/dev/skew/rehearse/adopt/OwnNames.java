@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.JobSettings;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.world.application.Application;
 import dev.skew.world.application.Kind;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,13 +32,13 @@ final class OwnNames {
   /** The attributes of signals whose values a system states. Others derive from its services. */
   private static final Set<String> STATED = Set.of("route", "path", "host", "queue", "name");
 
-  private final Scenario system;
+  private final Application application;
   private final KnownSeries known;
   private final Refusals refusals;
   private final List<String> services;
 
   OwnNames(Scenario system, KnownSeries known, Refusals refusals) {
-    this.system = system;
+    this.application = system.machinery().services().application();
     this.known = known;
     this.refusals = refusals;
     this.services = system.machinery().services().serviceNames();
@@ -144,7 +145,7 @@ final class OwnNames {
       return List.of(); // It names a service that does not export the metric.
     }
     if (isInfrastructure(name) && servicesIn(name).isEmpty()) {
-      refusals.add("the system has no " + name);
+      refusals.addLacking(name + " targets");
       return List.of();
     }
     boolean isNarrowed =
@@ -282,34 +283,53 @@ final class OwnNames {
       return Optional.empty();
     }
     String name = wanted.constant().orElseThrow();
-    boolean hasPods = known.targets().stream().anyMatch(each -> each.discovered().isPod());
     boolean hasSuffix = listed.filter(each -> each.subject().contains("(")).isPresent();
-    // A system without pods states no workloads, and routes and hosts have defaults.
-    boolean isDefault =
-        values.equals(List.of("/")) || (own.equals("host") && services.containsAll(values));
-    boolean isStated = listed.isPresent() ? hasPods : !isDefault;
+    boolean isStated =
+        origin == Subjects.Origin.STATED
+            && (listed.isPresent() ? hasPods() : !areDefaults(use, sources, own, values));
     if (CheckRequests.isCheck(name) && values.stream().noneMatch(CheckRequests::isCheck)) {
-      refusals.add("the system has no route " + name);
-    } else if (origin == Subjects.Origin.STATED && isStated && hasSuffix) {
+      refusals.addLacking("route " + name);
+    } else if (isStated && hasSuffix) {
       reportPrefix(wanted, values);
-    } else if (origin == Subjects.Origin.STATED && isStated) {
+    } else if (isStated) {
       report(wanted, values);
     } else {
-      List<String> stems = hasSuffix ? stemsOf(values) : values;
+      List<String> stems = hasSuffix ? stemsOf(values) : NamingDraft.ofSameKind(wanted, values);
       return meant(name, stems)
           .map(each -> Pattern.compile(Pattern.quote(each) + (hasSuffix ? "(-.*)" : "")));
     }
     return Optional.empty();
   }
 
+  /** A system without pods states no workloads, although it has their series. */
+  private boolean hasPods() {
+    return known.targets().stream().anyMatch(each -> each.discovered().isPod());
+  }
+
   private Subjects.Origin originOf(Selection use, String label) {
-    boolean isStated =
-        known
-            .binding(use.metric())
-            .map(each -> each.labels().get(label))
-            .filter(rule -> STATED.containsAll(rule.variables()))
-            .isPresent();
-    return isStated ? Subjects.Origin.STATED : Subjects.Origin.DERIVED;
+    return STATED.containsAll(attributes(use, label))
+        ? Subjects.Origin.STATED
+        : Subjects.Origin.DERIVED;
+  }
+
+  /** Whether the system leaves out the routes or the host name of a service. */
+  private boolean areDefaults(
+      Selection use, List<Source> sources, String label, List<String> values) {
+    List<String> attributes = attributes(use, label);
+    return values.equals(List.of("/"))
+        || (attributes.contains("host") && values.stream().anyMatch(services::contains))
+        || (attributes.contains("route")
+            && sources.stream()
+                .map(Source::service)
+                .anyMatch(each -> isApplication(each) && application.endpointsOf(each).isEmpty()));
+  }
+
+  private List<String> attributes(Selection use, String label) {
+    return known
+        .binding(use.metric())
+        .map(each -> each.labels().get(label))
+        .map(rule -> List.copyOf(rule.variables()))
+        .orElse(List.of());
   }
 
   /** Of names that Skew derived, the one that a selected name contains, or else the only one. */
@@ -340,13 +360,10 @@ final class OwnNames {
     known
         .binding(metric)
         .map(Binding::signal)
-        .map(each -> "nothing with the signal " + each.name().toLowerCase(Locale.ROOT))
-        .or(() -> job.filter(each -> !isScraped).map(each -> "no " + each.label() + " targets"))
-        .or(
-            () ->
-                job.filter(ScrapeJob::describesOthers)
-                    .map(each -> "no " + metric.split("_", 3)[1] + " that has this metric"))
-        .ifPresent(lacking -> refusals.add("the system has " + lacking));
+        .map(each -> "component with the signal " + each.name().toLowerCase(Locale.ROOT))
+        .or(() -> job.filter(each -> !isScraped).map(each -> each.label() + " targets"))
+        .or(() -> job.filter(ScrapeJob::describesOthers).map(each -> "object that has " + metric))
+        .ifPresent(refusals::addLacking);
   }
 
   private void report(WantedValue wanted, List<String> values) {
@@ -360,7 +377,7 @@ final class OwnNames {
       return;
     }
     if (isInfrastructure(name)) {
-      refusals.add("the system has no " + name);
+      refusals.add("the system does not describe " + name);
     } else {
       List<String> quoted = values.stream().map(each -> '"' + each + '"').toList();
       refusals.addMissing(matchers, "only " + list(quoted));
@@ -411,8 +428,7 @@ final class OwnNames {
   }
 
   private boolean isApplication(String service) {
-    return services.contains(service)
-        && system.machinery().services().application().kindOf(service) instanceof Kind.Plain;
+    return services.contains(service) && application.kindOf(service) instanceof Kind.Plain;
   }
 
   private List<String> servicesIn(String name) {

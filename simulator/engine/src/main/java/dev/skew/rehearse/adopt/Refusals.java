@@ -15,9 +15,16 @@ import java.util.Set;
 final class Refusals {
   private final Set<String> lines = new LinkedHashSet<>();
   private final Map<LabelMatcher, String> missing = new LinkedHashMap<>();
+  private boolean lacksPart;
 
   void add(String line) {
     lines.add(line);
+  }
+
+  /** Adds a part that the system does not have at all. */
+  void addLacking(String part) {
+    lacksPart = true;
+    lines.add("the system has no " + part);
   }
 
   /** Adds matchers that select a name which the system states differently. */
@@ -28,8 +35,17 @@ final class Refusals {
     }
   }
 
-  List<String> lines() {
-    return List.copyOf(lines);
+  boolean isEmpty() {
+    return lines.isEmpty();
+  }
+
+  /** Why an alert has gaps, given their description. */
+  String explain(RuleCoverage coverage, String gaps) {
+    if (gaps.isEmpty() || lines.isEmpty()) {
+      return gaps;
+    }
+    String details = lacksPart && !coverage.isTestable() ? "" : "; " + gaps;
+    return missingName(coverage).orElse(String.join("; ", lines) + details);
   }
 
   /**

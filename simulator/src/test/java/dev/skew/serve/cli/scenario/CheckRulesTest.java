@@ -106,11 +106,12 @@ class CheckRulesTest {
   }
 
   @Test
-  void namesAreAdoptedOnlyWithoutAScenario() {
+  void namesAreAdoptedUnlessThereAreSeveralScenarios() {
     String rules = CASES + "other-job.rules.yml";
 
     assertThat(check(rules).out()).contains("1 of 1 alert can");
-    assertThat(check(rules, "plain-cluster").out()).contains("0 of 1 alert can");
+    assertThat(check(rules, "plain-cluster", "shop").out())
+        .contains("0 of 1 alert can be exercised.");
   }
 
   @Test
