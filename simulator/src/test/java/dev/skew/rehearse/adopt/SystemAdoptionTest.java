@@ -204,6 +204,20 @@ class SystemAdoptionTest {
   }
 
   @Test
+  void aJobNameForAllServicesBindsOnlyApplications() {
+    String system = PODS.replace("kube-prometheus", "{ jobs: { service: '${service}' } }");
+
+    assertThat(
+            on(
+                    system,
+                    "up{job=\"lending\"} == 0",
+                    "nginx_ingress_controller_requests{job=\"lb\"} > 0")
+                .alerts())
+        .map(each -> each.reason(List.of()))
+        .containsExactly("selects job=\"lending\", but the system has only \"loans-api\"", "");
+  }
+
+  @Test
   void viewsAndTheWrittenProfileShowTheSameSeriesOnMachines() throws BadFileException {
     assertAgreesWithRuns(MACHINES, ON_MACHINES);
   }

@@ -132,17 +132,17 @@ public final class Adoption {
                 .collect(Collectors.toMap(AssumedBinding::metric, each -> each)),
             choice::versionsFor);
 
+    addAlerts(rules, traces);
+    alerts.forEach(each -> byRule.put(each.rule(), each));
+    alerts.subList(AlertingConfig.of(groups).alerts().size(), alerts.size()).clear();
+  }
+
+  private void addAlerts(List<Rule.Alerting> rules, List<RuleTracer.Trace> traces) {
     for (int i = 0; i < rules.size(); i++) {
       AdoptedAlert written =
           alert(rules.get(i), traces.get(i), Naming.NONE, Naming.NONE, new Refusals());
       alerts.add(adopts ? named(written) : written);
     }
-    shareNames();
-    alerts.forEach(each -> byRule.put(each.rule(), each));
-    alerts.subList(AlertingConfig.of(groups).alerts().size(), alerts.size()).clear();
-  }
-
-  private void shareNames() {
     List<Naming.Step> common = commonSteps();
     alerts.replaceAll(each -> sharing(each, common));
     if (system.isEmpty() && hasSeveralGroups()) {

@@ -216,7 +216,9 @@ final class OwnNames {
     String value = target.labels().get(label);
     String template = settings.labels().get(label);
     if (label.equals(JOB) || "${job}".equals(template)) {
-      return !value.equals(discovered.job().label());
+      // One pattern for all services says nothing about the exporter of a proxy or a broker.
+      boolean isOpen = settings.name().contains("${") && !isApplication(discovered.service());
+      return !isOpen && !value.equals(discovered.job().label());
     }
     if (LabelKinds.isNamespace(label) && value.equals(DEFAULT_NAMESPACE)) {
       return DEFAULT_NAMESPACE.equals(template);
