@@ -34,7 +34,8 @@ final class TuneRecommendations {
     int limit = showsAll ? Integer.MAX_VALUE : MAX_SHOWN;
     List<String> fixes = fixes(report);
     fixes.stream().limit(limit).forEach(section::addParagraph);
-    List<List<String>> edits = edits(report);
+    // The tables of a map already have the added rules, on one line each.
+    List<List<String>> edits = edits(report, showsAll || tuning.map().isEmpty());
     edits.stream().limit(limit).forEach(section.code()::addAll);
     int hidden = Math.max(0, fixes.size() - limit) + Math.max(0, edits.size() - limit);
     if (hidden > 0) {
@@ -47,9 +48,20 @@ final class TuneRecommendations {
               .formatted(
                   seeds.first(), seeds.lastSelection(), seeds.lastSelection() + 1, seeds.last()));
     } else if (fixes.isEmpty()
+        && tuning.additions().isEmpty()
         && tuning.rules().stream().anyMatch(each -> each.verdict().kind().isConclusive())) {
       section.addParagraph(
           "The evidence supports no other threshold, 'for' duration or added rule.");
+    }
+    if (!showsAll && tuning.map().isPresent() && !tuning.additions().isEmpty()) {
+      section
+          .paragraphs()
+          .add(
+              0,
+              "Add %s; --write does so."
+                  .formatted(
+                      MapText.listing(
+                          tuning.additions().stream().map(each -> each.rule().name()).toList())));
     }
     return section;
   }
@@ -58,7 +70,7 @@ final class TuneRecommendations {
   static String text(TuneReport report) {
     return Stream.concat(
             fixes(report).stream().map(TuneRecommendations::comment),
-            edits(report).stream().flatMap(List::stream))
+            edits(report, true).stream().flatMap(List::stream))
         .collect(Collectors.joining("\n"));
   }
 
@@ -98,13 +110,15 @@ final class TuneRecommendations {
         .orElse("built in");
   }
 
-  private static List<List<String>> edits(TuneReport report) {
+  private static List<List<String>> edits(TuneReport report, boolean hasAdditions) {
     Tuning tuning = report.tuning();
     List<List<String>> edits = new ArrayList<>();
     for (RuleTuning rule : tuning.rules()) {
       rule.advice().ifPresent(advice -> edits.add(change(rule, advice)));
     }
-    RuleFileUpdater.additions(tuning).forEach(group -> edits.add(addition(group, tuning)));
+    if (hasAdditions) {
+      RuleFileUpdater.additions(tuning).forEach(group -> edits.add(addition(group, tuning)));
+    }
     return edits;
   }
 

@@ -33,6 +33,7 @@ import java.util.stream.Collectors;
  * @param isRouted whether the user gave a routing configuration
  * @param plan empty if the user chose the scenarios
  * @param proposal a profile under which more rules can be tested
+ * @param commands empty without a map, and on a server
  */
 public record TuneReport(
     String file,
@@ -42,7 +43,8 @@ public record TuneReport(
     boolean isRouted,
     Optional<TuningPlan> plan,
     List<UntestedRule> untested,
-    Optional<ProfileProposal> proposal) {
+    Optional<ProfileProposal> proposal,
+    Optional<MapCommands> commands) {
   /** A report that is not detailed has the matrices and names of at most this many groups. */
   static final int MAX_GROUPS = 3;
 
@@ -65,9 +67,23 @@ public record TuneReport(
         gate.isRouted(),
         plan,
         untested,
-        untested.isEmpty() || adopts(plan)
+        untested.isEmpty() || adopts(plan) || tuning.map().isPresent()
             ? Optional.empty()
-            : ProfileProposal.find(file.groups(), profile));
+            : ProfileProposal.find(file.groups(), profile),
+        Optional.empty());
+  }
+
+  public TuneReport with(MapCommands other) {
+    return new TuneReport(
+        file,
+        findings,
+        tuning,
+        gateResults,
+        isRouted,
+        plan,
+        untested,
+        proposal,
+        Optional.of(other));
   }
 
   /** A plan that has adopted names already tests what a proposed profile would. */
@@ -83,7 +99,9 @@ public record TuneReport(
   }
 
   public String title() {
-    return plan.isPresent() ? file : file + " in " + tuning.scenario();
+    return plan.isPresent() && tuning.map().isEmpty()
+        ? file
+        : (file.isEmpty() ? "The built-in rules" : file) + " in " + tuning.scenario();
   }
 
   public List<FaultResponse> matrix() {
@@ -92,7 +110,7 @@ public record TuneReport(
 
   /** The rows of the matrix by scenario and group, in the order of the plan. */
   public Map<String, List<FaultResponse>> matrices(boolean isDetailed) {
-    if (!isDetailed && tuning.groups().size() > MAX_GROUPS) {
+    if (tuning.map().isPresent() || (!isDetailed && tuning.groups().size() > MAX_GROUPS)) {
       return Map.of();
     }
     Map<String, String> scenarios = new LinkedHashMap<>();

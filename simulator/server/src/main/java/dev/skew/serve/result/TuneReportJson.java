@@ -27,6 +27,13 @@ final class TuneReportJson {
     if (report.plan().isPresent()) {
       json.putObjects("plan", report.plan().get().scenarios(), TuneReportJson::scenario);
     }
+    report
+        .tuning()
+        .map()
+        .ifPresent(
+            map ->
+                new MapJson(map, report.commands())
+                    .write(json.putObject("map"), report.tuning().mapChanges()));
     if (report.proposal().isPresent()) {
       ProfileProposal proposal = report.proposal().get();
       json.putObject("proposedProfile")

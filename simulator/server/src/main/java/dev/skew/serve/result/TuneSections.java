@@ -7,6 +7,7 @@ import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.RoutineEvent;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.TuningPlan;
@@ -40,6 +41,7 @@ public final class TuneSections {
   private final boolean showsAllChanges;
   private final List<RuleTuning> evaluated;
   private final TuneVerdicts verdicts;
+  private final Optional<MapSections> map;
 
   /**
    * Prepares the sections.
@@ -53,6 +55,7 @@ public final class TuneSections {
     this.showsAllChanges = isDetailed || isWritten;
     this.evaluated = FaultResponse.evaluated(tuning.rules(), report.untested());
     this.verdicts = new TuneVerdicts(report, isDetailed);
+    this.map = tuning.map().map(each -> new MapSections(report, each, isDetailed));
   }
 
   public Map<String, List<FaultResponse>> matrices() {
@@ -65,22 +68,29 @@ public final class TuneSections {
   }
 
   List<TuneSection> answer(boolean isBrief) {
-    return filled(
+    List<TuneSection> all = new ArrayList<>(map.map(MapSections::findings).orElse(List.of()));
+    all.addAll(
         List.of(
             verdicts.differences(),
             verdicts.verdicts(),
             verdicts.requirements(isBrief),
             TuneRecommendations.of(report, showsAllChanges),
             verdicts.bindings()));
+    return filled(all);
   }
 
   /** The sections that follow the matrix. */
   public List<TuneSection> evidence() {
+    if (map.isPresent() && !isDetailed) {
+      return filled(
+          List.of(undelivered(), untested(), findings(), map.get().skipped(), runNotes()));
+    }
     List<TuneSection> all = new ArrayList<>(List.of(groups(), gaps()));
-    if (isDetailed && report.plan().isPresent()) {
+    map.ifPresent(each -> all.addAll(List.of(each.all(), each.skipped())));
+    if (isDetailed && report.plan().isPresent() && map.isEmpty()) {
       all.add(plan(report.plan().get()));
     }
-    if (isDetailed || report.plan().isEmpty()) {
+    if (map.isEmpty() && (isDetailed || report.plan().isEmpty())) {
       all.add(TuneStatistics.faults(report));
     }
     if (isDetailed) {
@@ -100,7 +110,19 @@ public final class TuneSections {
 
   /** The evidence that a short report keeps. */
   List<TuneSection> brief() {
-    return filled(List.of(groups(), gaps(), noise(), undelivered(), untested()));
+    List<TuneSection> all = new ArrayList<>(List.of(groups(), gaps()));
+    map.ifPresent(each -> all.addAll(List.of(each.all(), each.skipped())));
+    all.addAll(List.of(noise(), undelivered(), untested()));
+    return filled(all);
+  }
+
+  /** The caveats of the runs, without those of history that went as planned. */
+  private TuneSection runNotes() {
+    TuneSection section = TuneSection.of("Notes");
+    tuning.notes().stream()
+        .filter(each -> !each.contains(": runs start with "))
+        .forEach(section::addParagraph);
+    return section;
   }
 
   private static List<TuneSection> filled(List<TuneSection> sections) {
@@ -121,6 +143,14 @@ public final class TuneSections {
               .strip());
     }
     plan.runtimeNote().ifPresent(section::addParagraph);
+    if (plan.hasSystem()) {
+      section.addParagraph(
+          "Routine events: %s."
+              .formatted(
+                  String.join(", ", plan.events().stream().map(RoutineEvent::label).toList())));
+      section.addParagraph(
+          "A fault runs only if earlier runs leave its answer open, and may last longer.");
+    }
     if (plan.scenarios().isEmpty()) {
       section.addParagraph(
           "No rule can be tested; skew check shows which selectors match nothing.");
@@ -381,7 +411,7 @@ public final class TuneSections {
     }
     addByText(section, rulesByNote, MAX_LISTED);
     tuning.notes().forEach(section::addParagraph);
-    if (report.plan().isPresent() && !evaluated.isEmpty()) {
+    if (report.plan().isPresent() && map.isEmpty() && !evaluated.isEmpty()) {
       report.plan().get().scenarios().stream()
           .filter(each -> !each.description().isEmpty())
           .forEach(each -> section.addParagraph(each.name() + ": " + each.description()));

@@ -20,18 +20,24 @@ import java.util.stream.Collectors;
 public final class TuneSummary {
   private TuneSummary() {}
 
-  /** The verdict on the rules as a whole comes first, unless a requirement is not met. */
+  /**
+   * The coverage map, or else the verdict on the rules, comes first, unless a requirement is not
+   * met.
+   */
   public static List<String> of(TuneReport report) {
     Tuning tuning = report.tuning();
-    List<String> lines = new ArrayList<>(List.of(alerts(tuning)));
+    List<String> lines = new ArrayList<>(tuning.map().map(MapText::summary).orElse(List.of()));
+    lines.add(alerts(tuning));
     if (!report.gateResults().isEmpty()) {
       lines.add(report.isMet() ? 1 : 0, requirements(report.gateResults()));
     }
-    if (tuning.against().isPresent()) {
+    if (tuning.mapChanges().isPresent()) {
+      lines.add(MapText.changes(tuning.mapChanges().get()));
+    } else if (tuning.against().isPresent()) {
       lines.add(differences(Difference.in(tuning)));
     }
     List<FaultResponse> rows = report.matrix();
-    if (rows.stream().anyMatch(row -> row.level() != Level.NOT_TESTED)) {
+    if (tuning.map().isEmpty() && rows.stream().anyMatch(row -> row.level() != Level.NOT_TESTED)) {
       int groups = tuning.groups().size();
       lines.add(
           "%s: %s."

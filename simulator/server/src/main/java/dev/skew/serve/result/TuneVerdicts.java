@@ -133,6 +133,9 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
         TuneSection.of(
             "Changes from the baseline rules", "change", "rule or fault", "before", "after");
     for (Difference each : Difference.in(report.tuning())) {
+      if (report.tuning().map().isPresent() && each.subject() == Difference.Subject.FAULT) {
+        continue; // the map lists these
+      }
       section.row(
           each.direction().label(),
           each.subject().label() + " " + inGroup(each.name(), each.group()),

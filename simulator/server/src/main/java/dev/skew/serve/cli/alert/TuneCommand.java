@@ -8,6 +8,7 @@ import dev.skew.rehearse.tune.advice.Tuner;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.Seeds;
 import dev.skew.rehearse.tune.advice.TuningPlan;
+import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.report.Gate;
 import dev.skew.rehearse.tune.report.Requirement;
 import dev.skew.rehearse.tune.rule.RuleSet;
@@ -16,9 +17,12 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
+import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.Threads;
+import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.serve.result.DisplayText;
+import dev.skew.serve.result.MapCommands;
 import dev.skew.serve.result.TuneReport;
 import dev.skew.serve.result.TuneSections;
 import java.nio.file.Files;
@@ -27,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -41,14 +46,15 @@ import picocli.CommandLine.TypeConversionException;
     description = {
       "Evaluate alert rules against simulated faults and recommend changes.",
       "",
-      "Gives each alert a verdict, lists the changes to make, and shows which alerts page for each fault and how soon. Without --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half."
+      "Gives each alert a verdict, lists the changes to make, and shows which alerts page for each fault and how soon. With --system, or without arguments in a project, it leads with the failures of your system that page nobody. Without that or --scenario, topologies and faults are chosen from the metrics that the rules read. Thresholds and 'for' durations are selected on the first half of the seeds and validated on the second half."
     })
 public final class TuneCommand extends CliCommand {
 
   @Parameters(
       paramLabel = "RULES",
-      arity = "1..*",
-      description = "Rule files, directories or built-in names.")
+      arity = "0..*",
+      description =
+          "Rule files, directories or built-in names (default: the project in the working directory or, with --system, the built-in rules).")
   private List<Path> rules = new ArrayList<>();
 
   @Mixin private TuneScenarios scenarios = new TuneScenarios();
@@ -57,7 +63,7 @@ public final class TuneCommand extends CliCommand {
       names = "--seeds",
       paramLabel = "A..B",
       description =
-          "Seed range, at least two seeds (default: 1..100 with --scenario; 1..4 for the automatic plan and with --per-entry).")
+          "Seed range, at least two seeds (default: 1..100 with --scenario; 1..2 with --system; 1..4 for the automatic plan and with --per-entry).")
   private @Nullable SeedRange seeds;
 
   @Option(
@@ -75,7 +81,8 @@ public final class TuneCommand extends CliCommand {
   @Option(
       names = "--against",
       paramLabel = "RULES",
-      description = "Baseline rules to compare with on the same seeds. Repeatable.")
+      description =
+          "Baseline rules or, with --system, a baseline system to compare with on the same seeds. Repeatable.")
   private List<Path> against = new ArrayList<>();
 
   @Option(
@@ -92,7 +99,7 @@ public final class TuneCommand extends CliCommand {
       converter = Requirements.class,
       description =
           "Exit 1 unless the rules meet these requirements, such as "
-              + "recall>=0.95,p95-delay<=2m,false-pages<=1/week.")
+              + "recall>=0.95,p95-delay<=2m,false-pages<=1/week or, with --system, silent-harm<=5%%,new-gaps<=0.")
   private List<Requirement> requirements = List.of();
 
   @Option(
@@ -169,6 +176,7 @@ public final class TuneCommand extends CliCommand {
 
   @Override
   public Integer call() throws Exception {
+    boolean isProject = rules.isEmpty() && useProject();
     validateOptions();
     Map<String, Double> rates = rates();
     TuneScenarios.Selection selection = scenarios.read(console);
@@ -176,10 +184,18 @@ public final class TuneCommand extends CliCommand {
     Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
     routes.notes().forEach(console::note);
     RuleSet ruleSet = RuleSet.of(files.merged(), routes);
+    TuneBaseline baseline = TuneBaseline.of(against, scenarios.hasSystem());
     Optional<RuleSet> old =
-        against.isEmpty()
+        baseline.rules().isEmpty()
             ? Optional.empty()
-            : Optional.of(RuleSet.of(read(against, selection).merged(), routes));
+            : Optional.of(RuleSet.of(read(baseline.rules(), selection).merged(), routes));
+    Optional<TuningPlan> oldPlan =
+        baseline
+            .system()
+            .map(
+                path ->
+                    scenarios.earlierPlan(
+                        scenarios.readSystem(path, console), old.orElse(ruleSet)));
     Optional<TuningPlan> plan = scenarios.plan(selection, ruleSet, old, console);
     if (scenarios.isDryRun()) {
       new TuneText(console).write(TuneSections.plan(plan.orElseThrow()));
@@ -193,11 +209,17 @@ public final class TuneCommand extends CliCommand {
             .orElseGet(() -> Tuner.Setup.of(ruleSet, selection.experiments(), halves))
             .rates(rates);
     Tuner tuner = tuner(old.map(setup::against).orElse(setup), selection.profile());
-    Tuning tuning = new TuneRunner(tuner, console, services.wallNanos()).run(Threads.count(jobs));
+    Tuning tuning = run(tuner, true);
+    if (oldPlan.isPresent()) {
+      tuning = tuning.comparedWith(mapOf(oldPlan.get().setup(old.orElse(ruleSet), halves)));
+    }
     Gate gate =
         new Gate(requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
     TuneReport report =
-        TuneReport.of(files.merged(), tuning, gate, plan, selection.profile(), routes);
+        TuneReport.of(files.merged(), tuning, gate, plan, selection.profile(), routes)
+            .with(
+                new MapCommands(
+                    services.program(), isProject ? "" : systemArguments(), seeds().first()));
     format.write(report, new TuneSections(report, isDetailed, output != null), console);
     if (reportFile != null) {
       TuneExport.write(reportFile, report.html());
@@ -209,6 +231,53 @@ public final class TuneCommand extends CliCommand {
       target.write(tuning, plan, services.runner(), files, console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  /** Takes the missing inputs from the project. Returns whether it gave all of them. */
+  private boolean useProject() {
+    boolean isComplete = routing == null && scenarios.arguments().matches("( --faults .*)?");
+    Optional<Project> project =
+        scenarios.hasSystem()
+            ? Project.find(services.directory())
+            : Optional.of(
+                Project.require(
+                    services.directory(), "missing RULES; name rule files or a built-in"));
+    project.ifPresent(
+        each -> {
+          rules = each.rules();
+          routing = routing == null ? each.routing().orElse(null) : routing;
+          scenarios.defaultTo(each);
+        });
+    if (rules.isEmpty() && (!scenarios.hasSystem() || outputPath != null)) {
+      throw new BadInputException("missing RULES; name rule files or a built-in");
+    }
+    return isComplete && project.isPresent();
+  }
+
+  private String systemArguments() {
+    return scenarios.systemArguments()
+        + rules.stream()
+            .map(path -> " --rules " + DisplayText.quoted(path.toString()))
+            .collect(Collectors.joining())
+        + (routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()));
+  }
+
+  private Tuning run(Tuner tuner, boolean showsGaps)
+      throws Sweep.RunFailedException, InterruptedException {
+    return new TuneRunner(tuner, console, services.wallNanos(), showsGaps).run(Threads.count(jobs));
+  }
+
+  /** A baseline needs no routine events. */
+  private CoverageMap mapOf(Tuner.Setup earlier)
+      throws Sweep.RunFailedException, InterruptedException {
+    console.err().println("running the baseline system");
+    try {
+      return run(new Tuner(services.runner(), earlier.rates(RoutineRates.parse("off"))), false)
+          .map()
+          .orElseThrow();
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException("--against: " + e.getMessage());
+    }
   }
 
   private SeedRange seeds() {
@@ -294,6 +363,16 @@ public final class TuneCommand extends CliCommand {
       throw new BadInputException(
           "--dry-run has no results; remove --require, --format, --write, --report and --export");
     }
+    for (Requirement each : requirements) {
+      if (each.needsMap() && !scenarios.hasSystem()) {
+        throw new BadInputException(
+            "--require: " + each.text() + " needs a coverage map; add --system");
+      }
+      if (each.needsBaseline() && against.isEmpty()) {
+        throw new BadInputException(
+            "--require: " + each.text() + " needs a baseline; add --against");
+      }
+    }
     if (format == TuneFormat.JUNIT && requirements.isEmpty()) {
       throw new BadInputException("--format junit requires --require");
     }
@@ -305,7 +384,12 @@ public final class TuneCommand extends CliCommand {
   }
 
   private RuleFiles read(List<Path> paths, TuneScenarios.Selection selection) {
-    RuleFiles files = RuleFiles.read(paths, selection.model(), selection.profile().dialect());
+    RuleFiles files =
+        selection
+            .system()
+            .map(own -> RuleFiles.onSystem(paths, own.scenario()))
+            .orElseGet(
+                () -> RuleFiles.read(paths, selection.model(), selection.profile().dialect()));
     files.printNotes(console);
     return files;
   }

@@ -2,14 +2,18 @@ package dev.skew.serve.cli.alert;
 
 import dev.skew.rehearse.tune.advice.Tuner;
 import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.coverage.Harm;
 import dev.skew.rehearse.tune.trial.TuningTrial;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Sweep;
+import dev.skew.serve.result.MapText;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** Executes the runs of a tuning in parallel and shows progress on standard error. */
@@ -22,14 +26,19 @@ final class TuneRunner {
   private final Console console;
   private final LongSupplier wallNanos;
   private final BatchProgress progress;
+  private final boolean showsGaps;
+  private final Set<String> shown = new HashSet<>();
+  private final long startNanos;
   private long loggedNanos;
 
-  TuneRunner(Tuner tuner, Console console, LongSupplier wallNanos) {
+  TuneRunner(Tuner tuner, Console console, LongSupplier wallNanos, boolean showsGaps) {
+    this.showsGaps = showsGaps;
     this.tuner = tuner;
     this.console = console;
     this.wallNanos = wallNanos;
     this.progress = new BatchProgress(console, tuner.runs(), "run", wallNanos);
-    this.loggedNanos = wallNanos.getAsLong() - LOG_INTERVAL_NANOS;
+    this.startNanos = wallNanos.getAsLong();
+    this.loggedNanos = startNanos - LOG_INTERVAL_NANOS;
   }
 
   Tuning run(int jobs) throws Sweep.RunFailedException, InterruptedException {
@@ -55,7 +64,10 @@ final class TuneRunner {
               index -> tuner.run(batch.get((int) index)),
               outcome -> {
                 tuner.add(outcome);
-                progress.onDone(finished.next().label());
+                String name = finished.next().label();
+                tuner.gapIn(outcome).ifPresent(harm -> showGap(name, harm));
+                progress.expect(tuner.runs());
+                progress.onDone(name);
                 log();
                 return true;
               });
@@ -63,6 +75,14 @@ final class TuneRunner {
       // The sweep is over positions in the batch; the user needs the seed.
       throw new Sweep.RunFailedException(
           batch.get((int) e.seed()).seed(), Objects.requireNonNullElse(e.getCause(), e));
+    }
+  }
+
+  /** A report that comes quickly needs no preview. */
+  private void showGap(String fault, Harm harm) {
+    if (showsGaps && wallNanos.getAsLong() - startNanos >= LOG_INTERVAL_NANOS && shown.add(fault)) {
+      console.clearLive();
+      console.err().println("no page for %s (%s)".formatted(fault, MapText.harm(harm)));
     }
   }
 

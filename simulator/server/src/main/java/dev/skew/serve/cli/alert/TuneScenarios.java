@@ -12,7 +12,9 @@ import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
+import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.cli.input.SystemPlan;
 import dev.skew.serve.result.DisplayText;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +28,13 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code tune} that choose what is simulated. */
 final class TuneScenarios {
+
+  @Option(
+      names = "--system",
+      paramLabel = "FILE",
+      description =
+          "Your own system, as a scenario file or built-in name. Runs every fault that applies to it instead of its timeline, and prints the coverage map.")
+  private @Nullable Path system;
 
   @Option(
       names = "--scenario",
@@ -44,7 +53,8 @@ final class TuneScenarios {
       names = "--faults",
       paramLabel = "NAME",
       split = ",",
-      description = "Run only these faults of the automatic plan.")
+      description =
+          "Run only these faults of the automatic plan or, with --system, those of these components.")
   private List<String> faults = new ArrayList<>();
 
   @Option(
@@ -60,21 +70,64 @@ final class TuneScenarios {
   @Mixin private AdoptOption adoption = new AdoptOption();
   @Mixin private ModelOption model = new ModelOption();
 
-  /** The user's scenarios, which may be none, and the settings that all runs share. */
-  record Selection(List<Experiment> experiments, MonitoringProfile profile, Model model) {}
+  /**
+   * The user's scenarios, which may be none, and the settings that all runs share.
+   *
+   * @param system the user's own, with its profile applied
+   */
+  record Selection(
+      List<Experiment> experiments,
+      MonitoringProfile profile,
+      Model model,
+      Optional<ScenarioFile> system) {}
+
+  boolean hasSystem() {
+    return system != null;
+  }
+
+  /** Takes the files that no option names from a project. */
+  void defaultTo(Project project) {
+    if (system == null && files.isEmpty()) {
+      system = project.system();
+    }
+    if (!profile.isGiven()) {
+      project.profile().ifPresent(profile::select);
+    }
+  }
+
+  /** Reads a system, and applies the profile to it. */
+  ScenarioFile readSystem(Path path, Console console) {
+    ScenarioFile file = ScenarioFile.read(path, model.value());
+    return new ScenarioFile(file.file(), file.text(), profile.apply(file.asSystem(), console));
+  }
 
   boolean isDryRun() {
     return isDryRun;
   }
 
   SeedRange defaultSeeds() {
+    if (system != null) {
+      return new SeedRange(1, TuningPlan.SYSTEM_SEEDS);
+    }
     return new SeedRange(1, files.isEmpty() || isPerEntry ? TuningPlan.DEFAULT_SEEDS : 100);
   }
 
   Selection read(Console console) {
+    if (system != null) {
+      if (!files.isEmpty() || isPerEntry) {
+        throw new BadInputException(
+            "--system runs the faults of the catalogs, and --scenario those of a timeline; use one of them");
+      }
+      ScenarioFile own = readSystem(system, console);
+      return new Selection(
+          List.of(), own.scenario().monitoring(), own.scenario().model(), Optional.of(own));
+    }
     if (files.isEmpty()) {
       return new Selection(
-          List.of(), profile.value(), Objects.requireNonNullElse(model.value(), Model.DEFAULT));
+          List.of(),
+          profile.value(),
+          Objects.requireNonNullElse(model.value(), Model.DEFAULT),
+          Optional.empty());
     }
     if (!faults.isEmpty() || directory != null || isDryRun) {
       throw new BadInputException(
@@ -94,7 +147,7 @@ final class TuneScenarios {
       experiments.add(experiment);
     }
     Scenario first = experiments.get(0).scenario();
-    return new Selection(experiments, first.monitoring(), first.model());
+    return new Selection(experiments, first.monitoring(), first.model(), Optional.empty());
   }
 
   private static void requireCompatible(Path file, Scenario scenario, Scenario earlier) {
@@ -117,7 +170,17 @@ final class TuneScenarios {
       return Optional.empty();
     }
     TuningPlan plan =
-        TuningPlan.of(ruleSet, against, selection.profile(), selection.model(), adoption.adopts());
+        selection
+            .system()
+            .map(own -> SystemPlan.of(own, own.scenario(), ruleSet, against, adoption.adopts()))
+            .orElseGet(
+                () ->
+                    TuningPlan.of(
+                        ruleSet,
+                        against,
+                        selection.profile(),
+                        selection.model(),
+                        adoption.adopts()));
     try {
       plan = plan.only(faults);
     } catch (IllegalArgumentException e) {
@@ -129,11 +192,28 @@ final class TuneScenarios {
     return Optional.of(plan);
   }
 
+  /** The plan of an earlier system, with those of the named faults that it has. */
+  TuningPlan earlierPlan(ScenarioFile earlier, RuleSet ruleSet) {
+    TuningPlan plan =
+        SystemPlan.of(earlier, earlier.scenario(), ruleSet, Optional.empty(), adoption.adopts());
+    try {
+      return plan.only(faults);
+    } catch (IllegalArgumentException e) {
+      return plan;
+    }
+  }
+
+  /** The system and its profile with a leading space, as other commands take them. */
+  String systemArguments() {
+    return " " + DisplayText.quoted(String.valueOf(system)) + profile.argument() + model.argument();
+  }
+
   /** The options with a leading space, for printed commands. */
   String arguments() {
     return files.stream()
             .map(file -> " --scenario " + DisplayText.quoted(file.toString()))
             .collect(Collectors.joining())
+        + (system == null ? "" : " --system " + DisplayText.quoted(system.toString()))
         + (isPerEntry ? " --per-entry" : "")
         + (faults.isEmpty() ? "" : " --faults " + String.join(",", faults))
         + profile.argument()

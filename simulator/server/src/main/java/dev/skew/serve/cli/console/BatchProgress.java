@@ -11,10 +11,11 @@ public final class BatchProgress {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final Console console;
-  private final int experiments;
+
   private final String noun;
   private final LongSupplier wallNanos;
   private final long startNanos;
+  private int experiments;
   private int done;
 
   public BatchProgress(Console console, int experiments, String noun, LongSupplier wallNanos) {
@@ -23,6 +24,11 @@ public final class BatchProgress {
     this.noun = noun;
     this.wallNanos = wallNanos;
     this.startNanos = wallNanos.getAsLong();
+  }
+
+  /** Corrects the number of experiments. */
+  public synchronized void expect(int total) {
+    experiments = total;
   }
 
   public synchronized void onDone(String experiment) {

@@ -28,7 +28,7 @@ public final class ProfileOption {
     return file != null;
   }
 
-  void select(Path other) {
+  public void select(Path other) {
     file = other;
     profile = null;
   }

@@ -9,6 +9,7 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.observe.ruletest.RuleTestWriter;
 import dev.skew.observe.ruletest.ScrapedRun;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
@@ -55,6 +56,13 @@ public record RuleFiles(
     List<RuleGroup> groups =
         files.stream().flatMap(file -> file.rules().groups().stream()).toList();
     return new RuleFiles(paths, groups, model, files, loader.notes());
+  }
+
+  /** The same, but without paths, the built-in rules under the profile of a system. */
+  public static RuleFiles onSystem(List<Path> paths, Scenario system) {
+    return paths.isEmpty()
+        ? new RuleFiles(paths, system.builtInRules(), system.model())
+        : read(paths, system.model(), system.monitoring().dialect());
   }
 
   /** All groups, notes and skipped rules, under the names that the user gave. */

@@ -20,8 +20,10 @@ import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.AlertWarnings;
 import dev.skew.serve.cli.input.ModelOption;
+import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.cli.input.SystemPlan;
 import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.report.RunPage;
 import dev.skew.serve.report.UserImpact;
@@ -111,6 +113,13 @@ public final class RunCommand extends CliCommand {
       description = "Print the full report on a terminal, instead of the summary.")
   private boolean verbose;
 
+  @Option(
+      names = "--fault",
+      paramLabel = "NAME",
+      description =
+          "Run one fault of the coverage map, such as app-outage-web, instead of the timeline.")
+  private @Nullable String fault;
+
   @Mixin private ModelOption model = new ModelOption();
 
   @Mixin private AlertAndExportOptions monitoringOptions = new AlertAndExportOptions();
@@ -164,10 +173,19 @@ public final class RunCommand extends CliCommand {
       monitoringOptions.defaultTo(project);
     }
     ScenarioFile file = ScenarioFile.read(scenario, model.value());
+    if (fault != null && record != null) {
+      throw new BadInputException(
+          "--record needs a scenario file; write that of the fault with skew tune --save-plan DIR");
+    }
+    MonitoringOptions options = monitoringOptions.options();
+    file =
+        fault == null
+            ? options.apply(file, console)
+            : SystemPlan.withFault(file, fault, options, console);
     if (until != null) {
       until.requireWithin(file.scenario().duration(), "--until");
     }
-    return monitoringOptions.options().apply(file, console);
+    return file;
   }
 
   private RunRequest request(ScenarioFile file, long seed) {
@@ -179,7 +197,7 @@ public final class RunCommand extends CliCommand {
     RunRequest request = request(file, seeds.single);
     boolean leadsWithImpact =
         format == OutputFormat.TEXT && UserImpact.isApplication(file.scenario());
-    if (leadsWithImpact) {
+    if (leadsWithImpact || fault != null) {
       monitoringOptions.implyAlerts();
     }
     RunListener alerting = monitoringOptions.read(file.scenario(), console);
@@ -267,7 +285,7 @@ public final class RunCommand extends CliCommand {
       steps.add(command + " --report report.html");
     }
     long seconds = overview.incidentNanos(run.report().virtualNanos()) / SimTime.SECOND;
-    if (seconds > 0) {
+    if (seconds > 0 && fault == null) {
       String source =
           " --scenario %s%s --seed %d --at %ds"
               .formatted(
@@ -317,6 +335,7 @@ public final class RunCommand extends CliCommand {
         + DisplayText.quoted(scenario.toString())
         + model.argument()
         + monitoringOptions.arguments()
+        + (fault == null ? "" : " --fault " + fault)
         + (until == null ? "" : " --until " + until)
         + " --seed";
   }
