@@ -10,11 +10,11 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;
-import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.Plans;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -37,7 +37,7 @@ class IncidentCatalogTest {
           services:
             graph:
               - { name: ingress, ingress: { host: example.com, certificateExpiresIn: 60d, routes: [{ path: /, to: web }] } }
-              - { name: web, work: 50ms }
+              - { name: web, work: 50ms, endpoints: [{ name: GET /a, calls: [payments, postgres] }, { name: GET /b, calls: [payments, postgres] }] }
               - { name: payments, external: {} }
             edges: [{ from: web, to: payments }, { from: web, to: postgres, pool: 5 }]
           kubernetes:
@@ -51,6 +51,13 @@ class IncidentCatalogTest {
                       containers:
                         - env: [{ name: API_KEY, valueFrom: { secretKeyRef: { name: api, key: key } } }]
                           resources: { requests: { memory: 128Mi }, limits: { memory: 256Mi } }
+          workloads: [{ name: users, target: services, start: 5s, open: { rate: 3/s } }]
+          """,
+          """
+          name: machines
+          duration: 1m
+          topology: { nodes: [{ role: service, service: web, count: 2 }, { role: mysql, count: 2 }, { role: client }] }
+          services: { graph: [{ name: web }], edges: [{ from: web, to: mysql, pool: 5 }] }
           workloads: [{ name: users, target: services, start: 5s, open: { rate: 3/s } }]
           """,
           servers("mysql", "replicas"),
@@ -69,9 +76,9 @@ class IncidentCatalogTest {
 
   static Stream<String> kinds() {
     return Plans.ALL.stream()
-        .flatMap(each -> each.faults().stream())
-        .filter(each -> each.incident().isPresent())
-        .map(PlannedFault::family)
+        .flatMap(each -> each.catalog().stream())
+        .filter(each -> each.fault().incident().isPresent() || !each.added().isEmpty())
+        .map(each -> each.fault().family())
         .distinct()
         .filter(each -> each.matches(System.getProperty("skew.kind", ".*")));
   }
@@ -84,17 +91,32 @@ class IncidentCatalogTest {
           Candidate.of(TestScenarios.read(system)).getOrDefault(kind, List.of())) {
         Scenario drill = IncidentGeneratorTest.drill(system, fault);
         if (Trial.run(drill, 1, fault, AlertingConfig.of(List.of())) == Trial.Verdict.PLAYABLE) {
-          Responder responder = Responder.read(kind, String.join("\n", fault.response()));
-
-          Score score = responder.play(RunRequest.of(drill, 1)).drill().score();
-
-          assertThat(score.outcome().orElseThrow().exercise())
-              .isEqualTo(DrillOutcome.Exercise.RECOVERY);
-          assertThat(score.earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
+          assertGold(drill, fault);
           return;
         }
       }
     }
     throw new AssertionError("no trial of " + kind + " passes");
+  }
+
+  /** Its entry has two incidents, and the test above stops at the first. */
+  @Test
+  void theLostNameOfASiteWinsGold() throws Exception {
+    Candidate fault =
+        Candidate.named(TestScenarios.read(SYSTEMS.get(0)), "app-traffic-stopped-ingress");
+    Scenario drill = IncidentGeneratorTest.drill(SYSTEMS.get(0), fault);
+
+    assertThat(Trial.run(drill, 1, fault, AlertingConfig.of(List.of())))
+        .isEqualTo(Trial.Verdict.PLAYABLE);
+    assertGold(drill, fault);
+  }
+
+  private static void assertGold(Scenario drill, Candidate fault) throws Exception {
+    Responder responder = Responder.read(fault.kind(), String.join("\n", fault.response()));
+
+    Score score = responder.play(RunRequest.of(drill, 1)).drill().score();
+
+    assertThat(score.outcome().orElseThrow().exercise()).isEqualTo(DrillOutcome.Exercise.RECOVERY);
+    assertThat(score.earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
   }
 }

@@ -9,7 +9,10 @@ import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.TestScenarios;
+import dev.skew.rehearse.tune.ApplicableFaults;
 import dev.skew.world.fault.TimelineEntry;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +53,57 @@ class IncidentGeneratorTest {
         .contains("claim bad-setting web\n", "kubectl rollout undo deployment/web\n");
     assertThat(generator(TWO_SERVICES).select(incident.seed()).kind())
         .isEqualTo("app-wrong-address");
+  }
+
+  @Test
+  void aNamedFaultIsInjectedWithItsOwnCommand() throws Exception {
+    GeneratedIncident incident =
+        generator(TWO_SERVICES).generate("app-very-slow-orders", 7, NO_RULES);
+
+    assertThat(incident.seed()).isEqualTo(7);
+    assertThat(incident.text())
+        .contains(
+            ApplicableFaults.of(read(TWO_SERVICES)).faults().stream()
+                .filter(each -> each.name().equals("app-very-slow-orders"))
+                .findFirst()
+                .orElseThrow()
+                .fault()
+                .command());
+    assertThat(incident.responder()).contains("kubectl rollout undo deployment/orders");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "app-outage-ordres, did you mean app-outage-orders?",
+    "orders-outage, the nearest are app-outage-orders",
+    "app-backend-down-web, no story and repair for app-backend-down-web",
+    "app-few-errors-web, does not hurt users enough"
+  })
+  void aNamedFaultThatCannotBePlayedIsRefusedWithTheReason(String name, String reason) {
+    assertThatThrownBy(() -> generator(TWO_SERVICES).generate(name, 1, NO_RULES))
+        .hasMessageContaining(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shop, 1, service rate-limit --service payments --to 0.2/s",
+    "shop, 2, mysql long-transaction --rows 50% --nodes mysql-0",
+    "shop, 3, node crash --kind kill --nodes payments-0",
+    "shop, 4, service configure --service web --set MYSQL_TIMEOUT=1ms",
+    "kubernetes/shop-on-kubernetes, 1, kube break --object deployment/ingress --with cpu-limit",
+    "kubernetes/shop-on-kubernetes, 2, kube break --object deployment/orders --with deletion",
+    "postgres/shop-failsafe, 2, postgres bad-plan --takes 2s"
+  })
+  void theSeedsOfModel3KeepTheirIncidents(String name, long seed, String command) throws Exception {
+    String text = "model: 3\n" + Files.readString(Path.of("../scenarios", name + ".yaml"));
+
+    assertThat(generator(text).select(seed).recipe().command()).isEqualTo("chaos " + command);
+  }
+
+  @Test
+  void onlyModel4SelectsAddedIncidents() {
+    assertThat(Candidate.of(read(TWO_SERVICES))).containsKey("app-instances");
+    assertThat(Candidate.of(read("model: 3\n" + TWO_SERVICES))).doesNotContainKey("app-instances");
   }
 
   @Test

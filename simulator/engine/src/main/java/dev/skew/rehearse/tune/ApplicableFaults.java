@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.FaultSyntaxException;
@@ -74,9 +75,14 @@ public final class ApplicableFaults {
     return one.fault().incident().isEmpty() && next.fault().incident().isPresent() ? next : one;
   }
 
-  /** Those with a story and a repair. A dependency has them once for each of its callers. */
+  /**
+   * Those with a story and a repair that a seed can select. A dependency has them once for each of
+   * its callers.
+   */
   public List<ApplicableFault> incidents() {
+    boolean hasAdded = ModelFeature.ADDED_INCIDENTS.isIn(system.model());
     return hits.stream()
+        .filter(each -> hasAdded || !each.entry().isAddedAt(each.target()))
         .filter(each -> each.fault().incident().filter(it -> isFeasible(it.command())).isPresent())
         .toList();
   }

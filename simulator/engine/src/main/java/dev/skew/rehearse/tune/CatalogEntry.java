@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A fault of a catalog, whose texts still have the variables of its target.
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param needs variables that a target must have, besides those in the command
  * @param mapped whether a coverage map has it: {@code true}, or a variable of the target
  * @param risk the damage that requests do not show; empty for none
+ * @param added the incidents that no seed of model 3 selects, one for each kind of target
  */
 public record CatalogEntry(
     PlannedFault fault,
@@ -19,10 +21,11 @@ public record CatalogEntry(
     String at,
     List<String> needs,
     String mapped,
-    String risk) {
+    String risk,
+    List<IncidentRecipe> added) {
   /** The entry of a fault that a plan lists in code. */
   static CatalogEntry of(PlannedFault fault) {
-    return new CatalogEntry(fault, List.of(), "", List.of(), "", "");
+    return new CatalogEntry(fault, List.of(), "", List.of(), "", "", List.of());
   }
 
   boolean canHit(IncidentTarget target) {
@@ -31,6 +34,10 @@ public record CatalogEntry(
 
   boolean isMappedAt(IncidentTarget target) {
     return mapped.equals("true") || target.values().containsKey(mapped);
+  }
+
+  boolean isAddedAt(IncidentTarget target) {
+    return recipeFor(target).filter(added::contains).isPresent();
   }
 
   /** The fault with the values of a target, under the names of the catalog. */
@@ -51,6 +58,8 @@ public record CatalogEntry(
   }
 
   private Optional<IncidentRecipe> recipeFor(IncidentTarget target) {
-    return fault.incident().filter(recipe -> recipe.on().equals(target.kind()));
+    return Stream.concat(fault.incident().stream(), added.stream())
+        .filter(recipe -> recipe.on().equals(target.kind()))
+        .findFirst();
   }
 }

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code aims}, {@code choice}, {@code always}, {@code blindSpotOf}, {@code buildUp} and
  *       {@code runtime}, as in {@link FaultUse}. Each aim has the keys of an {@link Aim}.
  *   <li>{@code incident}, a map with the keys of an {@link IncidentRecipe}, if {@code skew train}
- *       can generate an incident from the fault.
+ *       can generate an incident from the fault, or a list of such maps. With {@code added: true},
+ *       it is only for sizes that hurt users, and {@code on} can have several kinds.
  *   <li>{@code variants} and {@code sizes}, two lists of maps. The entry gives one fault for each
  *       combination. A map sets keys of the entry, or values for {@code ${key}} in its texts. Sizes
  *       are in ascending order.
@@ -101,7 +102,13 @@ public final class FaultCatalog {
 
   private CatalogEntry entry(int size) {
     return new CatalogEntry(
-        fault(size), words("on"), text("at"), words("needs"), text("mapped"), text("risk"));
+        fault(size),
+        words("on"),
+        text("at"),
+        words("needs"),
+        text("mapped"),
+        text("risk"),
+        incidents(true));
   }
 
   private List<String> words(String key) {
@@ -120,14 +127,31 @@ public final class FaultCatalog {
         size,
         isSet("hurtsUsers"),
         entry.at("aims") == null ? Optional.empty() : Optional.of(use()),
-        Optional.ofNullable(entry.at("incident")).map(this::incident));
+        incidents(false).stream().findFirst());
   }
 
-  private IncidentRecipe incident(YamlValue recipe) {
-    Map<String, String> keys = scalars(recipe.fields("on", "command", "story", "check", "repair"));
-    keys.replaceAll((key, value) -> expand(value).strip());
+  private List<IncidentRecipe> incidents(boolean areAdded) {
+    YamlValue block = entry.at("incident");
+    if (block == null || (areAdded && !isSet("hurtsUsers"))) {
+      return List.of();
+    }
+    List<IncidentRecipe> recipes = new ArrayList<>();
+    for (YamlValue each : block.isList() ? block.items() : List.of(block)) {
+      Map<String, String> keys =
+          scalars(each.fields("on", "added", "command", "story", "check", "repair"));
+      keys.replaceAll((key, value) -> expand(value).strip());
+      if (Boolean.parseBoolean(keys.get("added")) == areAdded) {
+        for (String kind : keys.getOrDefault("on", "").split(" ", -1)) {
+          recipes.add(incident(kind, keys));
+        }
+      }
+    }
+    return recipes;
+  }
+
+  private IncidentRecipe incident(String kind, Map<String, String> keys) {
     return new IncidentRecipe(
-        keys.getOrDefault("on", ""),
+        kind,
         keys.getOrDefault("command", text("command")),
         keys.getOrDefault("story", ""),
         keys.getOrDefault("check", "").lines().toList(),

@@ -112,6 +112,7 @@ public final class Targets {
             .allMatch(node -> List.of(system.name(), Topology.CLIENT).contains(node.roleName()));
     Map<String, String> values = new TreeMap<>();
     values.put("nodes", String.join(",", group));
+    values.put("hosts", String.join(" ", group));
     values.put("first", group.get(0));
     values.put("unit", system.unit());
     values.put("ofRole", isAlone ? "" : "/role:" + system.name());

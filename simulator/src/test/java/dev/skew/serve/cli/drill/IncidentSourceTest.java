@@ -47,6 +47,18 @@ class IncidentSourceTest {
   }
 
   @Test
+  void aFaultCanBeNamed() throws IOException {
+    train("", "--save", "--seed", "5", "--fault", "app-outage-web");
+
+    assertThat(Files.readString(directory.resolve("drills/incident-5.yaml")))
+        .contains("release --service web --version v2.3.0 --fail 100%");
+    assertThat(Terminal.real().type("train", "--fault", "app-outage-web").err())
+        .contains("--fault requires a scenario");
+    assertThat(Terminal.real().type("drill", scenario, "--fault", "app-outage-web").err())
+        .contains("--fault requires --generate");
+  }
+
+  @Test
   @Tag("soak")
   void theDebriefSaysThatNoneOfTheTeamsAlertsPaged() {
     Terminal.Answer played = Terminal.real().type("drill", scenario, "--generate", "--seed", "3");

@@ -27,6 +27,9 @@ public final class IncidentGenerator {
   /** One unhealthy start can be chance. */
   private static final int MAX_UNHEALTHY = 3;
 
+  private static final String UNHEALTHY =
+      "without a fault, too many of its requests fail or take over 1 s, so no drill could be resolved; lower its errors, latency or load";
+
   private static final int MAX_DRAWS = 10_000;
   private static final long MAX_SEED = 999_999_999;
 
@@ -73,23 +76,55 @@ public final class IncidentGenerator {
       if (failed.containsKey(fault) || (wantsUnseen && seen.contains(fault.kind()))) {
         continue;
       }
-      String text = writer.write(fault, seed);
-      Scenario drill = ScenarioReader.read(file, text);
-      Trial.Verdict verdict =
-          Trial.run(drill.withMonitoring(scenario.monitoring()), seed, fault, alerting);
+      GeneratedIncident incident = write(fault, seed);
+      Trial.Verdict verdict = verify(incident, fault, alerting);
       if (verdict == Trial.Verdict.PLAYABLE) {
-        return new GeneratedIncident(seed, text, drill, String.join("\n", fault.response()) + "\n");
+        return incident;
       }
       failed.put(fault, verdict);
       if (Collections.frequency(failed.values(), Trial.Verdict.UNHEALTHY_BEFORE) == MAX_UNHEALTHY) {
-        throw new NoIncidentException(
-            "without a fault, too many of its requests fail or take over 1 s, so no drill could be resolved; lower its errors, latency or load");
+        throw new NoIncidentException(UNHEALTHY);
       }
     }
     throw new NoIncidentException(
         "of %d faults, %d did not hurt users for 3 minutes, and the repair of the others did not resolve the drill; try another seed, or write a drill"
             .formatted(
                 failed.size(), Collections.frequency(failed.values(), Trial.Verdict.HARMLESS)));
+  }
+
+  /**
+   * The incident of one fault. The seed selects only its time and the harmless release.
+   *
+   * @param name that of an applicable fault
+   */
+  public GeneratedIncident generate(String name, long seed, AlertingConfig alerting)
+      throws NoIncidentException, ScenarioException {
+    Candidate fault = Candidate.named(scenario, name);
+    GeneratedIncident incident = write(fault, seed);
+    return switch (verify(incident, fault, alerting)) {
+      case PLAYABLE -> incident;
+      case UNHEALTHY_BEFORE -> throw new NoIncidentException(UNHEALTHY);
+      case HARMLESS ->
+          throw new NoIncidentException(
+              "%s does not hurt users enough: with seed %d, it does not make 5%% of all requests fail or take over 1 s for 3 minutes"
+                  .formatted(name, seed));
+      case NOT_REPAIRED ->
+          throw new NoIncidentException(
+              "with seed %d, the repair of %s does not resolve the drill within 5 minutes: %s"
+                  .formatted(seed, name, String.join("; ", fault.recipe().repair())));
+    };
+  }
+
+  private GeneratedIncident write(Candidate fault, long seed) throws ScenarioException {
+    String text = writer.write(fault, seed);
+    return new GeneratedIncident(
+        seed, text, ScenarioReader.read(file, text), String.join("\n", fault.response()) + "\n");
+  }
+
+  private Trial.Verdict verify(
+      GeneratedIncident incident, Candidate fault, AlertingConfig alerting) {
+    Scenario drill = incident.scenario().withMonitoring(scenario.monitoring());
+    return Trial.run(drill, incident.seed(), fault, alerting);
   }
 
   /** Kinds are equally likely, however many components they can hit. */

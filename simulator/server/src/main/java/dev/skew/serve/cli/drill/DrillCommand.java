@@ -95,6 +95,12 @@ public final class DrillCommand extends CliCommand {
           "Replace the scenario's timeline with the incident that skew train generates for the seed.")
   private boolean generates;
 
+  @Option(
+      names = "--fault",
+      paramLabel = "NAME",
+      description = "With --generate, the fault of the incident, such as app-outage-web.")
+  private @Nullable String fault;
+
   @Mixin private ModelOption model = new ModelOption();
 
   @Mixin private MonitoringOptions options = new MonitoringOptions();
@@ -118,6 +124,9 @@ public final class DrillCommand extends CliCommand {
     if (reviewFile != null && !reviewFile.toString().matches(".*\\.(html|md|jsonl?)")) {
       throw new BadInputException(
           "--report must end in .html, .md, .json or .jsonl, got " + reviewFile);
+    }
+    if (fault != null && !generates) {
+      throw new BadInputException("--fault requires --generate");
     }
     if (generates && (scenario == null || remote.isSelected())) {
       throw new BadInputException(
@@ -182,7 +191,7 @@ public final class DrillCommand extends CliCommand {
   private CourseDrill generated() {
     IncidentSource.Generated incident =
         IncidentSource.read(Objects.requireNonNull(scenario), model.value(), options, console)
-            .generate(seed == null ? 1 : seed, Set.of());
+            .generate(seed == null ? 1 : seed, Set.of(), fault);
     seed = incident.seed();
     return incident.drill();
   }

@@ -69,14 +69,18 @@ record IncidentSource(
 
   /**
    * @param seen the causes to avoid
+   * @param fault the name of its fault; null to let the seed select one
    */
-  Generated generate(long seed, Set<String> seen) {
+  Generated generate(long seed, Set<String> seen, @Nullable String fault) {
     console.live("Preparing an incident...");
     try {
       Scenario monitored = files.applyTo(input.scenario());
+      IncidentGenerator generator =
+          new IncidentGenerator(input.file().toString(), input.text(), monitored);
       GeneratedIncident incident =
-          new IncidentGenerator(input.file().toString(), input.text(), monitored)
-              .generate(seed, seen, files.alerting(monitored));
+          fault == null
+              ? generator.generate(seed, seen, files.alerting(monitored))
+              : generator.generate(fault, seed, files.alerting(monitored));
       Scenario played =
           options.history().map(incident.scenario()::withHistory).orElse(incident.scenario());
       CourseDrill drill = CourseDrill.of(played, incident.text(), files, incident.responder());

@@ -103,6 +103,13 @@ public final class TrainCommand extends CliCommand {
           "Write the incident of a scenario to the directory drills beside it, instead of playing it.")
   private boolean saves;
 
+  @Option(
+      names = "--fault",
+      paramLabel = "NAME",
+      description =
+          "Play this fault of the scenario, such as app-outage-web. The result is not recorded.")
+  private @Nullable String fault;
+
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
 
   @Mixin private ProjectOption project = new ProjectOption();
@@ -116,9 +123,10 @@ public final class TrainCommand extends CliCommand {
     if (source != null && server == null && IncidentSource.isScenario(source)) {
       return generate(source);
     }
-    if (saves) {
+    if (saves || fault != null) {
       throw new BadInputException(
-          "--save requires a scenario without a drill section, and no --server");
+          (saves ? "--save" : "--fault")
+              + " requires a scenario without a drill section, and no --server");
     }
     monitoring.requireAbsent("a course has its own rules, routing and profile");
     String name =
@@ -165,12 +173,16 @@ public final class TrainCommand extends CliCommand {
     List<String> historyWarnings = monitoring.deferHistoryWarnings();
     IncidentSource incidents = IncidentSource.read(source, null, monitoring, console);
     String traineeName = trainee();
+    if (fault != null && seed == null) {
+      seed = Attempt.freshSeed(); // the trainee knows the cause, so it is practice
+    }
     IncidentSource.Generated incident =
         seed == null
             ? incidents.generate(
                 Attempt.freshSeed(),
-                LocalTraining.causesSeen(progressFile(), traineeName, incidents.course(), console))
-            : incidents.generate(seed, Set.of());
+                LocalTraining.causesSeen(progressFile(), traineeName, incidents.course(), console),
+                null)
+            : incidents.generate(seed, Set.of(), fault);
     String options = monitoring.arguments() + " --seed " + incident.seed();
     if (saves) {
       String saved = DisplayText.quoted(incidents.save(incident.drill()).toString());
@@ -188,7 +200,11 @@ public final class TrainCommand extends CliCommand {
                 incident.seed()),
             text);
     String repeat =
-        services.program() + " train " + DisplayText.quoted(source.toString()) + options;
+        services.program()
+            + " train "
+            + DisplayText.quoted(source.toString())
+            + (fault == null ? "" : " --fault " + fault)
+            + options;
     debrief.ifPresent(each -> text.debrief(each, repeat));
     historyWarnings.forEach(console::warn);
     return exitCode(debrief);

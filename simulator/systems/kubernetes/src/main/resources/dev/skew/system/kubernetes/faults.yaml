@@ -17,6 +17,14 @@
     - { metric: kube_deployment_status_condition, selects: { condition: Available } }
     - { metric: kube_pod_container_status_running, when: falls }
     - { metric: up, job: service }
+  incident:
+    added: true
+    on: workload
+    story: A rollout of ${workload} named an image that does not exist, and its strategy let it stop all old pods first.
+    check: |
+      kubectl get pods
+      kubectl describe ${object}
+    repair: kubectl rollout undo ${object}
 - name: deployment-deleted
   on: workload pods
   at: web

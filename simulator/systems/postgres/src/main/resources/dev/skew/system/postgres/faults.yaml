@@ -63,6 +63,12 @@
   aims:
     - { metric: (pg|pgbouncer)_up }
     - { metric: (patroni|pg|pgbouncer)_.*, when: absent }
+  incident:
+    added: true
+    on: postgres
+    story: Patroni and PostgreSQL were killed on ${nodes}. The machines and their data were intact.
+    check: promql 'up == 0'
+    repair: for node in ${hosts}; do ssh $node sudo systemctl start --no-block ${unit}; done
 - name: postgres-read-only
   on: postgres
   at: postgres

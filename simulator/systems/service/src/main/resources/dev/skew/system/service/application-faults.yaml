@@ -30,6 +30,12 @@
   command: chaos service release --service ${service} --version ${version} --fail 100% --endpoint '${endpoint}'
   hurtsUsers: true
   aims: [{ signal: request_duration, part: count, selects: { status: 500 }, rejects: { status: 200 }, fallback: true }]
+  incident:
+    added: true
+    on: endpoint
+    story: A release of ${service} failed all requests for ${endpoint}. Its other endpoints were healthy.
+    check: *history
+    repair: *undo
 - family: app-status-${status}
   on: service
   at: web
@@ -107,10 +113,15 @@
     - { signal: *traffic, part: count, when: falls, fallback: true }
     - { signal: probe_success|probe_status }
   incident:
-    on: callee
-    story: The name ${service} no longer resolved, so its callers could not connect. Its servers were healthy.
-    check: kubectl logs ${caller} --tail 5
-    repair: escalate network --service ${service} --evidence 'lookups of ${service} fail'
+    - on: callee
+      story: The name ${service} no longer resolved, so its callers could not connect. Its servers were healthy.
+      check: kubectl logs ${caller} --tail 5
+      repair: escalate network --service ${service} --evidence 'lookups of ${service} fail'
+    - added: true
+      on: site
+      story: The name ${host} no longer resolved, so no request reached ${service}. All servers were healthy.
+      check: host ${host} || true
+      repair: escalate network --service ${service} --evidence 'lookups of ${host} fail'
 
 - family: app-instances
   on: service cache queue
@@ -124,6 +135,12 @@
   aims:
     - { signal: ingress_servers?_(up|check_failures|connection_errors)|ingress_retries }
     - { metric: up, job: service }
+  incident:
+    added: true
+    on: service cache queue
+    story: &powerLost All machines of ${service} lost their power.
+    check: &down promql 'up == 0'
+    repair: &powerOn escalate datacenter --node ${nodes} --evidence 'ssh and ping get no answer'
 - name: app-restart-loop
   on: service
   at: web
@@ -139,6 +156,12 @@
   command: chaos node crash --nodes ${nodes}
   hurtsUsers: true
   aims: [{ signal: probe_success|probe_status|probe_tls }]
+  incident:
+    added: true
+    on: site
+    story: *powerLost
+    check: *down
+    repair: *powerOn
 - family: app-certificate
   on: tls
   at: gateway
@@ -209,6 +232,12 @@
   aims:
     - { signal: call_duration, part: duration, selects: *ok }
     - { metric: envoy_cluster_upstream_rq_time_(bucket|sum) }
+  incident:
+    added: true
+    on: external
+    story: The provider of ${service} took 1.5s for each call. Nothing had changed on your side.
+    check: *callerLog
+    repair: escalate vendor --service ${service} --evidence 'calls are slow or time out'
 - name: app-dependency-timeouts
   on: external callee
   at: orders
@@ -220,6 +249,12 @@
     - { signal: call_duration, part: duration }
     - { metric: envoy_cluster_upstream_rq_(per_try_)?timeout }
     - { signal: call_duration, selects: { status: "", error: timeout }, rejects: *ok }
+  incident:
+    added: true
+    on: external
+    story: The provider of ${service} took 30s for each call. Nothing had changed on your side.
+    check: *callerLog
+    repair: escalate vendor --service ${service} --evidence 'calls are slow or time out'
 - name: app-dependency-unreachable
   on: external callee
   at: orders
@@ -316,6 +351,12 @@
     - { signal: request_duration, part: count, selects: { route: &health /actuator/health, status: 503 }, rejects: &users { route: / } }
     - { signal: request_duration, part: count, selects: { route: *health, status: 200 }, rejects: *users, when: falls }
     - { signal: request_duration, part: duration, selects: { route: *health }, rejects: *users }
+  incident:
+    added: true
+    on: database
+    story: The server of ${service} was killed on ${nodes}. The machines and their data were intact.
+    check: *callerLog
+    repair: for node in ${hosts}; do ssh $node sudo systemctl start --no-block ${unit}; done
 - name: app-database-frozen
   on: database
   mapped: true
@@ -323,6 +364,12 @@
   command: chaos node pause --nodes ${nodes}
   hurtsUsers: true
   aims: [{ signal: pool_(active|pending|timeouts)|worker_busy|request_in_flight }]
+  incident:
+    added: true
+    on: database
+    story: The server of ${service} was frozen on ${nodes}. Its unit was active, but ps showed the state T.
+    check: ssh ${first} ps -eo pid,stat,cmd
+    repair: for node in ${hosts}; do ssh $node sudo kill -CONT $(ssh $node ps aux | awk '$8 ~ /^T/ && $11 !~ /exporter/ {print $2}' | head -1); done
 - name: app-cache-cold
   on: cache
   at: pages
