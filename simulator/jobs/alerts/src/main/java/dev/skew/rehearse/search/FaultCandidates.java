@@ -1,5 +1,6 @@
 package dev.skew.rehearse.search;
 
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
@@ -14,21 +15,26 @@ import dev.skew.world.fault.spi.SearchEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Lists the faults that apply to a scenario. Operator actions are excluded, as are Byzantine
- * faults, since the properties assume honest nodes.
+ * Lists the faults that apply to a scenario. Repairs are excluded, as are Byzantine faults, since
+ * the properties assume honest nodes.
  */
 final class FaultCandidates {
 
   private final List<FaultKind> kinds = new ArrayList<>();
   private final FaultScope scope;
+  private final List<FaultKind> ofCatalogs;
 
-  private FaultCandidates(FaultScope scope) {
+  private FaultCandidates(FaultScope scope, List<FaultKind> ofCatalogs) {
     this.scope = scope;
+    this.ofCatalogs = ofCatalogs;
   }
 
-  /** The faults of each role in turn, then those that choose their own targets. */
+  /**
+   * The faults of each role in turn, then those that choose their own targets, then the catalogs.
+   */
   static List<FaultKind> of(Scenario scenario) {
     List<String> roles =
         scenario.topology().nodes().stream()
@@ -36,7 +42,12 @@ final class FaultCandidates {
             .filter(role -> !role.equals(Topology.CLIENT))
             .distinct()
             .toList();
-    FaultCandidates candidates = new FaultCandidates(Names.of(scenario));
+    FaultCandidates candidates =
+        new FaultCandidates(
+            Names.of(scenario),
+            ModelFeature.CATALOG_SEARCH.isIn(scenario.model())
+                ? CatalogKinds.of(scenario, roles)
+                : List.of());
     for (String role : roles) {
       List<String> groups = candidates.groups(role, roles.size() == 1 ? "" : "/role:" + role);
       candidates.add(
@@ -48,6 +59,7 @@ final class FaultCandidates {
     }
     candidates.add(
         "", entry -> entry.targets() == null ? List.of() : entry.targets().apply(candidates.scope));
+    candidates.kinds.addAll(candidates.ofCatalogs);
     return List.copyOf(candidates.kinds);
   }
 
@@ -69,13 +81,23 @@ final class FaultCandidates {
         String prefix = command + " " + entry.strengths().get(0) + " " + entry.targetFlag() + " ";
         List<String> targets = new ArrayList<>(targetsOf.apply(entry));
         targets.removeIf(target -> !isFeasible(prefix + target));
-        if (!targets.isEmpty()) {
+        if (!targets.isEmpty() && (entry.targets() == null || !isInCatalogs(command, entry))) {
           kinds.add(
               new FaultKind(
                   entry.name() + suffix, command, entry.strengths(), entry.targetFlag(), targets));
         }
       }
     }
+  }
+
+  /** Whether a catalog has the same command with all its flags, whatever their numbers. */
+  private boolean isInCatalogs(String command, SearchEntry entry) {
+    List<String> words =
+        Stream.of((command + " " + String.join(" ", entry.strengths())).split(" ", -1))
+            .filter(word -> word.matches("\\D+"))
+            .toList();
+    return ofCatalogs.stream()
+        .anyMatch(kind -> List.of(kind.line(0, 0).split(" ", -1)).containsAll(words));
   }
 
   private boolean isFeasible(String line) {

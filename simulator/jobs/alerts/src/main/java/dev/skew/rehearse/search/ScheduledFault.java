@@ -14,6 +14,9 @@ import dev.skew.rehearse.meter.Units;
 record ScheduledFault(
     FaultKind kind, int strength, int target, int atSeconds, int durationSeconds) {
 
+  /** In a command that ends the fault itself. */
+  static final String DURATION = "${duration}";
+
   ScheduledFault withStrength(int other) {
     return new ScheduledFault(kind, other, target, atSeconds, durationSeconds);
   }
@@ -33,9 +36,14 @@ record ScheduledFault(
    */
   String entry(int endSeconds) {
     YamlFlow entry = new YamlFlow().put("at", Units.wholeSeconds(atSeconds));
-    if (atSeconds + durationSeconds < endSeconds) {
-      entry.put("for", Units.wholeSeconds(durationSeconds));
+    String line = kind.line(strength, target);
+    String duration = Units.wholeSeconds(durationSeconds);
+    if (!kind.every().isEmpty()) {
+      int until = Math.max(atSeconds, Math.min(atSeconds + durationSeconds, endSeconds - 1));
+      entry.put("every", kind.every()).put("until", Units.wholeSeconds(until));
+    } else if (atSeconds + durationSeconds < endSeconds && !line.contains(DURATION)) {
+      entry.put("for", duration);
     }
-    return entry.put("fault", kind.line(strength, target)).toString();
+    return entry.put("fault", line.replace(DURATION, duration)).toString();
   }
 }

@@ -17,10 +17,14 @@ record SearchCoverageText(Console console) {
   /** The maximum number of uncovered pairs to list by name. */
   private static final int MAX_LISTED_PAIRS = 4;
 
+  private static final int MIN_NAME_WIDTH = 22;
+
   void write(SearchResult result) {
     List<FaultCoverage> coverage = result.coverage();
     Map<String, List<FaultCoverage>> kinds = groupBy(FaultCoverage::kind, coverage);
     console.println("Coverage by target (failing runs / runs that included the fault)");
+    int width = kinds.keySet().stream().mapToInt(String::length).reduce(MIN_NAME_WIDTH, Math::max);
+    String nameFormat = "  %-" + width + "s";
     List<String> header = List.of();
     for (Map.Entry<String, List<FaultCoverage>> kind : kinds.entrySet()) {
       Map<String, List<FaultCoverage>> byTarget = groupBy(FaultCoverage::target, kind.getValue());
@@ -28,13 +32,16 @@ record SearchCoverageText(Console console) {
       if (!targets.equals(header)) {
         header = targets;
         console.println();
-        row("", header, header);
+        row(nameFormat.formatted(""), header, header);
       }
-      row(kind.getKey(), byTarget.values().stream().map(SearchCoverageText::cell).toList(), header);
+      row(
+          nameFormat.formatted(kind.getKey()),
+          byTarget.values().stream().map(SearchCoverageText::cell).toList(),
+          header);
     }
     console.paragraph("Coverage by intensity");
     console.println();
-    kinds.forEach(this::printIntensities);
+    kinds.forEach((kind, each) -> printIntensities(nameFormat.formatted(kind), each));
     console.println();
     long covered = coverage.stream().filter(each -> each.runs() > 0).count();
     console.printf(
@@ -42,7 +49,7 @@ record SearchCoverageText(Console console) {
         covered, coverage.size());
     pairs(result.pairs());
     console.println(
-        "Not covered: Byzantine nodes, deployments, operator actions, more than four "
+        "Not covered: Byzantine nodes, healthy deployments, operator actions, more than four "
             + "faults per run");
   }
 
@@ -72,7 +79,7 @@ record SearchCoverageText(Console console) {
     if (intensities.size() > 1) {
       List<String> cells = new ArrayList<>();
       intensities.forEach((flags, each) -> cells.add(label(flags) + " " + cell(each)));
-      console.printf("  %-22s  %s%n", kind, String.join(", ", cells));
+      console.printf("%s  %s%n", kind, String.join(", ", cells));
     }
   }
 
@@ -82,7 +89,7 @@ record SearchCoverageText(Console console) {
   }
 
   private void row(String name, List<String> cells, List<String> header) {
-    StringBuilder row = new StringBuilder(String.format("  %-22s", name));
+    StringBuilder row = new StringBuilder(name);
     for (int i = 0; i < cells.size(); i++) {
       int width = Math.max(12, header.get(i).length() + 1);
       row.append(" ".repeat(Math.max(1, width - cells.get(i).length()))).append(cells.get(i));
