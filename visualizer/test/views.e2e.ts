@@ -121,14 +121,15 @@ test("a trainer injects and clears faults with the preset buttons", async ({ ope
   const panel = page.locator("section", {
     has: page.getByRole("heading", { name: "Inject a fault" }),
   });
-  const presets = await panel.locator("button[title]").all();
+  await panel.getByRole("button", { name: "one member is down" }).waitFor();
+  const presets = await panel.locator("button[title]:visible").all();
   expect(presets.length).toBeGreaterThan(1);
 
   for (const preset of presets) {
     await preset.click();
     const command = (await preset.getAttribute("title")) ?? "";
     await panel.getByRole("status").getByText(command, { exact: true }).waitFor();
-    expect(await panel.getByRole("status").textContent()).toMatch(/ on etcd-/);
+    expect(await panel.getByRole("status").textContent()).not.toContain("rejected");
   }
 
   const { faults } = await callApi<{ faults: { to: number | null }[] }>(

@@ -1,46 +1,69 @@
-import { Button, TextInput } from "@mantine/core";
+import { Button, Checkbox, TextInput } from "@mantine/core";
 import { useState } from "react";
-import type { Schema } from "../api/client";
+import { callApi, type Schema } from "../api/client";
 import { listNames } from "../state/marks";
 import { usePost } from "../state/mutations";
+import { useOnce } from "../state/queries";
 import styles from "./fault-injector.module.css";
+import { groupPresets, nodePresets, type Preset } from "./fault-presets";
 
-/** Lets trainers inject and clear faults with presets or a command. */
+/** Lets trainers inject the faults of the sandbox's system, run a command, and clear faults. */
 export function FaultInjector(props: {
-  /** The target node; undefined for the whole cluster. */
+  /** The target node; undefined for the whole system. */
   node?: string | undefined;
 }) {
   const [command, setCommand] = useState("");
+  const [showsAll, setShowsAll] = useState(false);
   const mutation = usePost("/api/sandboxes/{id}/commands");
-  const presets = props.node === undefined ? CLUSTER_PRESETS : nodePresets(props.node);
+  const { data, error } = useOnce(
+    ["applicable-faults"],
+    (details) => callApi("/api/sandboxes/{id}/applicable-faults", details),
+    props.node === undefined,
+  );
+  const groups = data && props.node === undefined ? groupPresets(data, showsAll) : [];
+  const ofNode = props.node === undefined ? [] : nodePresets(props.node);
+  const button = ([name, line]: Preset) => (
+    <Button
+      key={`${name} ${line}`}
+      size="compact-xs"
+      variant={line === CLEAR_FAULTS ? "light" : "default"}
+      className={styles.preset}
+      title={line}
+      disabled={mutation.isPending}
+      onClick={() => {
+        mutation.mutate({ command: line });
+      }}
+    >
+      {name}
+    </Button>
+  );
+  const lines = [...ofNode, ...groups.flatMap(([, presets]) => presets)].map(([, line]) => line);
   return (
     <div className={styles.injector}>
+      {error && <p role="alert">{error.message}</p>}
+      {groups.length > 0 && (
+        <div className={styles.groups}>
+          {groups.map(([component, presets], index) => (
+            <details key={component} open={index === 0 && groups.length <= 2}>
+              <summary>{component}</summary>
+              <div className={styles.presets}>{presets.map(button)}</div>
+            </details>
+          ))}
+        </div>
+      )}
       <div className={styles.presets}>
-        {presets.map(([name, line]) => (
-          <Button
-            key={name}
-            size="compact-xs"
-            variant="default"
-            title={line}
-            disabled={mutation.isPending}
-            onClick={() => {
-              mutation.mutate({ command: line });
+        {ofNode.map(button)}
+        {button(["Clear all faults", CLEAR_FAULTS])}
+        {props.node === undefined && (
+          <Checkbox
+            size="xs"
+            label="Show all faults"
+            checked={showsAll}
+            onChange={(event) => {
+              setShowsAll(event.currentTarget.checked);
             }}
-          >
-            {name}
-          </Button>
-        ))}
-        <Button
-          size="compact-xs"
-          variant="light"
-          title={CLEAR_FAULTS}
-          disabled={mutation.isPending}
-          onClick={() => {
-            mutation.mutate({ command: CLEAR_FAULTS });
-          }}
-        >
-          Clear all faults
-        </Button>
+          />
+        )}
       </div>
       <form
         onSubmit={(event) => {
@@ -70,8 +93,8 @@ export function FaultInjector(props: {
           }}
         />
         <datalist id="faults">
-          {presets.map(([name, line]) => (
-            <option key={name} value={line} />
+          {[...new Set(lines)].map((line) => (
+            <option key={line} value={line} />
           ))}
         </datalist>
       </form>
@@ -91,22 +114,4 @@ function CommandResult({ done }: { done: Schema<"Done"> }) {
   );
 }
 
-type Preset = readonly [name: string, command: string];
-
 const CLEAR_FAULTS = "chaos clear";
-
-const CLUSTER_PRESETS: readonly Preset[] = [
-  ["Partition 40 %", "chaos network partition --nodes 40%"],
-  ["Crash leader", "chaos node crash --nodes leader"],
-  ["Add 500 ms latency", "chaos network delay --latency 500ms --nodes all"],
-  ["Drop 10 % of packets", "chaos network loss --probability 10% --nodes all"],
-  ["Step clocks +5m", "chaos time jump --by +5m --duration 10m --nodes 20%"],
-];
-
-const nodePresets = (node: string): readonly Preset[] => [
-  ["Partition", `chaos network partition --nodes ${node}`],
-  ["Crash", `chaos node crash --nodes ${node}`],
-  ["Pause", `chaos node pause --nodes ${node}`],
-  ["Slow down", `chaos node slow --factor 10 --nodes ${node}`],
-  ["Step clock +5m", `chaos time jump --by +5m --duration 10m --nodes ${node}`],
-];

@@ -294,6 +294,25 @@ paths:
         "409": { $ref: "#/components/responses/Conflict" }
         "404": { $ref: "#/components/responses/NotFound" }
 
+  /api/sandboxes/{id}/applicable-faults:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [Sandboxes]
+      operationId: listApplicableFaults
+      summary: List the faults and routine events that apply to the system
+      description: |
+        The list depends on neither the timeline nor the seed. To inject an item, post its `command` to `commands`.
+        A fault lasts until it is cleared. One that repeats, or needs a duration, lasts 10 minutes.
+      security: [{ trainer: [] }]
+      responses:
+        "200":
+          description: The faults in the order of the catalogs.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ApplicableFaults" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
   /api/sandboxes/{id}/commands:
     parameters: [{ $ref: "#/components/parameters/id" }]
     get:
@@ -4561,6 +4580,31 @@ components:
         attempts: { type: integer }
         sandboxes: { type: integer }
         anonymized: { type: integer, description: Other sandboxes from which the name was removed. }
+    ApplicableFaults:
+      type: object
+      required: [faults, events]
+      properties:
+        faults:
+          type: array
+          items:
+            type: object
+            required: [name, component, kind, description, mapped, command]
+            properties:
+              name: { type: string, description: "Unique in the system, such as `app-outage-payments`." }
+              component: { type: string, description: "A service, a workload, a data store or `system`." }
+              kind: { type: string, description: The faults of one kind differ only in size and target. }
+              description: { type: string }
+              mapped: { type: boolean, description: Whether every coverage map has it. }
+              command: { type: string }
+        events:
+          type: array
+          description: Events of normal operation. Each affects the whole system.
+          items:
+            type: object
+            required: [name, command]
+            properties:
+              name: { type: string }
+              command: { type: string }
     Commands:
       type: object
       required: [commands]

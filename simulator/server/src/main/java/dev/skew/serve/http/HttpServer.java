@@ -20,6 +20,7 @@ import dev.skew.serve.http.routing.HttpConfiguration;
 import dev.skew.serve.http.routing.HttpSettings;
 import dev.skew.serve.http.routing.RequestRouter;
 import dev.skew.serve.http.routing.ServerMetrics;
+import dev.skew.serve.http.sandbox.ApplicableFaultEndpoints;
 import dev.skew.serve.http.sandbox.Attempts;
 import dev.skew.serve.http.sandbox.CommandRateLimiter;
 import dev.skew.serve.http.sandbox.CourseEndpoints;
@@ -126,6 +127,7 @@ public final class HttpServer {
                 new OperationsEndpoints(Handbook.read()).all(),
                 new ScenarioEndpoints(scenarios).all(),
                 new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate()).all(pacer),
+                new ApplicableFaultEndpoints(sandboxes, blocking).all(),
                 new CourseEndpoints(archiver, factory, course).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new SearchEndpoints(jobs, scenarios, factory).all(),

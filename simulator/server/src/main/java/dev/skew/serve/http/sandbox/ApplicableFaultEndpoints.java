@@ -1,0 +1,92 @@
+package dev.skew.serve.http.sandbox;
+
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.ApplicableFaults;
+import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.RoutineEvent;
+import dev.skew.serve.http.routing.Bodies;
+import dev.skew.serve.http.routing.Call;
+import dev.skew.serve.http.routing.Endpoint;
+import dev.skew.serve.http.routing.Endpoint.Access;
+import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.world.fault.FaultScript;
+import dev.skew.world.fault.FaultScript.Step;
+import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * Lists what a trainer can inject into a sandbox's system. The list depends on neither the timeline
+ * nor the seed.
+ *
+ * @param blocking aims the catalogs, which takes a while in a large system
+ */
+public record ApplicableFaultEndpoints(Sandboxes sandboxes, Executor blocking) {
+  /** Of a fault that repeats, or whose command needs a duration. */
+  private static final String PERIOD = "10m";
+
+  public List<Endpoint> all() {
+    return List.of(Access.TRAINER.get("/api/sandboxes/{id}/applicable-faults", this::list));
+  }
+
+  private CompletionStage<HttpResponse> list(Call call) {
+    return sandboxes
+        .query(call.id(), run -> run.request().scenario())
+        .thenApplyAsync(scenario -> Bodies.json(json -> write(json, scenario)), blocking);
+  }
+
+  private static void write(JsonObject json, Scenario scenario) {
+    ApplicableFaults applicable = ApplicableFaults.of(scenario);
+    json.putObjects("faults", applicable.faults(), ApplicableFaultEndpoints::writeFault);
+    json.putObjects(
+        "events",
+        applicable.events().stream().filter(each -> !entries(each, scenario).isEmpty()).toList(),
+        (out, each) ->
+            out.put("name", each.label()).put("command", chain(entries(each, scenario))));
+  }
+
+  private static void writeFault(JsonObject json, ApplicableFault each) {
+    json.put("name", each.name())
+        .put("component", each.component())
+        .put("kind", each.kind())
+        .put("description", each.fault().description())
+        .put("mapped", each.isMapped())
+        .put("command", command(each.fault()));
+  }
+
+  private static String command(PlannedFault fault) {
+    String once = fault.command().replace("${duration}", PERIOD);
+    if (fault.every().isEmpty()) {
+      return once;
+    }
+    String every = fault.every().get();
+    int times = Math.toIntExact(1 + (Durations.parse(PERIOD) - 1) / Durations.parse(every));
+    return String.join(" && sleep " + every + " && ", Collections.nCopies(times, once));
+  }
+
+  /** A missed scrape has none, because no command causes it. */
+  private static List<TimelineEntry> entries(RoutineEvent event, Scenario scenario) {
+    return event.draw(scenario, 0, 0).entries();
+  }
+
+  /** One line that runs each entry at its time. */
+  private static String chain(List<TimelineEntry> entries) {
+    List<Step> steps = new ArrayList<>();
+    for (TimelineEntry entry : entries) {
+      for (Step step : entry.script().steps()) {
+        steps.add(new Step(entry.window().from().plus(step.after()), step.command()));
+      }
+    }
+    steps.sort(Comparator.comparing(Step::after));
+    return FaultGrammar.render(new FaultScript(steps));
+  }
+}
