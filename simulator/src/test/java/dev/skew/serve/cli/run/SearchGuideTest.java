@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class SearchGuideTest {
 
-  private static final String HEREDOC_START = "cat > slow-disk.yaml <<'END'\n";
-  private static final String RUN = "skew run slow-disk.yaml ";
+  private static final String HEREDOC_START = "cat > packet-loss.yaml <<'END'\n";
+  private static final String RUN = "skew run packet-loss.yaml ";
 
   @TempDir private Path directory = Path.of("");
 
@@ -25,7 +25,7 @@ class SearchGuideTest {
   void documentedFindingFailsUntilARuleDetectsIt() throws IOException {
     String guide = Files.readString(Path.of("../docs/search.md"));
     int begin = guide.indexOf(HEREDOC_START) + HEREDOC_START.length();
-    Path scenario = directory.resolve("slow-disk.yaml");
+    Path scenario = directory.resolve("packet-loss.yaml");
     Files.writeString(scenario, guide.substring(begin, guide.indexOf("END\n", begin)));
     List<String> commands = guide.lines().filter(line -> line.startsWith(RUN)).toList();
 
@@ -34,7 +34,7 @@ class SearchGuideTest {
 
   private static int run(Path scenario, String command) {
     String[] words =
-        command.replace("skew ", "").replace("slow-disk.yaml", scenario.toString()).split(" ");
+        command.replace("skew ", "").replace("packet-loss.yaml", scenario.toString()).split(" ");
 
     return new Terminal(new Simulation()).type(words).exitCode();
   }
