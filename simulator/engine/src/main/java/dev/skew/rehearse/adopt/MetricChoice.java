@@ -110,7 +110,9 @@ final class MetricChoice {
       return false;
     }
     if (known.of(metric).isEmpty()) {
-      return true;
+      // A bare selector only asks which targets have the metric, which a guess would falsify.
+      return !KnownSeries.isSkewsOwn(metric)
+          || uses.stream().anyMatch(use -> !use.matchers().isEmpty() || !use.functions().isEmpty());
     }
     if (KnownSeries.isSkewsOwn(metric)) {
       return uses.stream().noneMatch(known::matches);

@@ -22,6 +22,12 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
     return target.place();
   }
 
+  /** The damage that requests do not show; empty for none. It can be a variable of the target. */
+  public String risk() {
+    String text = target.expand(entry.risk());
+    return text.contains("${") ? "" : text;
+  }
+
   /** Whether a coverage map runs it even if no rule calls for it. */
   public boolean isMapped() {
     return entry.isMappedAt(target);

@@ -31,7 +31,8 @@ public final class MapText {
     } else if (hurting == 0) {
       lines.add("No failure that ran hurt users.");
     } else if (gaps == 0) {
-      lines.add("%,d of %s %s.".formatted(hurting, all, hurting == 1 ? "pages" : "page"));
+      lines.add(
+          hurting == 1 ? "The only failure that hurts users pages." : "All " + all + " page.");
     } else {
       boolean isSure = map.gaps().stream().allMatch(each -> each.pagedRuns() == 0);
       lines.add(

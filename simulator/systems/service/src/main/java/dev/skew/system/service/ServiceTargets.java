@@ -87,6 +87,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
   private void addCall(String caller, String callee, List<IncidentTarget> all) {
     Map<String, String> call = part(caller, "dependency", callee);
     call.put("prefix", ServiceEnvironment.variableName(callee));
+    addLoss(callee, call);
     all.add(new IncidentTarget("call", caller, call));
     if (services.hasPool(caller, callee)) {
       Map<String, String> pool = new TreeMap<>(call);
@@ -121,7 +122,15 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
     if (!isOnlyConsumer(service)) {
       values.put("requests", service);
     }
+    addLoss(service, values);
     return values;
+  }
+
+  /** A request can succeed although its message was not published. */
+  private void addLoss(String service, Map<String, String> values) {
+    if (services.kindOf(service) instanceof Kind.MessageQueue) {
+      values.put("loss", "messages are not published");
+    }
   }
 
   /** That of its busiest endpoint. */

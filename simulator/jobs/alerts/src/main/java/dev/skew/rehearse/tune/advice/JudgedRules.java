@@ -1,11 +1,13 @@
 package dev.skew.rehearse.tune.advice;
 
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.Basis;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.Score;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -53,21 +56,20 @@ record JudgedRules(
         all.stream()
             .map(each -> Judge.of(each, facts.get(each.index()), shapes.get(each.index())))
             .collect(Collectors.toCollection(ArrayList::new));
-    if (adoption.system().isPresent()) {
-      for (RuleRuns each : all) {
-        int i = each.index();
-        AlertFacts wider = facts.get(i).withAimed(setup.plan().orElseThrow().faults().toList());
-        Optional<String> missing = adoption.of(each.rule()).missingName();
-        if (missing.isPresent()) {
-          verdicts.set(i, Verdict.of(Verdict.Kind.CANNOT_FIRE, missing.get()));
-        } else if (verdicts.get(i).kind() == Verdict.Kind.NOT_REACHED) {
-          // A failure of one component shows in the series of others, which aims do not foresee.
-          Verdict other = Judge.of(each, wider, shapes.get(i));
-          if (other.kind() == Verdict.Kind.DETECTS) {
-            verdicts.set(i, other);
-            facts.set(i, wider);
-          }
-        }
+    for (int i = 0; i < all.size() && adoption.system().isPresent(); i++) {
+      Rule.Alerting rule = all.get(i).rule();
+      AlertFacts wider =
+          facts.get(i).withAimed(alsoAimed(rule, verdicts.get(i), setup.plan().orElseThrow()));
+      Optional<Verdict> other =
+          Optional.of(Judge.of(all.get(i), wider, shapes.get(i)))
+              .filter(each -> each.kind() == Verdict.Kind.DETECTS);
+      if (verdicts.get(i).kind() != Verdict.Kind.DETECTS && other.isPresent()) {
+        verdicts.set(i, other.get());
+        facts.set(i, wider);
+      }
+      Optional<String> missing = adoption.of(rule).missingName();
+      if (missing.isPresent()) {
+        verdicts.set(i, Verdict.of(Verdict.Kind.CANNOT_FIRE, missing.get()));
       }
     }
     List<RuleRuns> runs =
@@ -86,10 +88,31 @@ record JudgedRules(
         ruleSet, runs, List.copyOf(facts), shapes, List.copyOf(verdicts), runtimes);
   }
 
+  /**
+   * The faults that can still earn a rule on a team's system a detection. After a miss, these are
+   * the same kinds on other components. Otherwise any can, because the failure of one component
+   * shows in the series of others in ways that aims do not foresee.
+   */
+  private static List<PlannedFault> alsoAimed(
+      Rule.Alerting rule, Verdict verdict, TuningPlan plan) {
+    SystemPlanner planner = plan.systemPlanner().orElseThrow();
+    Set<String> kinds =
+        planner.aimedAt(rule).stream()
+            .map(name -> planner.fault(name).kind())
+            .collect(Collectors.toSet());
+    return plan.faults()
+        .filter(
+            each ->
+                verdict.kind() == Verdict.Kind.NOT_REACHED
+                    || kinds.contains(planner.fault(each.name()).kind()))
+        .toList();
+  }
+
   /** Nothing is assumed or adopted for an alert that the runs did not evaluate. */
   private static AlertFacts facts(
       RuleRuns runs, AdoptedAlert alert, LintContext context, Optional<TuningPlan> plan) {
     boolean isRun = runs.isSimulated();
+    boolean isOwn = plan.filter(TuningPlan::hasSystem).isPresent();
     Map<String, Signal> signals = new TreeMap<>();
     if (isRun) {
       alert
@@ -99,13 +122,14 @@ record JudgedRules(
                   each.signal().ifPresent(signal -> signals.put(each.selector().metric(), signal)));
     }
     return new AlertFacts(
-        plan.filter(TuningPlan::hasSystem).isPresent() ? "" : alert.group(),
+        isOwn ? "" : alert.group(),
         alert.basis(),
         isRun ? alert.names() : List.of(),
         isRun ? alert.assumed() : List.of(),
         signals,
         RuleLint.affecting(runs.rule(), context),
         plan.isPresent(),
+        isOwn,
         plan.filter(each -> isRun).map(each -> each.aimedAt(runs.rule())).orElse(List.of()));
   }
 

@@ -91,8 +91,7 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned, Map<Integer, 
   }
 
   private boolean doesDamage(FaultRun run) {
-    return run.harm().level() != Harm.Level.NONE
-        || !planner.fault(run.name()).entry().risk().isEmpty();
+    return run.harm().level() != Harm.Level.NONE || !planner.fault(run.name()).risk().isEmpty();
   }
 
   /** The same run with a longer fault, if a slow rule might still fire or send the first page. */

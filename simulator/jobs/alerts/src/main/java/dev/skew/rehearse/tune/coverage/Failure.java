@@ -29,6 +29,9 @@ public record Failure(
   /** From this many pages at once, on-call must sort them before working on the failure. */
   private static final int MANY_PAGES = 4;
 
+  /** A drill tolerates this share of failed requests. */
+  private static final double MIN_DRILL_SHARE = 0.06;
+
   /** The strongest response, from the best to the worst. */
   public enum Response implements Keyword {
     PAGES,
@@ -77,7 +80,7 @@ public record Failure(
 
   /** The damage that requests do not show, such as messages that wait; empty for none. */
   public String risk() {
-    return hurts() ? "" : fault.entry().risk();
+    return hurts() ? "" : fault.risk();
   }
 
   /** Whether it hurts users, and cannot be relied on to page. */
@@ -110,6 +113,6 @@ public record Failure(
 
   /** Whether {@code skew train} can play it. */
   public boolean hasDrill() {
-    return hurts() && fault.fault().incident().isPresent();
+    return hurts() && harm.share() > MIN_DRILL_SHARE && fault.fault().incident().isPresent();
   }
 }

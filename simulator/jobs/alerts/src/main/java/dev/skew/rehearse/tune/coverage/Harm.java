@@ -8,11 +8,13 @@ import dev.skew.rehearse.tune.trial.UserRequests;
  *
  * @param share the fraction of the requests that failed or took more than a second
  * @param isMostlySlow whether more of them were slow than failed
- * @param millis for how long any were affected
  */
-public record Harm(Level level, double share, boolean isMostlySlow, long millis) {
+public record Harm(Level level, double share, boolean isMostlySlow) {
   /** A smaller share of the requests does not count as harm. */
   private static final double MIN_SHARE = 0.01;
+
+  /** The same for the few requests at the start of a fault. */
+  private static final double MIN_BRIEF_SHARE = 0.05;
 
   /** The longest harm that counts as brief, if it ends while the fault continues. */
   private static final long BRIEF_MILLIS = 2 * 60_000;
@@ -32,20 +34,14 @@ public record Harm(Level level, double share, boolean isMostlySlow, long millis)
   public static Harm of(UserRequests requests, long fromMillis, long untilMillis) {
     UserRequests.Count before = before(requests, fromMillis);
     UserRequests.Count during = requests.between(fromMillis, untilMillis);
-    long millis = 0;
-    for (long at = fromMillis; at < untilMillis; at += UserRequests.PERIOD_MILLIS) {
-      boolean isHurt = excess(requests.between(at, at + UserRequests.PERIOD_MILLIS), before) > 0;
-      millis += isHurt ? UserRequests.PERIOD_MILLIS : 0;
-    }
     double share = excess(during, before);
     double late = excess(requests.between(fromMillis + BRIEF_MILLIS, untilMillis), before);
     double early = excess(requests.between(fromMillis, fromMillis + BRIEF_MILLIS), before);
-    Level level = late > 0 ? Level.LASTING : early > 0 ? Level.BRIEF : Level.NONE;
+    Level level = late > 0 ? Level.LASTING : early >= MIN_BRIEF_SHARE ? Level.BRIEF : Level.NONE;
     return new Harm(
         level,
-        level == Level.LASTING ? Math.max(share, late) : early,
-        during.slow() > during.failed(),
-        level == Level.NONE ? 0 : millis);
+        level == Level.LASTING ? Math.max(share, late) : level == Level.BRIEF ? early : 0,
+        during.slow() > during.failed());
   }
 
   /** The share of the requests of a later range that a fault hurts. */

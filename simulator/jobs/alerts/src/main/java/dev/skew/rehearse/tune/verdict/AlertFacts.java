@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param findings its lint findings, and those of the recording rules that it reads
  * @param isPlanned whether the runs are those of an automatic plan, whose traffic and sizes are
  *     assumptions
+ * @param isOnOwnSystem whether that plan is for a system that the team has described
  * @param aimed the planned faults that are aimed at it
  */
 public record AlertFacts(
@@ -31,6 +32,7 @@ public record AlertFacts(
     Map<String, Signal> signals,
     List<Finding> findings,
     boolean isPlanned,
+    boolean isOnOwnSystem,
     List<PlannedFault> aimed) {
 
   /** Whether a fault is one that the alert is for. Any fault of a user's scenario can be. */
@@ -39,11 +41,13 @@ public record AlertFacts(
   }
 
   public AlertFacts withBasis(Basis other) {
-    return new AlertFacts(group, other, names, assumed, signals, findings, isPlanned, aimed);
+    return new AlertFacts(
+        group, other, names, assumed, signals, findings, isPlanned, isOnOwnSystem, aimed);
   }
 
   public AlertFacts withAimed(List<PlannedFault> faults) {
-    return new AlertFacts(group, basis, names, assumed, signals, findings, isPlanned, faults);
+    return new AlertFacts(
+        group, basis, names, assumed, signals, findings, isPlanned, isOnOwnSystem, faults);
   }
 
   public List<String> assumedMetrics() {

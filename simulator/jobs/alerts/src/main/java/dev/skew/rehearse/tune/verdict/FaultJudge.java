@@ -119,7 +119,9 @@ final class FaultJudge {
 
   /** The system of a user's scenario may heal a fault, so that its alert rightly resolves. */
   private boolean isSustained(FaultRuns fault) {
-    boolean mayResolve = shape.reportsEvents() || shape.isBand();
+    boolean mayHeal =
+        facts.isOnOwnSystem() && planned(fault).filter(PlannedFault::hurtsUsers).isEmpty();
+    boolean mayResolve = shape.reportsEvents() || shape.isBand() || mayHeal;
     return !facts.isPlanned() || (mayResolve ? fault.startsInTime() : fault.holds());
   }
 
