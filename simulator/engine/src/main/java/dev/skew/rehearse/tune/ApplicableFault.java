@@ -28,6 +28,11 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
     return text.contains("${") ? "" : text;
   }
 
+  /** Whether it has its effect within a run, unlike the failure of a nightly job. */
+  public boolean isTimely() {
+    return Long.parseLong(target.values().getOrDefault(IncidentTarget.PERIOD, "0")) <= 3_600;
+  }
+
   /** Whether a coverage map runs it even if no rule calls for it. */
   public boolean isMapped() {
     return entry.isMappedAt(target);

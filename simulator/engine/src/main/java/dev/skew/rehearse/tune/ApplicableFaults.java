@@ -105,7 +105,7 @@ public final class ApplicableFaults {
         .equals(fault.command())) {
       suffix += "-x"; // two targets have the same letters, as /a/b and /a-b do
     }
-    hits.add(new ApplicableFault(renamed(fault, suffix), entry, target));
+    hits.add(new ApplicableFault(renamed(fault, suffix, waitMillis(target)), entry, target));
   }
 
   /** Leaves out a component that the fault is named after. */
@@ -124,7 +124,14 @@ public final class ApplicableFaults {
         : name.substring(0, MAX_NAME_LENGTH - hash.length()) + hash;
   }
 
-  private static PlannedFault renamed(PlannedFault fault, String suffix) {
+  /** The catalogs allow for a job that runs every five minutes. */
+  private static long waitMillis(IncidentTarget target) {
+    return 1_000
+        * Math.max(
+            0, Long.parseLong(target.values().getOrDefault(IncidentTarget.PERIOD, "0")) - 300);
+  }
+
+  private static PlannedFault renamed(PlannedFault fault, String suffix, long waitMillis) {
     Optional<FaultUse> use =
         fault
             .use()
@@ -135,7 +142,7 @@ public final class ApplicableFaults {
                         each.choice().isEmpty() ? "" : each.choice() + suffix,
                         false,
                         "",
-                        each.buildUpMillis()));
+                        each.buildUpMillis() + waitMillis));
     return new PlannedFault(
         shortened(fault.name() + suffix),
         fault.description(),

@@ -21,6 +21,9 @@ public record IncidentTarget(
   /** The variable for an endpoint, a job or a dependency of that component. */
   public static final String PART = "part";
 
+  /** The variable for the seconds between the runs of a job. */
+  public static final String PERIOD = "period";
+
   private static final Pattern FLAG = Pattern.compile("(?<=--)(\\w+) (?!--)\\S+");
 
   public IncidentTarget {

@@ -56,6 +56,10 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
     }
     cut(section, MAX_ROWS);
     addCatchers(section, gaps, List.of());
+    if (!report.isRouted()
+        && gaps.stream().anyMatch(each -> each.response() == Failure.Response.WARNS)) {
+      section.addParagraph(TuneSections.INFERRED_PAGING);
+    }
     if (gaps.stream().anyMatch(each -> each.catcher().isEmpty())) {
       section.addParagraph(
           "-: no suggested rule fires for it. Consider a probe from outside, or a metric of the caller.");
@@ -102,6 +106,9 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
                 MapText.catcher(each),
                 MapText.description(each) + ", so " + each.risk()));
     addCatchers(cut(section, MAX_OTHER_ROWS), risks, map.gaps());
+    if (!risks.isEmpty() && !report.untested().isEmpty()) {
+      section.addParagraph("Rules that were not tested might notice some of it.");
+    }
     return section;
   }
 
@@ -154,7 +161,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
   TuneSection all() {
     TuneSection section =
         TuneSection.of(
-            "Coverage map", "component", "fault", "requests", "page names it", "response");
+            "Coverage map", "component", "fault", "requests", "a page names it", "response");
     List<String> order = List.copyOf(map.components().kinds().keySet());
     map.failures().stream()
         .sorted(Comparator.comparingInt(each -> order.indexOf(each.fault().component())))
@@ -182,6 +189,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
           switch (reason) {
             case EQUIVALENT -> "of components like one that ran";
             case SMALLER -> "smaller than one that paged nobody or did no harm";
+            case RARE_JOB -> "of jobs that run less than hourly";
             case NOT_INJECTED -> "that the system refused, or that violated an invariant";
           };
       if (!names.isEmpty()) {

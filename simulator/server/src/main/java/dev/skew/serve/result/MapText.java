@@ -49,6 +49,10 @@ public final class MapText {
       lines.add(
           "Alerts that were not tested may page for them: %s.".formatted(listing(map.untested())));
     }
+    if (map.presumesPages()) {
+      lines.add(
+          "No alert has the severity critical or page, so all but warnings count as pages; use --routing for your own routes.");
+    }
     if (map.healthy().badShare() >= 0.05) {
       lines.add(
           "Even without a fault, %s of the requests fail or take over 1 s; harm counts the others."
@@ -99,7 +103,7 @@ public final class MapText {
       case WARNS -> alert(first.orElseThrow(), "only warns");
       case SILENT ->
           first
-              .map(each -> each.rule() + " reaches nobody")
+              .map(each -> each.rule() + " fires, but notifies nobody")
               .orElse("nothing in " + time(failure.millis()));
     };
   }

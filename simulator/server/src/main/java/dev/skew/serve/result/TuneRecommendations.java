@@ -44,9 +44,10 @@ final class TuneRecommendations {
     Tuning.Seeds seeds = tuning.seeds();
     if (!edits.isEmpty()) {
       section.addParagraph(
-          "Selected on seeds %d..%d and validated on seeds %d..%d; --write applies them:"
+          "Selected on %s and validated on %s; --write applies them:"
               .formatted(
-                  seeds.first(), seeds.lastSelection(), seeds.lastSelection() + 1, seeds.last()));
+                  range(seeds.first(), seeds.lastSelection()),
+                  range(seeds.lastSelection() + 1, seeds.last())));
     } else if (fixes.isEmpty()
         && tuning.additions().isEmpty()
         && tuning.rules().stream().anyMatch(each -> each.verdict().kind().isConclusive())) {
@@ -64,6 +65,10 @@ final class TuneRecommendations {
                           tuning.additions().stream().map(each -> each.rule().name()).toList())));
     }
     return section;
+  }
+
+  private static String range(long first, long last) {
+    return first == last ? "seed " + first : "seeds " + first + ".." + last;
   }
 
   /** All changes as YAML, with those to make by hand as comments; empty if there are none. */

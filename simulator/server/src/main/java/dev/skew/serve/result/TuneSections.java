@@ -32,6 +32,9 @@ import java.util.stream.Collectors;
 /** The text and tables of a tuning report, except for its matrix. */
 public final class TuneSections {
 
+  static final String INFERRED_PAGING =
+      "Paging is inferred from the severity label; use --routing for your own routes.";
+
   /** Longer lists are summarized unless the report is detailed. */
   private static final int MAX_LISTED = 10;
 
@@ -235,8 +238,7 @@ public final class TuneSections {
     }
     if (!report.isRouted()
         && report.matrix().stream().anyMatch(row -> row.level() == Level.WARNS)) {
-      section.addParagraph(
-          "Paging is inferred from the severity label; use --routing for your own routes.");
+      section.addParagraph(INFERRED_PAGING);
     }
     return section;
   }

@@ -1,8 +1,10 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
@@ -28,6 +30,8 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code tune} that choose what is simulated. */
 final class TuneScenarios {
+  /** Simulated requests per second from which a map takes many minutes. */
+  private static final double HIGH_RATE = 50;
 
   @Option(
       names = "--system",
@@ -119,6 +123,7 @@ final class TuneScenarios {
             "--system runs the faults of the catalogs, and --scenario those of a timeline; use one of them");
       }
       ScenarioFile own = readSystem(system, console);
+      noteHighLoad(own.scenario(), console);
       return new Selection(
           List.of(), own.scenario().monitoring(), own.scenario().model(), Optional.of(own));
     }
@@ -148,6 +153,17 @@ final class TuneScenarios {
     }
     Scenario first = experiments.get(0).scenario();
     return new Selection(experiments, first.monitoring(), first.model(), Optional.empty());
+  }
+
+  private static void noteHighLoad(Scenario system, Console console) {
+    for (Workload each : system.workloads()) {
+      if (each.arrival() instanceof Workload.Arrival.Open open
+          && open.perSecond() / open.weight() > HIGH_RATE) {
+        console.note(
+            "every run simulates all %s of the workload %s; add sample: 10/s to it for a faster map"
+                .formatted(Units.rate(open.perSecond() / open.weight()), each.name()));
+      }
+    }
   }
 
   private static void requireCompatible(Path file, Scenario scenario, Scenario earlier) {

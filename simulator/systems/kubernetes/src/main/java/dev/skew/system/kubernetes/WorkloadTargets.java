@@ -3,6 +3,8 @@ package dev.skew.system.kubernetes;
 import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.tune.IncidentTarget;
+import dev.skew.system.kubernetes.api.CronJob;
+import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.Quota;
@@ -22,6 +24,8 @@ import java.util.TreeMap;
  * set. Memory is in MiB, and CPU in thousandths of a core.
  */
 record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
+  private static final long WEEK_SECONDS = 7 * 86_400;
+
   List<IncidentTarget> all() {
     List<Placed> servers = Placed.in(scope);
     return settings.workloads().stream().map(key -> target(key, servers)).toList();
@@ -43,11 +47,27 @@ record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
         .findFirst()
         .ifPresent(use -> addSizes(use, values));
     addQuota(key.namespace(), values);
+    for (Manifest each : settings.objects()) {
+      if (each.key().equals(key) && each.preview() instanceof CronJob job) {
+        values.put(IncidentTarget.PERIOD, Long.toString(longestPause(job.spec())));
+      }
+    }
     String kind =
         key.kind() == ObjectKind.CRON_JOB
             ? "cronjob"
             : isLocal && server.isPresent() ? "workload" : "pods";
     return new IncidentTarget(kind, key.name(), values);
+  }
+
+  /** In seconds, over one week. */
+  private static long longestPause(CronJob.Spec job) {
+    long longest = job.isSuspended() ? WEEK_SECONDS : 0;
+    for (long at = 0; at < WEEK_SECONDS && longest < WEEK_SECONDS; ) {
+      long next = job.schedule().after(at);
+      longest = Math.max(longest, Math.min(next - at, WEEK_SECONDS));
+      at = next;
+    }
+    return longest;
   }
 
   /** A size that is missing leaves out the faults that need it. */

@@ -1,5 +1,6 @@
 package dev.skew.system.service;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.world.application.Component;
@@ -80,6 +81,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
     for (ScheduledJob each : component.jobs()) {
       Map<String, String> job = part(service, "job", each.name());
       job.put("work", millis(each.typicalWorkNanos() / 1e6));
+      job.put(IncidentTarget.PERIOD, Long.toString(each.typicalPeriodNanos() / SimTime.SECOND));
       all.add(new IncidentTarget("job", service, job));
     }
   }

@@ -392,9 +392,15 @@
   description: all consumers of the queue are down
   command: chaos node crash --nodes ${nodes}
   aims:
-    - { signal: queue_depth, when: rises, growsPerRequest: 0.25 }
-    - { signal: queue_oldest_age, when: rises, growsPerSecond: 1 }
+    - &depth { signal: queue_depth, when: rises, growsPerRequest: 0.25 }
+    - &age { signal: queue_oldest_age, when: rises, growsPerSecond: 1 }
     - { signal: queue_consumers|queue_acknowledged, when: falls }
+- name: app-consumer-stuck
+  on: consumer
+  risk: messages are not processed
+  description: the consumer takes a minute for each message
+  command: chaos service slow --service ${service} --factor ${60000/work}
+  aims: [*depth, *age]
 - name: app-consumer-slow
   on: consumer
   at: mailer
@@ -417,10 +423,17 @@
   aims:
     - { signal: message_duration, part: count, selects: { result: failure }, rejects: { result: success } }
     - { signal: queue_redelivered }
+- name: app-queue-blocked
+  on: queue
+  mapped: true
+  risk: messages are not processed
+  description: every minute, a message arrives that no consumer can process
+  command: chaos service poison --service ${service}
+  every: 1m
+  aims: [*depth, *age, { signal: queue_dead_lettered|queue_redelivered }]
 - name: app-poison-messages
   on: queue
   at: emails
-  mapped: true
   risk: messages are not processed
   description: every 5m, a message that no consumer can process blocks the queue
   command: chaos service poison --service ${service}

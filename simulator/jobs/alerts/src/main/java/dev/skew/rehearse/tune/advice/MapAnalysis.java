@@ -14,6 +14,7 @@ import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.rehearse.tune.trial.PresumedPages;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
@@ -81,7 +82,13 @@ record MapAnalysis(
             names,
             assumed,
             symptoms)
-        .build(planner.system().name(), faults, planner.representatives(), untested);
+        .build(
+            planner.system().name(),
+            faults,
+            planner.representatives(),
+            untested,
+            rules.ruleSet().alerts().stream()
+                .anyMatch(new PresumedPages(rules.ruleSet())::includes));
   }
 
   /**

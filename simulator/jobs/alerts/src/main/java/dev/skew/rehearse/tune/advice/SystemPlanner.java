@@ -22,6 +22,7 @@ import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.rehearse.tune.trial.Experiment;
+import dev.skew.rehearse.tune.trial.PresumedPages;
 import dev.skew.world.fault.TimelineEntry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ final class SystemPlanner implements Planner {
   private final Scenario system;
   private final String topology;
   private final Routing routing;
+  private final PresumedPages presumed;
   private final List<Workload> workloads;
   private final int rate;
   private final Map<String, ApplicableFault> faults = new LinkedHashMap<>();
@@ -72,6 +74,7 @@ final class SystemPlanner implements Planner {
     this.system = adoption.system().orElseThrow().withMonitoring(adoption.profile());
     this.topology = topology;
     this.routing = ruleSets.get(0).routing();
+    this.presumed = new PresumedPages(ruleSets.get(0));
     this.workloads = steady(system);
     this.rate =
         (int)
@@ -89,17 +92,21 @@ final class SystemPlanner implements Planner {
     all.forEach(each -> faults.put(each.name(), each));
     this.events = applicable.events();
     this.components = new Components(system, all);
+    List<ApplicableFault> timely = all.stream().filter(ApplicableFault::isTimely).toList();
     List<Binding> bindings = adoption.profile().metrics().allBindings(system.model());
     for (RuleSet rules : ruleSets) {
       List<String> names = rules.names();
       for (int i = 0; i < names.size(); i++) {
         if (!ExpressionTraits.isHeartbeat(rules.alerts().get(i))) {
-          aim(names.get(i), adoption.of(rules.alerts().get(i)), bindings, all);
+          aim(names.get(i), adoption.of(rules.alerts().get(i)), bindings, timely);
         }
       }
     }
     this.representatives =
-        new Equivalents(components, aims.stream().map(SystemAims::alert).toList(), mapped())
+        new Equivalents(
+                components,
+                aims.stream().map(SystemAims::alert).toList(),
+                mapped().stream().filter(ApplicableFault::isTimely).toList())
             .representatives();
   }
 
@@ -142,8 +149,13 @@ final class SystemPlanner implements Planner {
     return events;
   }
 
+  /** The faults of the map. Two catalogs can have the same command, which runs once. */
   List<ApplicableFault> mapped() {
-    return faults.values().stream().filter(ApplicableFault::isMapped).toList();
+    Map<String, ApplicableFault> byCommand = new LinkedHashMap<>();
+    faults.values().stream()
+        .filter(ApplicableFault::isMapped)
+        .forEach(each -> byCommand.putIfAbsent(each.fault().command(), each));
+    return List.copyOf(byCommand.values());
   }
 
   ApplicableFault fault(String name) {
@@ -161,6 +173,7 @@ final class SystemPlanner implements Planner {
         rule.labels().entrySet().stream()
             .anyMatch(each -> Severity.isLabel(each.getKey()) && !each.getValue().isConstant());
     return isTemplated
+        || presumed.includes(rule)
         || Severity.of(rule) == Severity.CRITICAL
         || PagingPolicy.whyNotPaging(routing, SelectorCoverage.staticLabels(rule)).isEmpty();
   }
@@ -173,7 +186,7 @@ final class SystemPlanner implements Planner {
           faults.containsKey(name)
               ? List.of(name)
               : mapped().stream()
-                  .filter(each -> each.component().equals(name))
+                  .filter(each -> each.component().equals(name) && each.isTimely())
                   .map(ApplicableFault::name)
                   .toList();
       if (own.isEmpty()) {
@@ -185,6 +198,10 @@ final class SystemPlanner implements Planner {
                     Suggestions.closest(name, faults.keySet())
                         .map(" (did you mean %s?)"::formatted)
                         .orElse("")));
+      }
+      if (!fault(own.get(0)).isTimely()) {
+        throw new IllegalArgumentException(
+            name + " hits a job that runs less than hourly; give it a shorter schedule to test it");
       }
       all.addAll(own);
     }
@@ -261,14 +278,14 @@ final class SystemPlanner implements Planner {
   }
 
   /**
-   * How long a fault must last until no rule can page for it any more.
+   * How long a fault must last until no rule can page for it or, if users are not hurt, warn of it.
    *
    * @param hurts whether it hurts users, so that any rule may notice it
    */
   long pagingMillis(String name, boolean hurts) {
     Aiming.Hit any = new Aiming.Hit(fault(name).fault(), 0, 0);
     return aims.stream()
-        .filter(each -> mayPage(each.alert().rule()))
+        .filter(each -> !hurts || mayPage(each.alert().rule()))
         .flatMapToLong(
             each ->
                 LongStream.of(

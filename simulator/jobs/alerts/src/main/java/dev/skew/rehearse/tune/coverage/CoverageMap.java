@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.coverage;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.trial.PresumedPages;
 import dev.skew.rehearse.tune.trial.UserRequests;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.Predicate;
  * @param skipped the faults of the map that have no result
  * @param untested the alerts that may page, but that the runs could not evaluate
  * @param healthy the requests of a run without a fault
+ * @param presumesPages whether it counts {@link PresumedPages}
  */
 public record CoverageMap(
     String system,
@@ -23,13 +25,16 @@ public record CoverageMap(
     List<Failure> failures,
     List<Skipped> skipped,
     List<String> untested,
-    UserRequests.Count healthy) {
+    UserRequests.Count healthy,
+    boolean presumesPages) {
   /** Why a fault has no result. */
   public enum Reason implements Keyword {
     /** The same fault ran on an equivalent component. */
     EQUIVALENT,
     /** A larger size paged nobody, or did no harm. */
     SMALLER,
+    /** It hits a job that runs less than hourly. */
+    RARE_JOB,
     /** The system refused its command, or violated an invariant under it. */
     NOT_INJECTED
   }

@@ -42,7 +42,8 @@ public record MapBuilder(
       String system,
       List<ApplicableFault> faults,
       Map<String, ApplicableFault> representatives,
-      List<String> untested) {
+      List<String> untested,
+      boolean presumesPages) {
     Map<String, List<FaultRun>> runs = new HashMap<>(); // never iterated
     outcomes.stream()
         .filter(each -> each.fault().isPresent())
@@ -63,7 +64,11 @@ public record MapBuilder(
         alike.computeIfAbsent(other, key -> new ArrayList<>()).add(each);
         skipped.add(new Skipped(each, CoverageMap.Reason.EQUIVALENT, other));
       } else {
-        skipped.add(new Skipped(each, CoverageMap.Reason.SMALLER, ""));
+        skipped.add(
+            new Skipped(
+                each,
+                each.isTimely() ? CoverageMap.Reason.SMALLER : CoverageMap.Reason.RARE_JOB,
+                ""));
       }
     }
     List<Integer> quiet = quietSymptoms();
@@ -89,7 +94,8 @@ public record MapBuilder(
         failures,
         skipped,
         untested,
-        Harm.before(idle.requests(), idle.durationMillis()));
+        Harm.before(idle.requests(), idle.durationMillis()),
+        presumesPages);
   }
 
   private Failure failure(

@@ -127,7 +127,8 @@ public record SymptomRule(Rule.Alerting rule, String missingMetric) {
             .replaceAll(
                 match ->
                     Matcher.quoteReplacement(values.getOrDefault(match.group(1), match.group())));
-    return Optional.of(text).filter(each -> !VARIABLE.matcher(each).find());
+    return Optional.of(text.replaceFirst(" \\* 1$", ""))
+        .filter(each -> !VARIABLE.matcher(each).find());
   }
 
   /** The label that has the value of an attribute; empty if there is none. */
