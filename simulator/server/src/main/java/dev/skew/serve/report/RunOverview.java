@@ -75,7 +75,7 @@ public final class RunOverview implements RunListener {
   public List<Onlooker> onlookers(Cluster cluster) {
     cluster.trace().listen(this::onFaultEvent, List.of(FaultEvent.class));
     traffic.attach(cluster);
-    impact.ifPresent(each -> cluster.observeCompletions(each::onCompleted));
+    impact.ifPresent(each -> cluster.observeCompletions(each.requests()::onCompleted));
     return monitoring != null && ownsMonitoring ? monitoring.onlookers(cluster) : List.of();
   }
 

@@ -1,7 +1,7 @@
 package dev.skew.serve.report;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
@@ -9,9 +9,6 @@ import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.result.DisplayText;
-import dev.skew.world.workload.Completion;
-import dev.skew.world.workload.Invocation;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,17 +30,14 @@ public final class UserImpact {
 
   private final long stepNanos;
   private final boolean hasStore;
-  private final long[] completed;
-  private final long[] failed;
-  private final long[] slow;
+  private final int steps;
+  private final RequestCounts requests;
 
   UserImpact(long durationNanos, boolean hasStore) {
     this.stepNanos = (1 + durationNanos / SimTime.SECOND / MAX_STEPS) * SimTime.SECOND;
     this.hasStore = hasStore;
-    int steps = (int) Math.max(1, (durationNanos + stepNanos - 1) / stepNanos);
-    this.completed = new long[steps];
-    this.failed = new long[steps];
-    this.slow = new long[steps];
+    this.steps = (int) (durationNanos / stepNanos + 1);
+    this.requests = new RequestCounts(stepNanos / SimTime.MILLISECOND);
   }
 
   /** Whether a scenario has workloads, and all of them target services. */
@@ -64,34 +58,26 @@ public final class UserImpact {
         : Optional.empty();
   }
 
-  void onCompleted(Invocation invocation, Completion completion) {
-    add(
-        invocation.invokedNanos(),
-        completion.atNanos(),
-        OperationMeters.isServed(invocation, completion));
+  RequestCounts requests() {
+    return requests;
   }
 
-  void add(long startNanos, long endNanos, boolean isServed) {
-    int step = (int) Math.min(completed.length - 1, startNanos / stepNanos);
-    completed[step]++;
-    if (!isServed) {
-      failed[step]++;
-    } else if (endNanos - startNanos > SimTime.SECOND) {
-      slow[step]++;
-    }
+  private RequestCounts.Count count(int from, int to) {
+    long millis = stepNanos / SimTime.MILLISECOND;
+    return requests.between(from * millis, to * millis);
   }
 
   /** What users saw in each period of harm, and then in the whole run. */
   public Map<String, String> rows() {
     Map<String, String> rows = new LinkedHashMap<>();
-    for (int from = 0; from < completed.length; ) {
+    for (int from = 0; from < steps; ) {
       int to = periodEnd(from);
       if (to > from) {
         rows.put(span(from, to), shares(from, to));
       }
       from = Math.max(to, from + 1);
     }
-    rows.put("whole run", shares(0, completed.length));
+    rows.put("whole run", shares(0, steps));
     return rows;
   }
 
@@ -100,15 +86,16 @@ public final class UserImpact {
     double excess = 0;
     double peak = 0;
     int end = from;
-    for (int step = from, quiet = 0; step < completed.length && quiet < QUIET_STEPS; step++) {
-      excess += failed[step] + slow[step] - TOLERATED * completed[step];
+    for (int step = from, quiet = 0; step < steps && quiet < QUIET_STEPS; step++) {
+      RequestCounts.Count count = count(step, step + 1);
+      excess += count.failed() + count.slow() - TOLERATED * count.total();
       if (excess <= 0) {
         break;
       } else if (excess > peak) {
         peak = excess;
         end = step + 1;
         quiet = 0;
-      } else if (completed[step] > 0) {
+      } else if (count.total() > 0) {
         quiet++;
       }
     }
@@ -124,13 +111,12 @@ public final class UserImpact {
   }
 
   private String shares(int from, int to) {
-    long all = Arrays.stream(completed, from, to).sum();
-    return all == 0
+    RequestCounts.Count count = count(from, to);
+    return count.total() == 0
         ? "no requests completed"
         : "%s of requests failed, %s took over 1 s"
             .formatted(
-                percent(Arrays.stream(failed, from, to).sum(), all),
-                percent(Arrays.stream(slow, from, to).sum(), all));
+                percent(count.failed(), count.total()), percent(count.slow(), count.total()));
   }
 
   private static String percent(long part, long all) {

@@ -94,7 +94,9 @@ public final class MapText {
   static String response(Failure failure) {
     Optional<Failure.Alert> first =
         failure.alerts().stream()
-            .min(Comparator.comparing(each -> each.isPaging() ? 0 : each.level().ordinal()));
+            .min(
+                Comparator.comparing(
+                    each -> each.isPaging() ? Failure.Response.PAGES : each.level()));
     return switch (failure.response()) {
       case PAGES -> alert(first.orElseThrow(), "pages");
       case SOMETIMES ->

@@ -16,7 +16,7 @@ class UserImpactTest {
         boolean fails =
             (second >= 60 && second <= 170 && second % 10 == 0) || (second % 100 == 25 && i == 0);
         boolean isSlow = second >= 360 && second < 390 && i < 5;
-        impact.add(second * SECOND, (second + (isSlow ? 2 : 1)) * SECOND, !fails);
+        impact.requests().add(second * 1_000L, fails, isSlow);
       }
     }
 

@@ -14,6 +14,8 @@ public final class SystemPlan {
   private SystemPlan() {}
 
   /**
+   * Plans a tuning.
+   *
    * @param system the scenario of the file, with the profile that applies to it
    */
   public static TuningPlan of(

@@ -301,8 +301,8 @@ final class SystemPlanner implements Planner {
   /** The scenario in which one fault lasts as long as any run of it can. */
   Scenario longest(String name) {
     long millis =
-        Math.max(
-            firstMillis(name), Math.max(aimedMillis(name, rule -> true), pagingMillis(name, true)));
+        Collections.max(
+            List.of(firstMillis(name), pagingMillis(name, true), pagingMillis(name, false)));
     return lasting(name, millis);
   }
 

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.tune.coverage;
 
 import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.trial.PresumedPages;
-import dev.skew.rehearse.tune.trial.UserRequests;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ public record CoverageMap(
     List<Failure> failures,
     List<Skipped> skipped,
     List<String> untested,
-    UserRequests.Count healthy,
+    RequestCounts.Count healthy,
     boolean presumesPages) {
   /** Why a fault has no result. */
   public enum Reason implements Keyword {

@@ -1,7 +1,7 @@
 package dev.skew.rehearse.tune.coverage;
 
 import dev.skew.kernel.text.Keyword;
-import dev.skew.rehearse.tune.trial.UserRequests;
+import dev.skew.rehearse.meter.RequestCounts;
 
 /**
  * What a fault did to the requests of users, beyond what went wrong before it.
@@ -31,9 +31,9 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
   }
 
   /** Compares the requests during a fault with those before it. */
-  public static Harm of(UserRequests requests, long fromMillis, long untilMillis) {
-    UserRequests.Count before = before(requests, fromMillis);
-    UserRequests.Count during = requests.between(fromMillis, untilMillis);
+  public static Harm of(RequestCounts requests, long fromMillis, long untilMillis) {
+    RequestCounts.Count before = before(requests, fromMillis);
+    RequestCounts.Count during = requests.between(fromMillis, untilMillis);
     double share = excess(during, before);
     double late = excess(requests.between(fromMillis + BRIEF_MILLIS, untilMillis), before);
     double early = excess(requests.between(fromMillis, fromMillis + BRIEF_MILLIS), before);
@@ -46,16 +46,16 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
 
   /** The share of the requests of a later range that a fault hurts. */
   static double shareIn(
-      UserRequests requests, long faultMillis, long fromMillis, long untilMillis) {
+      RequestCounts requests, long faultMillis, long fromMillis, long untilMillis) {
     return excess(requests.between(fromMillis, untilMillis), before(requests, faultMillis));
   }
 
-  static UserRequests.Count before(UserRequests requests, long faultMillis) {
+  static RequestCounts.Count before(RequestCounts requests, long faultMillis) {
     return requests.between(STARTUP_MILLIS, faultMillis);
   }
 
   /** Of the requests that would have been served well; 0 if chance could explain it. */
-  private static double excess(UserRequests.Count during, UserRequests.Count before) {
+  private static double excess(RequestCounts.Count during, RequestCounts.Count before) {
     double usual = before.badShare();
     double noise =
         3

@@ -35,6 +35,8 @@ public record MapBuilder(
     Set<String> assumed,
     List<SymptomRule> symptoms) {
   /**
+   * Builds the map of a system.
+   *
    * @param faults those of the map
    * @param representatives by name, the fault that runs in the place of each
    */

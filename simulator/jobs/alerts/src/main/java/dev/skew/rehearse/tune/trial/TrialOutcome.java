@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune.trial;
 
+import dev.skew.rehearse.meter.RequestCounts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ public record TrialOutcome(
     List<FaultWindow> faultWindows,
     List<RuleSetResult> results,
     Optional<String> defect,
-    UserRequests requests) {
+    RequestCounts requests) {
   /** An outcome without the requests of users. */
   public TrialOutcome(
       Optional<TuningTrial> trial,
@@ -31,7 +32,7 @@ public record TrialOutcome(
       List<FaultWindow> faultWindows,
       List<RuleSetResult> results,
       Optional<String> defect) {
-    this(trial, durationMillis, isComplete, faultWindows, results, defect, new UserRequests());
+    this(trial, durationMillis, isComplete, faultWindows, results, defect, new RequestCounts(1));
   }
 
   /** Pairs a fault run with the idle run that is identical up to the fault. */

@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.measure.HealthSampler;
+import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.simulation.Cluster;
@@ -118,7 +119,7 @@ public record TrialRunner(
     private final DrillMonitor truth;
     private final List<FaultEvent> commands = new ArrayList<>();
     private final Map<String, Long> clearedNanos = new HashMap<>();
-    private final UserRequests requests = new UserRequests();
+    private final RequestCounts requests = new RequestCounts(10_000);
     private @Nullable HealthSampler signs;
 
     TrialListener(TuningTrial trial, Monitoring monitoring) {
@@ -146,7 +147,7 @@ public record TrialRunner(
     @Override
     public List<Onlooker> onlookers(Cluster cluster) {
       List<Onlooker> all = new ArrayList<>(monitoring.onlookers(cluster));
-      requests.follow(cluster);
+      cluster.observeCompletions(requests::onCompleted);
       if (trial.fault().isPresent()) {
         all.addAll(truth.onlookers(cluster));
       } else if (trial.event().isPresent()) {

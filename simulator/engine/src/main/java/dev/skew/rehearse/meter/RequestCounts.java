@@ -1,15 +1,13 @@
-package dev.skew.rehearse.tune.trial;
+package dev.skew.rehearse.meter;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.meter.OperationMeters;
-import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.Arrays;
 
 /** Counts the requests of a run by the period in which users sent them. */
-public final class UserRequests {
-  public static final long PERIOD_MILLIS = 10_000;
+public final class RequestCounts {
+  private final long periodMillis;
 
   /** For each period: all requests, those that failed, and those that were slow. */
   private int[] counts = new int[0];
@@ -26,11 +24,11 @@ public final class UserRequests {
     }
   }
 
-  void follow(Cluster cluster) {
-    cluster.observeCompletions(this::onCompleted);
+  public RequestCounts(long periodMillis) {
+    this.periodMillis = periodMillis;
   }
 
-  private void onCompleted(Invocation invocation, Completion completion) {
+  public void onCompleted(Invocation invocation, Completion completion) {
     add(
         invocation.invokedNanos() / SimTime.MILLISECOND,
         !OperationMeters.isServed(invocation, completion),
@@ -39,7 +37,7 @@ public final class UserRequests {
 
   /** Adds a request that was sent at this time. */
   public void add(long atMillis, boolean hasFailed, boolean isSlow) {
-    int index = 3 * Math.toIntExact(atMillis / PERIOD_MILLIS);
+    int index = 3 * Math.toIntExact(atMillis / periodMillis);
     if (index >= counts.length) {
       counts = Arrays.copyOf(counts, 2 * index + 3);
     }
@@ -52,8 +50,8 @@ public final class UserRequests {
   /** Both times are rounded down to a period, and the end is excluded. */
   public Count between(long fromMillis, long untilMillis) {
     long[] sums = new long[3];
-    long end = Math.min(counts.length, 3 * (untilMillis / PERIOD_MILLIS));
-    for (int i = 3 * Math.toIntExact(Math.max(0, fromMillis) / PERIOD_MILLIS); i < end; i++) {
+    long end = Math.min(counts.length, 3 * (untilMillis / periodMillis));
+    for (int i = 3 * Math.toIntExact(Math.max(0, fromMillis) / periodMillis); i < end; i++) {
       sums[i % 3] += counts[i];
     }
     return new Count(sums[0], sums[1], sums[2]);
