@@ -201,7 +201,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
                     isDetailed ? String.join(", ", names) : MapText.listing(names)));
       }
     }
-    if (!isDetailed) {
+    if (!isDetailed && section.hasContent()) {
       section.addParagraph(
           "--details shows the whole map, and --faults runs a fault or a component.");
     }

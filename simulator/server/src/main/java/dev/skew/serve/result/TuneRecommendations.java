@@ -49,7 +49,7 @@ final class TuneRecommendations {
                   range(seeds.first(), seeds.lastSelection()),
                   range(seeds.lastSelection() + 1, seeds.last())));
     } else if (fixes.isEmpty()
-        && tuning.additions().isEmpty()
+        && tuning.map().stream().allMatch(map -> map.gaps().isEmpty())
         && tuning.rules().stream().anyMatch(each -> each.verdict().kind().isConclusive())) {
       section.addParagraph(
           "The evidence supports no other threshold, 'for' duration or added rule.");

@@ -64,6 +64,7 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
                     * (1 - usual)
                     * (1.0 / Math.max(1, during.total()) + 1.0 / Math.max(1, before.total())));
     double more = during.badShare() - usual;
-    return more > noise && more >= MIN_SHARE ? more / (1 - usual) : 0;
+    double margin = 2 * Math.sqrt(MIN_SHARE / Math.max(1, during.total()));
+    return more > noise && more >= MIN_SHARE + margin ? more / (1 - usual) : 0;
   }
 }
