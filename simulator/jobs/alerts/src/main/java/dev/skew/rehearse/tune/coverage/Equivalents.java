@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Chooses one representative among the same faults of equivalent components. Components are
- * equivalent if they are built and called alike, users depend on them about as much, and the same
- * rules, apart from their names, watch them and their callers.
+ * equivalent if they are built and called alike, users and their callers depend on them about as
+ * much, and the same rules, apart from their names, watch them and their callers.
  */
 public final class Equivalents {
   private final Components components;
@@ -116,7 +116,12 @@ public final class Equivalents {
                     magnitude(components.useOf(name).calls()),
                     magnitude(components.share(name)),
                     components.callsTo(name).stream()
-                        .map(call -> call.between("", "").forShare(1))
+                        .map(
+                            call ->
+                                List.of(
+                                    call.between("", "").forShare(1),
+                                    magnitude(
+                                        components.share(name) / components.share(call.from()))))
                         .collect(Collectors.toSet()),
                     rules.getOrDefault(name, Set.of()),
                     upstreamRules(name)));
