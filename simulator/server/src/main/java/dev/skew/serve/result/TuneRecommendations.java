@@ -34,7 +34,7 @@ final class TuneRecommendations {
     int limit = showsAll ? Integer.MAX_VALUE : MAX_SHOWN;
     List<String> fixes = fixes(report);
     fixes.stream().limit(limit).forEach(section::addParagraph);
-    // The tables of a map already have the added rules, on one line each.
+    // The tables of a map already have the added rules, and it has too many faults to list.
     List<List<String>> edits = edits(report, showsAll || tuning.map().isEmpty());
     edits.stream().limit(limit).forEach(section.code()::addAll);
     int hidden = Math.max(0, fixes.size() - limit) + Math.max(0, edits.size() - limit);
@@ -115,19 +115,19 @@ final class TuneRecommendations {
         .orElse("built in");
   }
 
-  private static List<List<String>> edits(TuneReport report, boolean hasAdditions) {
+  private static List<List<String>> edits(TuneReport report, boolean isFull) {
     Tuning tuning = report.tuning();
     List<List<String>> edits = new ArrayList<>();
     for (RuleTuning rule : tuning.rules()) {
-      rule.advice().ifPresent(advice -> edits.add(change(rule, advice)));
+      rule.advice().ifPresent(advice -> edits.add(change(rule, advice, isFull)));
     }
-    if (hasAdditions) {
+    if (isFull) {
       RuleFileUpdater.additions(tuning).forEach(group -> edits.add(addition(group, tuning)));
     }
     return edits;
   }
 
-  private static List<String> change(RuleTuning rule, Tuning.Advice advice) {
+  private static List<String> change(RuleTuning rule, Tuning.Advice advice, boolean isFull) {
     List<String> lines = new ArrayList<>();
     lines.add("- alert: " + YamlText.blockValue(rule.rule().name()) + "  " + comment(place(rule)));
     for (String change : TuningFormat.changes(rule, advice.variant())) {
@@ -140,13 +140,18 @@ final class TuneRecommendations {
     }
     advice.caveats().forEach(each -> lines.add("  " + comment(each)));
     advice.bounds().forEach(bound -> lines.add("  # " + bound.text()));
+    int shown = lines.size() + 1;
     advice
         .after()
         .detections()
         .forEach(
             (fault, found) -> {
               Detection before = advice.before().detections().get(fault);
-              if (before != null && found.detectedCount() + before.detectedCount() > 0) {
+              if (before != null
+                  && found.detectedCount() + before.detectedCount() > 0
+                  && (isFull
+                      || lines.size() < shown
+                      || found.detectedCount() != before.detectedCount())) {
                 lines.add(
                     "  # %s: %s, was %s"
                         .formatted(fault.label(), detection(found), detection(before)));

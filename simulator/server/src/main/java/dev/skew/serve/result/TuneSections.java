@@ -418,7 +418,7 @@ public final class TuneSections {
           .filter(each -> !each.description().isEmpty())
           .forEach(each -> section.addParagraph(each.name() + ": " + each.description()));
       section.addParagraph(
-          "Planned clusters are small. To test thresholds that depend on size or traffic, edit the files from --save-plan.");
+          "Planned clusters are small. To test thresholds that depend on size or traffic, describe yours for --system.");
     }
     if (tuning.abortedRuns() > 0) {
       section.addParagraph(

@@ -91,7 +91,7 @@ final class BuiltInPlanner implements Planner {
     if (possible.isEmpty()) {
       String reason =
           SystemChoice.isPlanned(alert)
-              ? "it combines the metrics of several systems; use a scenario that has all of them"
+              ? "it combines the metrics of several systems; describe one that has all of them for --system"
               : "its system has no automatic plan; use a scenario that has it";
       untested.put(rule, new UntestedRule(name, Cause.NO_SERIES, reason));
     } else {
