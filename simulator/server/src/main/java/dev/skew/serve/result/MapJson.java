@@ -17,10 +17,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
   void write(JsonObject json, Optional<List<MapChange>> changes) {
     json.put("system", map.system())
         .put("summary", MapText.summary(map))
-        .putObjects(
-            "components",
-            List.copyOf(map.components().kinds().entrySet()),
-            (out, each) -> out.put("name", each.getKey()).put("kind", each.getValue()))
+        .putObjects("components", MapComponent.all(map), MapJson::component)
         .putObjects(
             "edges",
             map.components().edges(),
@@ -45,6 +42,19 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
                         .put("change", each.kind().label())
                         .put("before", each.before().map(MapText::response).orElse(null))
                         .put("after", MapText.response(each.after()))));
+  }
+
+  private static void component(JsonObject json, MapComponent component) {
+    json.put("name", component.name())
+        .put("kind", component.kind())
+        .put("like", component.like())
+        .putObjects(
+            "findings",
+            component.shown(),
+            (out, each) ->
+                out.put("finding", each.label())
+                    .put("count", component.count(each))
+                    .put("text", component.text(each)));
   }
 
   private void failure(JsonObject json, Failure failure) {

@@ -8,6 +8,7 @@ import dev.skew.rehearse.tune.trial.Score.Detection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A tuning report as a self-contained HTML page. */
 final class TunePage {
@@ -18,18 +19,27 @@ final class TunePage {
     TuneSections content = new TuneSections(report, true, true);
     List<Map<String, Object>> matrices = new ArrayList<>();
     report.matrices(true).forEach((name, rows) -> matrices.add(matrix(name, rows)));
+    Optional<MapPage> map = report.tuning().map().map(each -> new MapPage(each, report.commands()));
+    // The failures are listed by component instead.
+    List<TuneSection> evidence = new ArrayList<>(content.evidence());
+    report
+        .tuning()
+        .map()
+        .ifPresent(each -> evidence.remove(new MapSections(report, each, true).all()));
     Map<String, Object> values =
         Map.of(
             "title",
             report.title(),
             "summary",
             TuneSummary.of(report),
+            "map",
+            map.stream().map(MapPage::values).toList(),
             "answer",
-            content.answer().stream().map(TunePage::section).toList(),
+            content.answer().stream().map(each -> section(each, map)).toList(),
             "matrices",
             matrices,
             "sections",
-            content.evidence().stream().map(TunePage::section).toList(),
+            evidence.stream().map(each -> section(each, map)).toList(),
             "plots",
             report.tuning().rules().stream()
                 .filter(rule -> rule.sweep().tried().size() > 1)
@@ -44,7 +54,7 @@ final class TunePage {
     return HtmlPage.report(report.title(), TunePage.class, "tune.mustache", values);
   }
 
-  private static Map<String, Object> section(TuneSection section) {
+  private static Map<String, Object> section(TuneSection section, Optional<MapPage> map) {
     return Map.of(
         "title",
         section.title(),
@@ -53,13 +63,23 @@ final class TunePage {
         "columns",
         section.columns(),
         "rows",
-        section.rows().stream().map(row -> Map.of("cells", row)).toList(),
+        section.rows().stream().map(row -> Map.of("cells", linked(row, map))).toList(),
         "paragraphs",
         section.paragraphs(),
         "hasCode",
         !section.code().isEmpty(),
         "code",
         String.join("\n", section.code()));
+  }
+
+  /** A cell that names a failure of the map links to it. */
+  private static List<Map<String, Object>> linked(List<String> row, Optional<MapPage> map) {
+    return row.stream()
+        .map(
+            text ->
+                Map.of(
+                    "text", text, "link", map.flatMap(each -> each.anchor(text)).stream().toList()))
+        .toList();
   }
 
   /** Alerts are the rows, because fault names wrap and alert names do not. */
