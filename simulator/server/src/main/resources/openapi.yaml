@@ -3044,8 +3044,20 @@ components:
               scenario: { type: string }
               seeds: { type: integer, description: Number of seeds. }
               done: { type: integer, description: Progress in proportion to `seeds`. }
-              runs: { type: integer, description: "Number of runs, including routine events." }
+              runs: { type: integer, description: "Number of runs, including routine events. With a `system`, it grows as results call for more." }
               runsDone: { type: integer }
+              gaps:
+                type: array
+                description: |
+                  Partial results of a `system`, until there is a `result`: the faults that hurt users and paged
+                  nobody in some run so far, the most harmful first.
+                items:
+                  type: object
+                  required: [name, share, harm]
+                  properties:
+                    name: { type: string }
+                    share: { type: number, description: Fraction of the requests that failed or were slow. }
+                    harm: { type: string, description: "The same in words, such as `20 % fail`." }
               notes: { $ref: "#/components/schemas/Notes" }
               skippedRules: { $ref: "#/components/schemas/SkippedRules" }
               over: { type: boolean, description: Whether the job has ended. }
@@ -3065,7 +3077,8 @@ components:
                 type: array
                 description: |
                   To repeat a run, create a sandbox with this `scenario` and `missedScrape`, the mistake's
-                  `seed`, and the job's rules, routing and profile.
+                  `seed`, and the job's rules, routing and profile. With a `system`, the gaps come first, and
+                  the list ends at about 4 MiB.
                 items:
                   type: object
                   required: [mistakes, scenario]
@@ -3074,6 +3087,14 @@ components:
                     scenario: { type: string, description: Contents of a scenario file. }
                     missedScrape: { $ref: "#/components/schemas/MissedScrape" }
                     profile: { type: string, description: "The profile with the adopted names, which replaces that of the request." }
+                    failure:
+                      type: object
+                      description: The entry of `result.map.failures` that this run shows, with its seed.
+                      required: [name, seed, fromSeconds]
+                      properties:
+                        name: { type: string }
+                        seed: { type: integer }
+                        fromSeconds: { type: integer, description: When the fault starts. }
     Debt:
       description: |
         Job status, with the ledger in the format of `skew debt --format json`. The estimate is updated as
@@ -3689,7 +3710,7 @@ components:
             alerts: { type: integer }
     TuningOrder:
       type: object
-      required: [rules]
+      description: "`rules` is required, unless the `system` or `scenario` is that of a project with rules."
       properties:
         model: { type: integer, description: "Overrides the model version of the scenario." }
         rules: { $ref: "#/components/schemas/Rules" }
@@ -3703,7 +3724,7 @@ components:
           type: string
           description: |
             Requirements for the rule set as a whole. With `routing`, they apply to notifications instead of
-            firing alerts.
+            firing alerts. Those on the coverage map need `system`, and `new-gaps` also needs `against`.
         allowUntested: { type: boolean, default: false, description: Untested rules do not fail the requirements. }
         allowUndelivered: { type: boolean, default: false, description: Alerts that reach no receiver do not fail the requirements. }
         allowAssumed: { type: boolean, default: false, description: Rules with assumed bindings count for the requirements. }
@@ -3711,14 +3732,20 @@ components:
           description: Weekly rates of routine events, as an object or as `rolling-restart=2,pause=0`; `off` disables them.
           type: [string, object]
           additionalProperties: { type: number }
-        faults: { type: array, items: { type: string }, description: "Without a scenario, the automatic faults to run (default: all)." }
+        faults: { type: array, items: { type: string }, description: "Without a scenario, the automatic faults to run (default: all). With a `system`, a component stands for its faults." }
+        system:
+          description: |
+            Your own system, in the same forms as `scenario` and instead of it. Every fault that applies to it
+            runs in place of its timeline, and `result.map` has the coverage map. At most 10,000 runs may be
+            needed: its faults and routine events, times the seeds.
+          type: [string, object]
         scenario:
           description: |
             The scenario with the faults to detect: a name, the contents of a file, or the equivalent JSON
             object. If omitted, clusters and faults are chosen from the metrics that the rules read.
           type: [string, object]
         firstSeed: { type: integer, default: 1 }
-        lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds, or 4 without a scenario)." }
+        lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
     SearchOrder:
       type: object
       required: [scenario]
@@ -3882,6 +3909,112 @@ components:
               record: { type: string }
               expr: { type: string }
         score: { $ref: "#/components/schemas/AlertScore" }
+    CoverageMap:
+      type: object
+      description: Which failures of a `system` hurt its users, and what they page.
+      required: [system, summary, components, edges, failures, skipped, untested]
+      properties:
+        system: { type: string }
+        summary: { type: array, items: { type: string } }
+        components: { type: array, items: { $ref: "#/components/schemas/MapComponent" } }
+        edges:
+          type: array
+          description: Calls, routes and deliveries between components.
+          items:
+            type: object
+            required: [from, to]
+            properties: { from: { type: string }, to: { type: string } }
+        failures: { type: array, description: The most harmful first., items: { $ref: "#/components/schemas/MapFailure" } }
+        skipped:
+          type: array
+          description: The faults without a result.
+          items:
+            type: object
+            required: [name, component, reason, instead]
+            properties:
+              name: { type: string }
+              component: { type: string }
+              reason: { enum: [equivalent, smaller, not-injected] }
+              instead: { type: [string, "null"], description: The fault that stands for it. }
+        untested: { type: array, description: Alerts that may page but could not be evaluated., items: { type: string } }
+        changes:
+          type: array
+          description: The failures that have another result with `against`; omitted without it.
+          items:
+            type: object
+            required: [name, change, before, after]
+            properties:
+              name: { type: string }
+              change: { type: string }
+              before: { type: [string, "null"] }
+              after: { type: string }
+    MapComponent:
+      type: object
+      required: [name, kind, like, findings]
+      properties:
+        name: { type: string }
+        kind: { type: string }
+        like: { type: array, description: Equivalent components whose failures also count for this one., items: { type: string } }
+        findings:
+          type: array
+          description: Its findings to act on, the worst first; if there are none, one entry that says why.
+          items:
+            type: object
+            required: [finding, count, text]
+            properties:
+              finding: { enum: [gap, unnoticed-risk, page-without-harm, paged, no-gap, not-run] }
+              count: { type: integer }
+              text: { type: string }
+    MapFailure:
+      type: object
+      required:
+        [name, component, part, kind, description, seconds, harm, response, responseText, runs, pagedRuns, pagesAtOnce, namesComponent, risk, findings, alike, alerts]
+      properties:
+        name: { type: string }
+        component: { type: string }
+        part: { type: string, description: "The endpoint, call or job that it hits; empty for the whole component." }
+        kind: { type: string }
+        description: { type: string }
+        seconds: { type: integer, description: How long the fault lasted. }
+        harm:
+          type: object
+          required: [level, share, text]
+          properties:
+            level: { enum: [none, brief, lasting] }
+            share: { type: number, description: Fraction of the requests that failed or took more than a second. }
+            text: { type: string }
+        response: { enum: [pages, sometimes, warns, silent] }
+        responseText: { type: string }
+        runs: { type: integer }
+        pagedRuns: { type: integer }
+        pagesAtOnce: { type: integer, description: The most separate pages within five minutes. }
+        namesComponent: { type: boolean, description: Whether a page names the failing component. }
+        risk: { type: [string, "null"], description: Damage that requests do not show. }
+        findings: { type: array, items: { enum: [gap, unnoticed-risk, page-without-harm, many-pages, goes-quiet] } }
+        alike: { type: array, description: "The faults of equivalent components, which did not run.", items: { type: string } }
+        alerts:
+          type: array
+          items:
+            type: object
+            required: [rule, response, seconds, namesComponent, assumed]
+            properties:
+              rule: { type: string }
+              response: { enum: [pages, sometimes, warns, silent] }
+              seconds: { type: number, description: Median time from the start of the fault. }
+              namesComponent: { type: boolean }
+              assumed: { type: boolean, description: Whether it rests on an assumed binding. }
+              quietAfterSeconds: { type: number, description: When it resolved although the harm continued. }
+        catcher:
+          type: object
+          description: A rule that fires for it and on no routine event.
+          required: [alert, expr, for, missingMetric]
+          properties:
+            alert: { type: string }
+            expr: { type: string }
+            for: { type: string }
+            missingMetric: { type: [string, "null"], description: A metric that the system would have to export. }
+        watch: { type: [string, "null"], description: "A command on the command line; a job has `reproductions` instead." }
+        drill: { type: [string, "null"], description: A command on the command line; null in a job. }
     TuningReport:
       type: object
       required:
@@ -3953,6 +4086,7 @@ components:
           allOf: [{ $ref: "#/components/schemas/AlertScore" }]
         notes: { type: array, items: { type: string } }
         matrix: { type: array, items: { $ref: "#/components/schemas/MatrixRow" } }
+        map: { $ref: "#/components/schemas/CoverageMap" }
         proposedProfile: { $ref: "#/components/schemas/ProposedProfile" }
         baseline:
           type: array

@@ -10,6 +10,7 @@ import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.scenario.Assumptions;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public final class ScenarioSections {
           "expect",
           "drill");
 
+  private final String file;
   private final Scenario scenario;
   private final YamlValue root;
   private final List<String> uncommented;
@@ -51,6 +53,7 @@ public final class ScenarioSections {
     Problems problems = new Problems(file);
     YamlValue document = YamlValue.read(text, KIND, problems);
     problems.throwIfAny();
+    this.file = file;
     this.scenario = scenario;
     this.root = Objects.requireNonNull(document);
     this.uncommented = keepAllBut(Set.of("model"), ScenarioSections::stripComments);
@@ -58,6 +61,21 @@ public final class ScenarioSections {
 
   public Scenario scenario() {
     return scenario;
+  }
+
+  /** The scenario with the text of its own profile, so that adopted names can be added to it. */
+  public Scenario asSystem() throws BadFileException {
+    YamlValue own = root.at("monitoring");
+    if (own == null || scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
+      return scenario;
+    }
+    YamlBlock profile = new YamlBlock();
+    if (own.isMap()) {
+      own.entries().forEach(profile::copy);
+    } else {
+      profile.copy("extends", own);
+    }
+    return scenario.withMonitoring(MonitoringProfile.read(file, profile.toString()));
   }
 
   public YamlValue root() {

@@ -77,6 +77,9 @@ final class TrialScenario {
         "model",
         new ScalarNode(Tag.INT, String.valueOf(trial.model().number()), ScalarStyle.PLAIN));
     root.put("duration", scalar(trial.duration()));
+    if (!trial.history().equals(base.history())) {
+      root.put("history", scalar(trial.history()));
+    }
     root.put(
         "timeline",
         sequence(
@@ -92,13 +95,16 @@ final class TrialScenario {
                   .mapToObj(expect.getValue()::get)));
     }
     if (root.get("workloads") instanceof SequenceNode workloads) {
+      // A system's runs leave out the workloads that are events of its timeline.
+      List<String> names = base.workloads().stream().map(each -> each.name()).toList();
       root.put(
           "workloads",
           sequence(
-              IntStream.range(0, workloads.getValue().size())
-                  .mapToObj(
-                      i ->
-                          withStop(workloads.getValue().get(i), trial.workloads().get(i).stop()))));
+              trial.workloads().stream()
+                  .map(
+                      each ->
+                          withStop(
+                              workloads.getValue().get(names.indexOf(each.name())), each.stop()))));
     }
     return mapping(root);
   }

@@ -37,6 +37,10 @@ public record TuningOrder(
         .collect(Collectors.joining(", "));
   }
 
+  boolean hasSystem() {
+    return plan.filter(TuningPlan::hasSystem).isPresent();
+  }
+
   long seeds() {
     return setup.seeds().last() - setup.seeds().first() + 1;
   }

@@ -6,10 +6,20 @@ import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.advice.Tuner;
 import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.coverage.Harm;
 import dev.skew.rehearse.tune.report.RuleFileUpdater;
+import dev.skew.rehearse.tune.trial.TrialOutcome;
+import dev.skew.rehearse.tune.trial.TuningTrial;
+import dev.skew.serve.result.MapText;
 import dev.skew.serve.result.TuneReport;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A tuning, with one run per step. A canceled one ends at once, without a report. */
@@ -18,8 +28,24 @@ public final class TuningTask extends StatusTask {
   private final String id;
   private final TuningOrder order;
   private final Tuner tuner;
-  private final int runs;
-  private final AtomicInteger runsDone = new AtomicInteger();
+  private final Deque<TuningTrial> waiting = new ArrayDeque<>();
+
+  /** By fault, the run that shows it best: the first that was a gap, or else the first. */
+  private final Map<String, TuningTrial> examples = new HashMap<>(); // never iterated
+
+  private final Map<String, Harm> gaps = new TreeMap<>();
+  private volatile Progress progress;
+
+  /**
+   * What a status shows of the steps so far.
+   *
+   * @param runs can grow on a team's own system
+   * @param seedsDone in proportion to the number of seeds; never falls
+   * @param gaps the faults that hurt users and paged nobody in some run, the most harmful first
+   */
+  private record Progress(int runs, int runsDone, long seedsDone, List<Gap> gaps) {}
+
+  private record Gap(String name, double share, String harm) {}
 
   /**
    * The result of a tuning job.
@@ -41,7 +67,8 @@ public final class TuningTask extends StatusTask {
     this.id = id;
     this.order = order;
     this.tuner = new Tuner(new Simulation(), order.setup());
-    this.runs = tuner.runs();
+    this.waiting.addAll(tuner.next());
+    this.progress = new Progress(tuner.runs(), 0, 0, List.of());
   }
 
   public static String name(String id) {
@@ -50,11 +77,38 @@ public final class TuningTask extends StatusTask {
 
   @Override
   protected void step() {
-    Outcome outcome = tuner.step() ? null : outcome(tuner.tuning());
-    runsDone.updateAndGet(done -> Math.min(done + 1, runs));
-    if (outcome != null) {
-      finish(document(null, outcome));
+    if (waiting.isEmpty()) {
+      finish(document(null, outcome(tuner.tuning())));
+      return;
     }
+    TrialOutcome outcome = tuner.run(waiting.remove());
+    tuner.add(outcome);
+    waiting.addAll(tuner.next());
+    outcome
+        .trial()
+        .filter(trial -> trial.fault().isPresent())
+        .ifPresent(trial -> note(trial, tuner.gapIn(outcome)));
+    progress =
+        new Progress(
+            tuner.runs(),
+            tuner.done(),
+            Math.max(progress.seedsDone(), order.seeds() * tuner.done() / tuner.runs()),
+            gaps.entrySet().stream()
+                .map(
+                    each ->
+                        new Gap(
+                            each.getKey(),
+                            Math.round(each.getValue().share() * 1e4) / 1e4,
+                            MapText.harm(each.getValue())))
+                .sorted(Comparator.comparingDouble(Gap::share).reversed())
+                .toList());
+  }
+
+  private void note(TuningTrial trial, Optional<Harm> gap) {
+    if (gap.isPresent() && gaps.putIfAbsent(trial.label(), gap.get()) == null) {
+      examples.put(trial.label(), trial);
+    }
+    examples.putIfAbsent(trial.label(), trial);
   }
 
   private Outcome outcome(Tuning tuning) {
@@ -67,7 +121,9 @@ public final class TuningTask extends StatusTask {
             order.profile(),
             order.monitoring().alerting().routingFor(order.model()));
     return new Outcome(
-        JsonText.object(report::writeTo), improvedRules(tuning), Reproduction.of(order, tuning));
+        JsonText.object(report::writeTo),
+        improvedRules(tuning),
+        Reproduction.of(order, tuning, examples));
   }
 
   private List<RuleSource> improvedRules(Tuning tuning) {
@@ -82,8 +138,9 @@ public final class TuningTask extends StatusTask {
 
   @Override
   protected String internalError() {
+    int run = Math.min(progress.runsDone() + 1, progress.runs());
     return document(
-        "run %d of %d failed; see the server log".formatted(runsDone.get() + 1, runs), null);
+        "run %d of %d failed; see the server log".formatted(run, progress.runs()), null);
   }
 
   @Override
@@ -97,7 +154,7 @@ public final class TuningTask extends StatusTask {
   }
 
   private String document(@Nullable String problem, @Nullable Outcome outcome) {
-    int done = runsDone.get();
+    Progress now = progress;
     List<RuleSource> improved = outcome == null ? List.of() : outcome.improvedRules();
     return JsonText.object(
         json -> {
@@ -106,11 +163,12 @@ public final class TuningTask extends StatusTask {
               .putRaw("order", order.requestJson());
           order.monitoring().notes().writeTo(json);
           json.put("scenario", order.scenarioNames()).put("seeds", order.seeds());
-          // The progress in proportion to the number of seeds.
-          json.put(
-              "done", outcome == null ? order.seeds() * done / Math.max(1, runs) : order.seeds());
-          json.put("runs", runs)
-              .put("runsDone", done)
+          if (outcome == null && order.hasSystem()) {
+            json.put("gaps", now.gaps());
+          }
+          json.put("done", outcome == null ? now.seedsDone() : order.seeds())
+              .put("runs", now.runs())
+              .put("runsDone", now.runsDone())
               .put("over", problem != null || outcome != null)
               .put("problem", problem)
               .putRaw("result", outcome == null ? null : outcome.report())

@@ -161,7 +161,7 @@ class TuningEndpointsTest {
     String body = "{\"rules\": \"groups: []\", \"allowAssumed\": %s}".formatted(allows);
     TuningRequest request = new ObjectMapper().readValue(body, TuningRequest.class);
 
-    assertThat(request.stored(Model.DEFAULT).gate())
+    assertThat(request.stored(request.monitoring(), Model.DEFAULT).gate())
         .isEqualTo(new Gate(List.of(), false, false, false, allows));
   }
 }

@@ -1,13 +1,9 @@
 package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlBlock;
-import dev.skew.kernel.text.YamlTree;
-import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -31,20 +27,8 @@ public record ScenarioFile(Path file, String text, Scenario scenario) {
 
   /** The scenario with the text of its own profile, so that adopted names can be added to it. */
   public Scenario asSystem() {
-    String name = file.toString();
-    YamlValue root = YamlValue.read(text, new YamlTree.Kind("a scenario", ""), new Problems(name));
-    YamlValue own = root == null ? null : root.at("monitoring");
-    if (own == null || scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
-      return scenario;
-    }
-    YamlBlock profile = new YamlBlock();
-    if (own.isMap()) {
-      own.entries().forEach(profile::copy);
-    } else {
-      profile.copy("extends", own);
-    }
     try {
-      return scenario.withMonitoring(MonitoringProfile.read(name, profile.toString()));
+      return new ScenarioSections(file.toString(), text, scenario).asSystem();
     } catch (BadFileException e) {
       throw new BadInputException(e.problems());
     }

@@ -34,6 +34,7 @@ record TuningRequest(
     @Nullable Boolean allowAssumed,
     @Nullable JsonNode baseline,
     @Nullable JsonNode scenario,
+    @Nullable JsonNode system,
     @Nullable List<String> faults,
     @Nullable Long firstSeed,
     @Nullable Long lastSeed,
@@ -46,6 +47,10 @@ record TuningRequest(
     return scenario != null && !scenario.isNull();
   }
 
+  boolean hasSystem() {
+    return system != null && !system.isNull();
+  }
+
   MonitoringRequest monitoring() {
     if (routing != null && alertmanager != null) {
       throw HttpProblem.badRequest(
@@ -54,21 +59,26 @@ record TuningRequest(
     return new MonitoringRequest(rules, routing == null ? alertmanager : routing, profile);
   }
 
-  /** The request as it is stored: with built-in rules included, and without credentials. */
-  TuningRequest stored(Model effective) {
-    String redacted = monitoring().routingWithoutCredentials();
+  /**
+   * The request as it is stored: with built-in rules included, and without credentials.
+   *
+   * @param files its own, and any that a project adds
+   */
+  TuningRequest stored(MonitoringRequest files, Model effective) {
+    String redacted = files.routing() == null ? null : files.routingWithoutCredentials();
     return new TuningRequest(
-        RuleField.resolved("rules", rules, effective),
+        RuleField.resolved("rules", files.rules(), effective),
         RuleField.resolved("against", against, effective),
-        routing == null ? null : redacted,
+        alertmanager == null ? redacted : null,
         alertmanager == null ? null : redacted,
-        profile,
+        files.profile(),
         require,
         allowUntested,
         allowUndelivered,
         allowAssumed,
         baseline == null || baseline.isNull() ? null : baseline,
         hasScenario() ? scenario : null,
+        hasSystem() ? system : null,
         faults,
         firstSeed,
         lastSeed,
@@ -76,10 +86,22 @@ record TuningRequest(
   }
 
   Gate gate() {
-    return new Gate(
+    List<Requirement> requirements =
         require == null
             ? List.of()
-            : HttpProblem.parse("require", () -> Requirement.parse(require)),
+            : HttpProblem.parse("require", () -> Requirement.parse(require));
+    for (Requirement each : requirements) {
+      if (each.needsMap() && !hasSystem()) {
+        throw HttpProblem.badRequest(
+            "require: " + each.text() + " needs a coverage map; add system");
+      }
+      if (each.needsBaseline() && (against == null || against.isNull())) {
+        throw HttpProblem.badRequest(
+            "require: " + each.text() + " needs earlier rules; add against");
+      }
+    }
+    return new Gate(
+        requirements,
         monitoring().routing() != null,
         Boolean.TRUE.equals(allowUntested),
         Boolean.TRUE.equals(allowUndelivered),
@@ -105,10 +127,9 @@ record TuningRequest(
 
   Seeds seeds() {
     long first = firstSeed == null ? 1 : firstSeed;
+    int planned = hasSystem() ? TuningPlan.SYSTEM_SEEDS : TuningPlan.DEFAULT_SEEDS;
     long last =
-        lastSeed == null
-            ? first + (hasScenario() ? SCENARIO_SEEDS : TuningPlan.DEFAULT_SEEDS) - 1
-            : lastSeed;
+        lastSeed == null ? first + (hasScenario() ? SCENARIO_SEEDS : planned) - 1 : lastSeed;
     SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
     return Seeds.of(first, last);
   }
