@@ -20,7 +20,8 @@ final class GraphLayout {
   static final int BOX_WIDTH = 144;
   static final int BOX_HEIGHT = 56;
 
-  private static final int COLUMN = BOX_WIDTH + 44;
+  private static final int MIN_COLUMN_GAP = 44;
+  private static final int MAX_COLUMN_GAP = 96;
   private static final int GAP = 10;
   private static final int MARGIN = 4;
   private static final int SWEEPS = 8;
@@ -40,15 +41,13 @@ final class GraphLayout {
       this.column = column;
       this.height = height;
     }
-
-    int x() {
-      return MARGIN + column * COLUMN;
-    }
   }
 
   private final List<List<Cell>> columns = new ArrayList<>();
   private final Map<String, Cell> boxes = new LinkedHashMap<>();
   private final List<List<Cell>> routes = new ArrayList<>();
+
+  private final int columnWidth;
 
   GraphLayout(List<String> names, List<Edge> edges) {
     Map<String, Integer> depths = depths(names, edges);
@@ -66,6 +65,8 @@ final class GraphLayout {
     }
     double top = cells().stream().mapToDouble(c -> c.middle - c.height / 2.0).min().orElse(0);
     cells().forEach(each -> each.middle += MARGIN - top);
+    // The edges of a tall graph are steep, and need more room to stay apart.
+    columnWidth = BOX_WIDTH + Math.max(MIN_COLUMN_GAP, Math.min(height() / 10, MAX_COLUMN_GAP));
     addUnconnected(names.stream().filter(name -> !depths.containsKey(name)).toList());
   }
 
@@ -161,8 +162,12 @@ final class GraphLayout {
     return Objects.requireNonNull(boxes.get(name), name);
   }
 
+  private int x(Cell cell) {
+    return MARGIN + cell.column * columnWidth;
+  }
+
   int width() {
-    return Math.max(0, columns.size() - 1) * COLUMN + BOX_WIDTH + 2 * MARGIN;
+    return Math.max(0, columns.size() - 1) * columnWidth + BOX_WIDTH + 2 * MARGIN;
   }
 
   int height() {
@@ -171,7 +176,7 @@ final class GraphLayout {
   }
 
   int left(String name) {
-    return box(name).x();
+    return x(box(name));
   }
 
   int top(String name) {
@@ -180,17 +185,17 @@ final class GraphLayout {
 
   /** The SVG path of each edge, from the caller to the callee. */
   List<String> paths() {
-    return routes.stream().map(GraphLayout::path).toList();
+    return routes.stream().map(this::path).toList();
   }
 
-  private static String path(List<Cell> route) {
+  private String path(List<Cell> route) {
     boolean isForward = route.get(0).column < route.get(1).column;
     StringBuilder path = new StringBuilder();
     for (int i = 1; i < route.size(); i++) {
       Cell from = route.get(i - 1);
       Cell to = route.get(i);
-      int x0 = from.x() + (isForward ? BOX_WIDTH : 0);
-      int x1 = to.x() + (isForward ? 0 : BOX_WIDTH);
+      int x0 = x(from) + (isForward ? BOX_WIDTH : 0);
+      int x1 = x(to) + (isForward ? 0 : BOX_WIDTH);
       int bend = (x0 + x1) / 2;
       long y0 = port(from, to);
       long y1 = port(to, from);

@@ -96,7 +96,7 @@ record MapComponent(
     return switch (finding) {
       case GAP -> Sentences.count(count, "gap");
       case UNNOTICED_RISK -> count + " unnoticed";
-      case PAGE_WITHOUT_HARM -> count + " harmless";
+      case PAGE_WITHOUT_HARM -> Sentences.count(count, "needless page");
       case PAGED -> count + " of " + count + " paged";
       case NO_GAP -> "no gap";
       case NOT_RUN -> "not run";

@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 /** The values with which the HTML report draws a coverage map and lists its failures. */
 final class MapPage {
   /** The characters of a name that fit in a box. */
-  private static final int MAX_NAME = 17;
+  private static final int MAX_NAME = 16;
 
   /** The graph shrinks to this share of its width, and then scrolls. */
   private static final double MIN_SCALE = 0.8;
+
+  private static final int PHONE_WIDTH = 360;
 
   private final CoverageMap map;
   private final Optional<MapCommands> commands;
@@ -44,6 +46,8 @@ final class MapPage {
         layout.width(),
         "minWidth",
         Math.round(MIN_SCALE * layout.width()),
+        "isWide",
+        MIN_SCALE * layout.width() > PHONE_WIDTH,
         "height",
         layout.height(),
         "boxWidth",

@@ -1,0 +1,79 @@
+package dev.skew.serve.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.ApplicableFaults;
+import dev.skew.rehearse.tune.coverage.Components;
+import dev.skew.rehearse.tune.coverage.CoverageMap;
+import dev.skew.rehearse.tune.coverage.Failure;
+import dev.skew.rehearse.tune.coverage.Harm;
+import dev.skew.rehearse.tune.trial.UserRequests;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class MapComponentTest {
+  private final Scenario system;
+  private final List<ApplicableFault> faults;
+
+  MapComponentTest() throws ScenarioException {
+    system =
+        ScenarioReader.read(
+            "own",
+            """
+            name: own
+            duration: 10m
+            topology:
+              nodes:
+                - { role: service, service: web }
+                - { role: service, service: a }
+                - { role: service, service: b }
+            services:
+              graph:
+                - { name: web, endpoints: [{ name: GET /, calls: [a, b] }] }
+                - { name: a }
+                - { name: b }
+            workloads: [{ name: users, target: services, open: { rate: 2/s } }]
+            """);
+    faults = ApplicableFaults.of(system).faults();
+  }
+
+  @Test
+  void theGapsOfAnEquivalentComponentCountForBoth() {
+    List<Failure> failures =
+        List.of(
+            failure("app-outage-a", Harm.Level.LASTING, 2),
+            failure("app-errors-a", Harm.Level.LASTING, 1, "app-errors-b"),
+            failure("app-slow-a", Harm.Level.NONE, 2));
+    UserRequests.Count healthy = new UserRequests.Count(100, 0, 0);
+    CoverageMap map =
+        new CoverageMap(
+            "own", new Components(system, faults), failures, List.of(), List.of(), healthy);
+
+    assertThat(MapComponent.all(map))
+        .map(each -> each.name() + each.like() + each.shown().stream().map(each::text).toList())
+        .containsExactly("web[][not run]", "a[][1 gap, 1 needless page]", "b[a][1 gap]");
+  }
+
+  private Failure failure(String name, Harm.Level level, int pagedRuns, String... alike) {
+    return new Failure(
+        fault(name),
+        new Harm(level, 0.2, false),
+        600_000,
+        2,
+        pagedRuns,
+        List.of(),
+        1,
+        Stream.of(alike).map(this::fault).toList(),
+        Optional.empty());
+  }
+
+  private ApplicableFault fault(String name) {
+    return faults.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+  }
+}
