@@ -48,6 +48,28 @@ test("rules are evaluated, and a missed fault can be reproduced", async ({ open 
   await page.getByText("14 rules").waitFor();
 });
 
+test("a system's gaps are drawn on its graph, and open in a sandbox", async ({ open }) => {
+  const { id } = await callApi<{ id: string }>("/api/tunings", "", {
+    rules: "groups: [{name: own, rules: [{alert: Down, expr: up == 0}]}]",
+    system: {
+      name: "own",
+      duration: "10m",
+      topology: { nodes: [{ role: "service", service: "orders" }] },
+      services: { graph: [{ name: "orders", endpoints: [{ name: "POST /orders" }] }] },
+      workloads: [{ name: "users", target: "services", open: { rate: "2/s" } }],
+    },
+    faults: ["app-outage-orders"],
+    baseline: "off",
+  });
+  const page = await open(`/rules?tuning=${id}`);
+
+  await page.getByRole("button", { name: "orders (service): 1 gap" }).click();
+  await page.getByRole("heading", { name: "Failures of orders" }).waitFor();
+  expect(await a11yViolations(page)).toEqual([]);
+  await page.getByRole("button", { name: "Open in sandbox: app-outage-orders" }).click();
+  await page.getByRole("heading", { name: "No active alerts" }).waitFor();
+});
+
 soakTest("a search finds blind spots in uploaded rules", async ({ open }) => {
   const page = await open("/rules");
   const file = page.getByLabel("Alert rule files");

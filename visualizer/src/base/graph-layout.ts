@@ -1,4 +1,10 @@
-import type { Box } from "./layout";
+/** A rectangle in CSS pixels. */
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
 
 interface Edge {
   readonly from: string;
@@ -18,8 +24,7 @@ export interface GraphLayout {
   readonly routes: readonly { readonly points: readonly Point[]; readonly label: Box }[];
 }
 
-const BOX = { width: 168, height: 40 };
-const LABEL = { width: 176, height: 18 };
+const SIZES = { box: { width: 168, height: 40 }, label: { width: 176, height: 18 } };
 /** The width that an edge takes in a row that it only passes. */
 const LANE = 8;
 /** Long edges pull harder, which keeps them straight and from crossing short ones. */
@@ -41,7 +46,11 @@ interface Cell {
  * Draws callers above their callees, and a caller's callees from left to right in call order where
  * no edges cross. Rows of boxes alternate with rows of labels, so no edge passes behind either.
  */
-export function layOutGraph(names: readonly string[], edges: readonly Edge[]): GraphLayout {
+export function layOutGraph(
+  names: readonly string[],
+  edges: readonly Edge[],
+  { box, label } = SIZES,
+): GraphLayout {
   const depths = depthsOf(names, edges);
   const rows: Cell[][] = [];
   const add = (row: number, width: number) => {
@@ -49,11 +58,11 @@ export function layOutGraph(names: readonly string[], edges: readonly Edge[]): G
     (rows[row] ??= []).push(cell);
     return cell;
   };
-  const cells = new Map(names.map((name) => [name, add(2 * (depths.get(name) ?? 0), BOX.width)]));
+  const cells = new Map(names.map((name) => [name, add(2 * (depths.get(name) ?? 0), box.width)]));
   const chains = edges.map(({ from, to }) => {
     const ends = [from, to].flatMap((name) => cells.get(name) ?? []);
     const isUpward = (ends[0]?.row ?? 0) > (ends[1]?.row ?? 0);
-    const chain = link(isUpward ? ends.toReversed() : ends, add);
+    const chain = link(isUpward ? ends.toReversed() : ends, label.width, add);
     return isUpward ? chain.toReversed() : chain;
   });
   arrange(rows);
@@ -62,9 +71,9 @@ export function layOutGraph(names: readonly string[], edges: readonly Edge[]): G
   const left = Math.min(...all.map(({ x, width }) => x - width / 2)) - MARGIN;
   const boxOf = ({ row, x, width }: Cell): Box => ({
     x: x - width / 2 - left,
-    y: MARGIN + row * GAP.y + Math.ceil(row / 2) * BOX.height + Math.floor(row / 2) * LABEL.height,
+    y: MARGIN + row * GAP.y + Math.ceil(row / 2) * box.height + Math.floor(row / 2) * label.height,
     width,
-    height: row % 2 === 0 ? BOX.height : LABEL.height,
+    height: row % 2 === 0 ? box.height : label.height,
   });
   return {
     width: Math.max(...all.map(boxOf).map(({ x, width }) => x + width)) + MARGIN,
@@ -72,10 +81,10 @@ export function layOutGraph(names: readonly string[], edges: readonly Edge[]): G
     boxes: new Map([...cells].map(([name, cell]) => [name, boxOf(cell)])),
     routes: chains.map((chain) => ({
       points: pointsOf(chain.map(boxOf)),
-      label: chain.filter((cell) => cell.width === LABEL.width).map(boxOf)[0] ?? {
+      label: chain.filter((cell) => cell.width === label.width).map(boxOf)[0] ?? {
         x: 0,
         y: 0,
-        ...LABEL,
+        ...label,
       },
     })),
   };
@@ -104,13 +113,17 @@ function depthsOf(names: readonly string[], edges: readonly Edge[]): Map<string,
 }
 
 /** Connects an upper and a lower box through a cell in each row between them. */
-function link([top, bottom]: readonly Cell[], add: (row: number, width: number) => Cell): Cell[] {
+function link(
+  [top, bottom]: readonly Cell[],
+  labelWidth: number,
+  add: (row: number, width: number) => Cell,
+): Cell[] {
   if (!top || !bottom) {
     return [];
   }
   const chain = [top];
   for (let row = top.row + 1; row < bottom.row; row++) {
-    chain.push(add(row, row === top.row + 1 ? LABEL.width : LANE));
+    chain.push(add(row, row === top.row + 1 ? labelWidth : LANE));
   }
   chain.push(bottom);
   chain.reduce((upper, lower) => {

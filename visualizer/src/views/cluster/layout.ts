@@ -1,10 +1,6 @@
-/** A rectangle in CSS pixels. */
-export interface Box {
-  readonly x: number;
-  readonly y: number;
-  readonly width: number;
-  readonly height: number;
-}
+import type { Box } from "../../base/graph-layout";
+
+export type { Box };
 
 interface Placeable {
   readonly name: string;

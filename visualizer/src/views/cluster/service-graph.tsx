@@ -1,10 +1,9 @@
 import { useEffect, useId, useMemo, useRef } from "react";
+import { type Box, curveThrough, type GraphLayout, layOutGraph } from "../../base/graph-layout";
 import { quantity } from "../../base/quantity";
 import { isUnhealthy } from "../../widgets/dashboard";
 import { Severity } from "../../widgets/severity";
 import type { Machine } from "./cluster-map";
-import { curveThrough, type GraphLayout, layOutGraph } from "./graph-layout";
-import type { Box } from "./layout";
 import styles from "./service-graph.module.css";
 import {
   type Component,

@@ -18,7 +18,7 @@ export function DetectionErrors(props: {
   report: Schema<"TuningReport">;
   job: ApiResponse<"/api/tunings/{tuning}">;
 }) {
-  const { mistakes, matrix = [] } = props.report;
+  const { mistakes, matrix = [], map } = props.report;
   const { order, model, reproductions } = props.job;
   const start = useStart();
   const [chosen, setChosen] = useState<Mistake>();
@@ -72,23 +72,25 @@ export function DetectionErrors(props: {
   return (
     <>
       {start.error && <ErrorMessage problem={start.error} />}
-      <Panel title="Missed faults" flush>
-        {missed.length === 0 && <p className={styles.none}>No tested fault was missed.</p>}
-        <Lines
-          lines={missed.map((run) => (
-            <li key={`${run.fault ?? ""} ${run.seed} ${run.fromSeconds}`}>
-              <span>
-                <b>{run.fault}</b>{" "}
-                <span className="dim">
-                  seed {run.seed}, from {stopwatch(run.fromSeconds, 0)} for{" "}
-                  {duration(run.untilSeconds - run.fromSeconds)}
+      {!map && (
+        <Panel title="Missed faults" flush>
+          {missed.length === 0 && <p className={styles.none}>No tested fault was missed.</p>}
+          <Lines
+            lines={missed.map((run) => (
+              <li key={`${run.fault ?? ""} ${run.seed} ${run.fromSeconds}`}>
+                <span>
+                  <b>{run.fault}</b>{" "}
+                  <span className="dim">
+                    seed {run.seed}, from {stopwatch(run.fromSeconds, 0)} for{" "}
+                    {duration(run.untilSeconds - run.fromSeconds)}
+                  </span>
                 </span>
-              </span>
-              {button(run)}
-            </li>
-          ))}
-        />
-      </Panel>
+                {button(run)}
+              </li>
+            ))}
+          />
+        </Panel>
+      )}
       <Panel title="False positives" flush>
         {falsePositives.length === 0 && (
           <p className={styles.none}>No alert fired in a fault-free run.</p>

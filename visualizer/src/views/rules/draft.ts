@@ -8,6 +8,10 @@ export interface Draft extends Monitoring {
   readonly against: readonly NamedFile[];
   /** A name, or the text of a scenario file; empty for automatic faults. */
   readonly scenario: string;
+  /** The same for the system whose coverage map an evaluation draws; it replaces the scenario. */
+  readonly system: string;
+  /** Whether the rules of the system's project replace those of the editor. */
+  readonly usesProjectRules: boolean;
   readonly firstSeed: number;
   readonly lastSeed: number;
   /** Weekly rates of routine events, as `rolling-restart=2`; empty for the defaults. */
@@ -24,28 +28,41 @@ export interface Draft extends Monitoring {
 const KEY = "skew rules";
 
 /** Every seed runs all automatic faults, but only one fault of a scenario. */
-export const defaultSeeds = (scenario: string) => (scenario === "" ? 4 : 20);
+export function defaultSeeds({ scenario, system }: Pick<Draft, "scenario" | "system">): number {
+  if (system !== "") {
+    return 2;
+  }
+  return scenario === "" ? 4 : 20;
+}
+
+export const isOfProject = (scenario: string) => scenario.startsWith("project/");
+
+const textOf = (scenario: Schema<"TuningOrder">["scenario"] = "") =>
+  typeof scenario === "string" ? scenario : JSON.stringify(scenario, null, 2);
 
 const DEFAULTS: Omit<Draft, "rules"> = {
   routing: "",
   profile: "",
   against: [],
   scenario: "",
+  system: "",
+  usesProjectRules: false,
   baseline: "",
   require: "",
   allowUntested: false,
   allowUndelivered: false,
   allowAssumed: false,
   firstSeed: 1,
-  lastSeed: defaultSeeds(""),
+  lastSeed: defaultSeeds({ scenario: "", system: "" }),
   runs: 200,
   searchSeed: 1,
 };
 
 export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">): Partial<Draft> {
-  const { scenario = "" } = request;
   const common = {
-    scenario: typeof scenario === "string" ? scenario : JSON.stringify(scenario, null, 2),
+    scenario: textOf(request.scenario),
+    system: textOf("system" in request ? request.system : ""),
+    usesProjectRules: false,
     ...monitoringOf(request),
   };
   if ("runs" in request || "promises" in request) {
@@ -57,7 +74,7 @@ export function draftOf(request: Schema<"TuningOrder"> | Schema<"SearchOrder">):
     ...common,
     against: filesOf(tuning.against),
     firstSeed,
-    lastSeed: tuning.lastSeed ?? firstSeed + defaultSeeds(common.scenario) - 1,
+    lastSeed: tuning.lastSeed ?? firstSeed + defaultSeeds(common) - 1,
     require,
     allowUntested: tuning.allowUntested ?? false,
     allowUndelivered: tuning.allowUndelivered ?? false,
@@ -89,7 +106,8 @@ export function useDraft(
   return {
     draft,
     change: (change: Partial<Draft>) => {
-      const next = { ...draft, ...change };
+      const hasOwnRules = change.rules !== undefined && change.rules !== draft.rules;
+      const next = { ...draft, ...(hasOwnRules && { usesProjectRules: false }), ...change };
       setEdited(next);
       setChangedFor(id);
       save(next);

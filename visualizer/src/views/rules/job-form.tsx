@@ -1,4 +1,4 @@
-import { Button, NativeSelect, NumberInput, Select } from "@mantine/core";
+import { Button, Checkbox, NativeSelect, NumberInput, Select } from "@mantine/core";
 import { useMutation } from "@tanstack/react-query";
 import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
@@ -8,13 +8,12 @@ import { loadScenarioDraft } from "../../state/scenario-draft";
 import { MonitoringFiles } from "../../widgets/monitoring-files";
 import { Panel } from "../../widgets/panel";
 import { ErrorMessage } from "../../widgets/error-message";
-import { defaultSeeds, type Draft } from "./draft";
+import { defaultSeeds, type Draft, isOfProject } from "./draft";
 import styles from "./rules.module.css";
 import { TuningOptions } from "./tuning-options";
 
 /** A search generates its own faults, so it only needs a cluster. */
 const SEARCH_SCENARIO = "plain-cluster";
-const AUTOMATIC = "Automatic faults";
 
 /** The form that starts an evaluation or a search. */
 export function JobForm(props: {
@@ -28,17 +27,27 @@ export function JobForm(props: {
   const onError = ({ problems }: Problem) => {
     props.onRejected(problems);
   };
-  const { rules, against, scenario, firstSeed, lastSeed, runs, searchSeed } = draft;
+  const { rules, against, scenario, system, firstSeed, lastSeed, runs, searchSeed } = draft;
   const builtIn = useBuiltIns().files;
+  const files = requestFields(draft.usesProjectRules ? { ...draft, rules: [] } : draft);
+  const choose = (next: Pick<Draft, "scenario" | "system">) => {
+    const isDefault = lastSeed - firstSeed + 1 === defaultSeeds(draft);
+    change({
+      ...next,
+      usesProjectRules: isOfProject(next.system),
+      ...(isDefault && { lastSeed: firstSeed + defaultSeeds(next) - 1 }),
+    });
+  };
   const evaluate = useMutation<{ id: string }, Problem>({
     mutationFn: () =>
       callApi(
         "/api/tunings",
         {
           body: {
-            ...requestFields(draft),
+            ...files,
             ...(against.length > 0 && { against }),
             ...(scenario !== "" && { scenario }),
+            ...(system !== "" && { system }),
             ...(draft.baseline.trim() !== "" && { baseline: draft.baseline }),
             ...(draft.require.trim() !== "" && {
               require: draft.require,
@@ -63,8 +72,8 @@ export function JobForm(props: {
         "/api/searches",
         {
           body: {
-            ...requestFields(draft),
-            scenario: scenario || SEARCH_SCENARIO,
+            ...files,
+            scenario: system || scenario || SEARCH_SCENARIO,
             promises: ["alert"],
             runs,
             seed: searchSeed,
@@ -83,16 +92,34 @@ export function JobForm(props: {
     <Panel title="Test the rules">
       <div className={styles.jobForm}>
         <MonitoringFiles value={draft} onChange={change} />
-        <ScenarioChoice
-          scenario={scenario}
-          onChange={(next) => {
-            const isDefault = lastSeed - firstSeed + 1 === defaultSeeds(scenario);
-            change({
-              scenario: next,
-              ...(isDefault && { lastSeed: firstSeed + defaultSeeds(next) - 1 }),
-            });
-          }}
-        />
+        <div className={styles.choices}>
+          <ScenarioChoice
+            label="System"
+            none="None"
+            scenario={system}
+            onChange={(next) => {
+              choose({ system: next, scenario: "" });
+            }}
+          />
+          <ScenarioChoice
+            label="Scenario"
+            none={system === "" ? "Automatic faults" : "Every fault of the system"}
+            scenario={scenario}
+            onChange={(next) => {
+              choose({ system: "", scenario: next });
+            }}
+          />
+        </div>
+        {isOfProject(system) && (
+          <Checkbox
+            size="xs"
+            label="Use the project's rules"
+            checked={draft.usesProjectRules}
+            onChange={(event) => {
+              change({ usesProjectRules: event.currentTarget.checked });
+            }}
+          />
+        )}
         <fieldset>
           <legend>Measure recall, time to detect and false positives</legend>
           <div className={styles.fields}>
@@ -142,7 +169,8 @@ export function JobForm(props: {
         </fieldset>
         <fieldset>
           <legend>
-            Search for outages that trigger no page{scenario === "" && `, in ${SEARCH_SCENARIO}`}
+            Search for outages that trigger no page
+            {system + scenario === "" && `, in ${SEARCH_SCENARIO}`}
           </legend>
           <div className={styles.fields}>
             <Count
@@ -198,8 +226,14 @@ function Count(props: { label: string; value: number; onChange: (value: number) 
 }
 
 /** Selects a built-in scenario or the editor's draft. */
-function ScenarioChoice(props: { scenario: string; onChange: (scenario: string) => void }) {
-  const { scenario, onChange } = props;
+function ScenarioChoice(props: {
+  label: string;
+  /** The entry for no scenario. */
+  none: string;
+  scenario: string;
+  onChange: (scenario: string) => void;
+}) {
+  const { none, scenario, onChange } = props;
   const { data } = useScenarios();
   const saved = loadScenarioDraft();
   const texts = [...new Set([...(saved === null ? [] : [saved]), scenario])].filter((text) =>
@@ -208,12 +242,12 @@ function ScenarioChoice(props: { scenario: string; onChange: (scenario: string) 
   return (
     <Select
       size="xs"
-      label="Scenario"
+      label={props.label}
       searchable
       allowDeselect={false}
       nothingFoundMessage="No matching scenario"
       data={[
-        AUTOMATIC,
+        none,
         ...texts.map((text) => ({
           value: text,
           label: `${/^name: *(.+)$/m.exec(text)?.[1] ?? "unnamed"} (${text === saved ? "from the editor" : "custom"})`,
@@ -224,10 +258,10 @@ function ScenarioChoice(props: { scenario: string; onChange: (scenario: string) 
           )
           .map(({ name }) => name),
       ]}
-      value={scenario || AUTOMATIC}
+      value={scenario || none}
       onChange={(value) => {
         if (value !== null) {
-          onChange(value === AUTOMATIC ? "" : value);
+          onChange(value === none ? "" : value);
         }
       }}
     />

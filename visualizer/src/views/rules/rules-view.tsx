@@ -76,6 +76,10 @@ function Explanation() {
           is noisy, and recommends changes.
         </p>
         <p>
+          With a <b>System</b>, it runs every fault that applies to that system, and shows on its
+          service graph which failures hurt users and page nobody.
+        </p>
+        <p>
           <b>Find blind spots</b> injects random combinations of faults until the SLO is violated
           for two minutes without a page, then shrinks each finding to a minimal scenario.
         </p>

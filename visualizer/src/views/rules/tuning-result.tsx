@@ -5,6 +5,7 @@ import { MonitoringNotes } from "../../widgets/monitoring-notes";
 import { Panel } from "../../widgets/panel";
 import { JobProgress } from "../../widgets/job-progress";
 import { Recommendations } from "./recommendations";
+import { CoverageMap, GapsSoFar } from "./coverage-map";
 import type { Draft } from "./draft";
 import { FaultMatrix } from "./fault-matrix";
 import { FaultTable } from "./fault-table";
@@ -38,8 +39,9 @@ export function TuningResult(props: {
         <Panel title={`Running ${data.scenario}`}>
           <JobProgress done={data.runsDone ?? 0} of={data.runs ?? 1} unit="runs" onStop={stop} />
           <p className={styles.small}>
-            Each fault and routine event has its own runs. You can close this tab and return to the
-            same URL for the result.
+            Each fault and routine event has its own runs
+            {data.gaps && ", and their results can call for more"}. You can close this tab and
+            return to the same URL for the result.
           </p>
         </Panel>
       )}
@@ -51,6 +53,7 @@ export function TuningResult(props: {
           </p>
         </Panel>
       )}
+      {data.gaps && <GapsSoFar gaps={data.gaps} />}
       {report && (
         <>
           <p className={styles.verdict}>{report.summary?.[0] ?? verdict(report)}</p>
@@ -59,6 +62,7 @@ export function TuningResult(props: {
               {line}
             </p>
           ))}
+          {report.map && <CoverageMap map={report.map} job={data} />}
           <Differences report={report} />
           <Verdicts report={report} />
           <Requirements report={report} />
@@ -77,7 +81,7 @@ export function TuningResult(props: {
             />
           )}
           <AssumedBindings report={report} />
-          <FaultMatrix report={report} />
+          {!report.map && <FaultMatrix report={report} />}
           <Delivery report={report} />
           <Noise report={report} />
           <Untested report={report} order={data.order} onStarted={props.onStarted} />
@@ -86,7 +90,7 @@ export function TuningResult(props: {
       )}
       {report && report.runs > 0 && (
         <>
-          <FaultTable report={report} />
+          {!report.map && <FaultTable report={report} />}
           <RuleTable report={report} />
           <DetectionErrors report={report} job={data} />
         </>

@@ -1,0 +1,114 @@
+import { Button } from "@mantine/core";
+import { useState } from "react";
+import type { ApiResponse, Schema } from "../../api/client";
+import { Panel } from "../../widgets/panel";
+import styles from "./coverage-map.module.css";
+import { Failures } from "./map-failures";
+import { FindingMark, MapGraph } from "./map-graph";
+import { failuresOf, findingsOf } from "./map-findings";
+
+/** The service graph with its findings, then those findings or the failures of one component. */
+export function CoverageMap(props: {
+  map: Schema<"CoverageMap">;
+  job: ApiResponse<"/api/tunings/{tuning}">;
+}) {
+  const { map, job } = props;
+  const [selected, select] = useState<string>();
+  const component = map.components.find(({ name }) => name === selected);
+  return (
+    <>
+      <Panel title="Coverage map" flush>
+        <MapGraph
+          map={map}
+          selected={selected}
+          select={(name) => {
+            select(name === selected ? undefined : name);
+          }}
+        />
+        <ul className={styles.key}>
+          <li>
+            <FindingMark finding="gap" text="gap" />: hurts users and does not always page
+          </li>
+          <li>
+            <FindingMark finding="unnoticed-risk" text="unnoticed" />: other damage that notifies
+            nobody
+          </li>
+          <li>
+            <FindingMark finding="page-without-harm" text="needless page" />: pages without harm to
+            users
+          </li>
+          <li>Dashed: not run. Select a component to see all of its failures.</li>
+        </ul>
+      </Panel>
+      {component ? (
+        <Panel
+          title={`Failures of ${component.name}`}
+          flush
+          side={
+            <Button
+              size="compact-xs"
+              variant="subtle"
+              onClick={() => {
+                select(undefined);
+              }}
+            >
+              Show all findings
+            </Button>
+          }
+        >
+          {component.like.length > 0 && (
+            <p className={styles.note}>
+              Faults that ran on the equivalent {component.like.join(", ")} stand for its own.
+            </p>
+          )}
+          <Failures failures={failuresOf(map, component.name)} job={job} />
+        </Panel>
+      ) : (
+        <>
+          {map.changes && <Changes changes={map.changes} />}
+          {findingsOf(map).map(({ title, failures }) => (
+            <Panel key={title} title={title} flush>
+              <Failures failures={failures} job={job} limit={5} />
+            </Panel>
+          ))}
+        </>
+      )}
+    </>
+  );
+}
+
+function Changes({ changes }: { changes: NonNullable<Schema<"CoverageMap">["changes"]> }) {
+  return changes.length === 0 ? null : (
+    <Panel title="Changes from the baseline" flush>
+      <ul className={styles.failures}>
+        {changes.map(({ name, change, before, after }) => (
+          <li key={name}>
+            <p>
+              <b>{name}</b> <span className="dim">{change.replaceAll("-", " ")}</span>
+            </p>
+            <p>
+              Before: {before ?? "no such fault"}. Now: {after}.
+            </p>
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
+}
+
+/** The partial result of a job that is running or was stopped. */
+export function GapsSoFar({ gaps = [] }: Pick<ApiResponse<"/api/tunings/{tuning}">, "gaps">) {
+  return gaps.length === 0 ? null : (
+    <Panel title="Gaps found so far" flush>
+      <ul className={styles.failures}>
+        {gaps.map(({ name, harm }) => (
+          <li key={name}>
+            <p>
+              <FindingMark finding="gap" /> <b>{name}</b> {harm}, and nobody was paged
+            </p>
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
+}

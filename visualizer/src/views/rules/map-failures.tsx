@@ -1,0 +1,122 @@
+import { Button } from "@mantine/core";
+import { useState } from "react";
+import type { ApiResponse, Schema } from "../../api/client";
+import { duration } from "../../base/time";
+import { monitoringOf } from "../../state/monitoring";
+import { useStart } from "../../state/start";
+import { ErrorMessage } from "../../widgets/error-message";
+import styles from "./coverage-map.module.css";
+import { SETTLE_SECONDS } from "./format";
+import { findingOf, ruleText } from "./map-findings";
+import { FindingMark } from "./map-graph";
+
+type Job = ApiResponse<"/api/tunings/{tuning}">;
+
+/** Failures of a coverage map; those beyond `limit` are shown on request. */
+export function Failures(props: {
+  failures: readonly Schema<"MapFailure">[];
+  job: Job;
+  limit?: number;
+}) {
+  const { failures, job } = props;
+  const [isExpanded, setExpanded] = useState(false);
+  const shown = isExpanded ? failures : failures.slice(0, props.limit);
+  return failures.length === 0 ? (
+    <p className={styles.note}>No fault ran on it.</p>
+  ) : (
+    <ul className={styles.failures}>
+      {shown.map((failure) => (
+        <Failure key={failure.name} failure={failure} job={job} />
+      ))}
+      {shown.length < failures.length && (
+        <li>
+          <Button
+            size="compact-xs"
+            variant="subtle"
+            onClick={() => {
+              setExpanded(true);
+            }}
+          >
+            Show all {failures.length}
+          </Button>
+        </li>
+      )}
+    </ul>
+  );
+}
+
+function Failure({ failure, job }: { failure: Schema<"MapFailure">; job: Job }) {
+  const { name, description, risk, harm, alike, catcher, alerts, findings } = failure;
+  const finding = findingOf(failure);
+  return (
+    <li>
+      <div className={styles.head}>
+        <p>
+          <FindingMark finding={finding} /> <b>{name}</b>{" "}
+          <span className="dim">
+            {description}
+            {risk && `, so ${risk}`}
+            {alike.length > 0 && ` (and ${alike.length} alike)`}
+          </span>
+        </p>
+        <OpenInSandbox name={name} job={job} />
+      </div>
+      <p>
+        {harm.level === "none" ? "No harm to requests" : `Requests: ${harm.text}`} ·{" "}
+        {failure.responseText}
+        {failure.pagedRuns > 0 &&
+          ` · ${failure.namesComponent ? "a" : "no"} page names ${failure.component}`}
+        {findings.includes("many-pages") && ` · ${failure.pagesAtOnce} pages in 5m`}
+        {alerts.map(
+          ({ rule, quietAfterSeconds }) =>
+            findings.includes("goes-quiet") &&
+            quietAfterSeconds !== undefined &&
+            ` · ${rule} resolves after ${duration(quietAfterSeconds)}`,
+        )}
+      </p>
+      {catcher ? (
+        <details>
+          <summary>
+            Catch it with {catcher.alert}
+            {catcher.missingMetric && `, if you export ${catcher.missingMetric}`}
+          </summary>
+          <pre>{ruleText(catcher)}</pre>
+        </details>
+      ) : (
+        finding === "gap" && <p className="dim">No suggested rule fires for it.</p>
+      )}
+    </li>
+  );
+}
+
+function OpenInSandbox({ name, job }: { name: string; job: Job }) {
+  const start = useStart();
+  const run = job.reproductions?.find(({ failure }) => failure?.name === name);
+  if (!run?.failure) {
+    return null;
+  }
+  const { scenario, profile, failure } = run;
+  return (
+    <>
+      <Button
+        size="compact-xs"
+        variant="light"
+        aria-label={`Open in sandbox: ${name}`}
+        loading={start.isPending}
+        onClick={() => {
+          start.mutate({
+            scenario,
+            seed: failure.seed,
+            model: job.model,
+            monitoring: monitoringOf({ ...job.order, ...(profile !== undefined && { profile }) }),
+            until: failure.fromSeconds + SETTLE_SECONDS,
+            view: "alerts",
+          });
+        }}
+      >
+        Open in sandbox
+      </Button>
+      {start.error && <ErrorMessage problem={start.error} />}
+    </>
+  );
+}

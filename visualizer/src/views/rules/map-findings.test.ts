@@ -1,0 +1,42 @@
+import { expect, it } from "vitest";
+import type { Schema } from "../../api/client";
+import { failuresOf, findingOf, findingsOf, ruleText } from "./map-findings";
+
+type Failure = Schema<"MapFailure">;
+
+function failure(name: string, level: Failure["harm"]["level"], rest: Partial<Failure>): Failure {
+  const common = { name, component: "a", findings: [], alike: [] };
+  return { ...common, harm: { level, share: 0, text: "" }, ...rest } as Failure;
+}
+
+const map = {
+  failures: [
+    failure("outage-a", "lasting", { findings: ["many-pages"] }),
+    failure("slow-a", "lasting", { findings: ["gap"], alike: ["slow-b"] }),
+    failure("crash-b", "none", { component: "b", findings: ["page-without-harm"] }),
+    failure("pause-b", "brief", { component: "b" }),
+  ],
+  skipped: [{ name: "slow-b", component: "b", reason: "equivalent" as const, instead: "slow-a" }],
+};
+
+const names = (failures: readonly Failure[]) => failures.map(({ name }) => name);
+
+it("leads with the gaps, and leaves out empty findings", () => {
+  expect(map.failures.map(findingOf)).toEqual(["paged", "gap", "page-without-harm", "no-gap"]);
+  expect(findingsOf(map).map(({ failures }) => names(failures))).toEqual([
+    ["slow-a"],
+    ["crash-b"],
+    ["outage-a"],
+  ]);
+});
+
+it("lists a component's failures with those that stand for its own, the worst first", () => {
+  expect(names(failuresOf(map, "a"))).toEqual(["slow-a", "outage-a"]);
+  expect(names(failuresOf(map, "b"))).toEqual(["slow-a", "crash-b", "pause-b"]);
+});
+
+it("writes a suggested rule as YAML", () => {
+  expect(ruleText({ alert: "Slow", expr: "a\n> 1", for: "2m", missingMetric: null })).toBe(
+    "- alert: Slow\n  expr: |\n    a\n    > 1\n  for: 2m",
+  );
+});

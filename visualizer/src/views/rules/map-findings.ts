@@ -1,0 +1,51 @@
+import type { Schema } from "../../api/client";
+
+type Failure = Schema<"MapFailure">;
+export type Finding = Schema<"MapComponent">["findings"][number]["finding"];
+
+const TITLES = [
+  ["gap", "Failures that hurt users and page nobody"],
+  ["unnoticed-risk", "Other damage that notifies nobody"],
+  ["page-without-harm", "Pages without harm to users"],
+  ["many-pages", "Failures that send many pages at once"],
+  ["goes-quiet", "Alerts that go quiet while the outage continues"],
+] as const;
+
+/** From the worst to the best. */
+const ORDER: readonly Finding[] = ["gap", "unnoticed-risk", "page-without-harm", "paged", "no-gap"];
+
+export function findingOf({ findings, harm }: Failure): Finding {
+  const own = ORDER.find((each) => findings.some((finding) => finding === each));
+  return own ?? (harm.level === "lasting" ? "paged" : "no-gap");
+}
+
+/** The failures of each kind of finding that has any, the most harmful first. */
+export function findingsOf(map: Pick<Schema<"CoverageMap">, "failures">) {
+  return TITLES.map(([finding, title]) => ({
+    title,
+    failures: map.failures.filter(({ findings }) => findings.includes(finding)),
+  })).filter(({ failures }) => failures.length > 0);
+}
+
+/** Those that ran on a component or stand for its faults, the worst findings first. */
+export function failuresOf(
+  map: Pick<Schema<"CoverageMap">, "failures" | "skipped">,
+  name: string,
+): Failure[] {
+  const skipped = new Set(
+    map.skipped.filter(({ component }) => component === name).map((each) => each.name),
+  );
+  return map.failures
+    .filter(({ component, alike }) => component === name || alike.some((each) => skipped.has(each)))
+    .toSorted((a, b) => ORDER.indexOf(findingOf(a)) - ORDER.indexOf(findingOf(b)));
+}
+
+/** A suggested rule as an entry of a rule group, without its labels. */
+export function ruleText(rule: NonNullable<Failure["catcher"]>): string {
+  return [
+    `- alert: ${rule.alert}`,
+    "  expr: |",
+    ...rule.expr.split("\n").map((line) => `    ${line}`),
+    ...(rule.for === "0s" ? [] : [`  for: ${rule.for}`]),
+  ].join("\n");
+}
