@@ -3934,7 +3934,7 @@ components:
             properties:
               name: { type: string }
               component: { type: string }
-              reason: { enum: [equivalent, smaller, not-injected] }
+              reason: { enum: [equivalent, smaller, rare-job, refused, aborted] }
               instead: { type: [string, "null"], description: The fault that stands for it. }
         untested: { type: array, description: Alerts that may page but could not be evaluated., items: { type: string } }
         changes:

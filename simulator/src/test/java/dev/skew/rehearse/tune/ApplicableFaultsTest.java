@@ -158,6 +158,26 @@ class ApplicableFaultsTest {
   }
 
   @Test
+  void soIsLosingWhatAConsumerCalls() {
+    String text =
+        APPLICATION.replace(
+            "{ name: worker }",
+            "{ name: worker, endpoints: [{ name: POST /, calls: [smtp] }] }\n    - { name: smtp, external: {} }");
+    Map<String, ApplicableFault> all = faults(text);
+
+    assertThat(named(all, "app-dependency-down-smtp").risk()).contains("messages or jobs");
+    assertThat(named(all, "app-wrong-address-worker-smtp").risk()).contains("messages or jobs");
+    assertThat(named(all, "app-dependency-down-bank").risk()).isEmpty();
+  }
+
+  @Test
+  void aReleaseHasATagThatThePodsLack() {
+    String text = PODS.replace("[{ resources:", "[{ image: 'api:v2.3.0', resources:");
+
+    assertThat(named(faults(text), "app-outage-api").fault().command()).contains("v2.3.1");
+  }
+
+  @Test
   void routineEventsFitTheTopology() {
     assertThat(ApplicableFaults.of(TestScenarios.read(APPLICATION)).events())
         .contains(RoutineEvent.DEPLOY, RoutineEvent.LEADER_TRANSFER)

@@ -23,6 +23,7 @@ import dev.skew.rehearse.tune.advice.Tuning.Seeds;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.rehearse.tune.trial.RoutineRates;
+import dev.skew.rehearse.tune.trial.TuningTrial;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -86,8 +87,8 @@ public final class Tunings {
 
   public static Tuning tune(Tuner.Setup setup) {
     Tuner tuner = new Tuner(new Simulation(), setup);
-    for (int run = 0; run < tuner.runs(); run++) {
-      tuner.step();
+    for (List<TuningTrial> batch = tuner.next(); !batch.isEmpty(); batch = tuner.next()) {
+      batch.forEach(trial -> tuner.add(tuner.run(trial)));
     }
     return tuner.tuning();
   }

@@ -18,6 +18,11 @@ public record Placed(String program, String namespace, String workload, int repl
     /** The programs that a scenario asks it to run, whether or not a system provides them. */
     List<Placed> programs(FaultScope scope);
 
+    /** The versions of a program that its workloads name. */
+    default List<String> versions(String program, FaultScope scope) {
+      return List.of();
+    }
+
     /** The names of its workloads, in which a drill can locate a fault. */
     default List<String> workloads(FaultScope scope) {
       return programs(scope).stream().map(Placed::workload).distinct().toList();

@@ -22,15 +22,21 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
     return target.place();
   }
 
-  /** The damage that requests do not show; empty for none. It can be a variable of the target. */
+  /** The damage that requests do not show; empty for none. */
   public String risk() {
-    String text = target.expand(entry.risk());
-    return text.contains("${") ? "" : text;
+    return entry.risk().isEmpty() && fault.hurtsUsers()
+        ? target.values().getOrDefault(IncidentTarget.LOSS, "")
+        : entry.risk();
   }
 
   /** Whether it has its effect within a run, unlike the failure of a nightly job. */
   public boolean isTimely() {
     return Long.parseLong(target.values().getOrDefault(IncidentTarget.PERIOD, "0")) <= 3_600;
+  }
+
+  /** Of two that do the same, the first, unless only the other has a story and a repair. */
+  public ApplicableFault orIncidentOf(ApplicableFault other) {
+    return fault.incident().isEmpty() && other.fault.incident().isPresent() ? other : this;
   }
 
   /** Whether a coverage map runs it even if no rule calls for it. */

@@ -65,14 +65,10 @@ public final class ApplicableFaults {
     Map<String, ApplicableFault> byName = new LinkedHashMap<>();
     for (ApplicableFault each : hits) {
       if (isFeasible(each.fault().command())) {
-        byName.merge(each.name(), each, ApplicableFaults::withIncident);
+        byName.merge(each.name(), each, ApplicableFault::orIncidentOf);
       }
     }
     return List.copyOf(byName.values());
-  }
-
-  private static ApplicableFault withIncident(ApplicableFault one, ApplicableFault next) {
-    return one.fault().incident().isEmpty() && next.fault().incident().isPresent() ? next : one;
   }
 
   /**

@@ -24,7 +24,7 @@ public record CatalogEntry(
     String risk,
     List<IncidentRecipe> added) {
   /** The entry of a fault that a plan lists in code. */
-  static CatalogEntry of(PlannedFault fault) {
+  public static CatalogEntry of(PlannedFault fault) {
     return new CatalogEntry(fault, List.of(), "", List.of(), "", "", List.of());
   }
 

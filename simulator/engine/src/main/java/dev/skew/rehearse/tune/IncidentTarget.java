@@ -24,6 +24,9 @@ public record IncidentTarget(
   /** The variable for the seconds between the runs of a job. */
   public static final String PERIOD = "period";
 
+  /** The variable for what the failure of a component costs besides requests. */
+  public static final String LOSS = "loss";
+
   private static final Pattern FLAG = Pattern.compile("(?<=--)(\\w+) (?!--)\\S+");
 
   public IncidentTarget {

@@ -50,9 +50,17 @@ public final class Targets {
         addMachines(scenario, system, place, group, all);
       }
     }
+    Map<String, Map<String, String>> losses = new TreeMap<>();
+    for (IncidentTarget each : all) {
+      String loss = each.values().get(IncidentTarget.LOSS);
+      if (loss != null && each.part().isEmpty()) {
+        losses.put(each.place(), Map.of(IncidentTarget.LOSS, loss));
+      }
+    }
     all.add(new IncidentTarget(SYSTEM, SYSTEM, Map.of()));
     return all.stream()
-        .map(each -> each.over(machines.getOrDefault(each.place(), Map.of())).over(shared))
+        .map(each -> each.over(machines.getOrDefault(each.place(), Map.of())))
+        .map(each -> each.over(losses.getOrDefault(each.place(), Map.of())).over(shared))
         .toList();
   }
 

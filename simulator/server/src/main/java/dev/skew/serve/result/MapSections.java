@@ -190,7 +190,8 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
             case EQUIVALENT -> "of components like one that ran";
             case SMALLER -> "smaller than one that paged nobody or did no harm";
             case RARE_JOB -> "of jobs that run less than hourly";
-            case NOT_INJECTED -> "that the system refused, or that violated an invariant";
+            case REFUSED -> "that found nothing to change";
+            case ABORTED -> "whose runs ended early";
           };
       if (!names.isEmpty()) {
         section.addParagraph(

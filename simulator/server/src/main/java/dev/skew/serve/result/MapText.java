@@ -49,6 +49,9 @@ public final class MapText {
       lines.add(
           "Alerts that were not tested may page for them: %s.".formatted(listing(map.untested())));
     }
+    if (!map.aborted().isEmpty()) {
+      lines.add("No result, because a run ended early: %s.".formatted(listing(map.aborted())));
+    }
     if (map.presumesPages()) {
       lines.add(
           "No alert has the severity critical or page, so all but warnings count as pages; use --routing for your own routes.");

@@ -68,14 +68,21 @@ class SystemPlannerTest {
   }
 
   private static TuningPlan plan(RuleSet rules) throws Exception {
+    return plan(rules, Optional.empty());
+  }
+
+  private static TuningPlan plan(RuleSet rules, Optional<RuleSet> against) throws Exception {
     Scenario system = TestScenarios.read(SYSTEM);
     return TuningPlan.onSystem(
-        rules, Optional.empty(), new ScenarioSections("fan.yaml", SYSTEM, system), system, true);
+        rules, against, new ScenarioSections("fan.yaml", SYSTEM, system), system, true);
   }
 
   private static List<String> outages(String... alerts) throws Exception {
-    Map<String, ApplicableFault> chosen =
-        plan(rules(alerts)).systemPlanner().orElseThrow().representatives();
+    return outages(plan(rules(alerts)));
+  }
+
+  private static List<String> outages(TuningPlan plan) {
+    Map<String, ApplicableFault> chosen = plan.systemPlanner().orElseThrow().representatives();
     return Stream.of("front", "a", "a-b", "c", "d")
         .map(name -> Objects.requireNonNull(chosen.get("app-outage-" + name)).component())
         .toList();
@@ -99,6 +106,29 @@ class SystemPlannerTest {
                 "alert: ADown, expr: \"up{job='a'} == 0\"",
                 "alert: CDown, expr: \"up{job='c'} == 0\""))
         .containsExactly("front", "a", "a-b", "a", "d");
+  }
+
+  @Test
+  void aServiceThatLosesItsRuleRunsItself() throws Exception {
+    String a = "alert: ADown, expr: \"up{job='a'} == 0\"";
+    RuleSet old = rules(a, "alert: CDown, expr: \"up{job='c'} == 0\"");
+
+    assertThat(outages(plan(rules(a), Optional.of(old))))
+        .containsExactly("front", "a", "a-b", "c", "d");
+  }
+
+  @Test
+  void aServiceWithARouteOfItsOwnRunsItself() throws Exception {
+    Routing routing =
+        Routing.read(
+            "alertmanager.yml",
+            """
+            route: { receiver: pager, routes: [{ matchers: [job=c], receiver: nobody }] }
+            receivers: [{ name: pager, pagerduty_configs: [{ routing_key: k }] }, { name: nobody }]
+            """);
+
+    assertThat(outages(plan(RuleSet.of(rules(errors("Errors", "")).groups(), routing))))
+        .containsExactly("front", "a", "a", "c", "d");
   }
 
   @Test

@@ -211,6 +211,18 @@ class CoverageMapTest {
   }
 
   @Test
+  void aLowerSeverityLosesThePage() throws IOException {
+    files.write("medium.yml", files.read("rules.yml").replace("critical", "medium"));
+
+    JsonNode report =
+        files.json(
+            TUNE.replace("rules.yml", "medium.yml")
+                + " --faults app-outage-orders --against rules.yml");
+
+    assertThat(report.at("/map/changes/0/change").asText()).isEqualTo("loses-page");
+  }
+
+  @Test
   void wrongOptionsAreRefusedWithARemedy() throws IOException {
     Map.of(
             TUNE + " --scenario system.yaml",

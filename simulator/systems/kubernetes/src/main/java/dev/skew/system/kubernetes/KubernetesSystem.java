@@ -119,6 +119,16 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   }
 
   @Override
+  public List<String> versions(String program, FaultScope scope) {
+    return scope.find(KubernetesSettings.class).stream()
+        .flatMap(settings -> settings.containers().stream())
+        .map(KubernetesSettings.Use::container)
+        .filter(each -> each.program().equals(program))
+        .map(each -> each.tag())
+        .toList();
+  }
+
+  @Override
   public List<Placed> programs(FaultScope scope) {
     return scope.find(KubernetesSettings.class).map(KubernetesSettings::programs).orElse(List.of());
   }

@@ -2,7 +2,7 @@
 - name: mysql-primary-down
   on: mysql
   at: mysql
-  mapped: second
+  mapped: true
   description: mysqld is down on the primary
   command: chaos node crash --kind kill --nodes ${first}
   hurtsUsers: true
@@ -49,6 +49,7 @@
 - name: mysql-primary-frozen
   on: mysql
   at: mysql
+  mapped: true
   description: mysqld is frozen on the primary
   command: chaos node pause --nodes ${first}
   hurtsUsers: true

@@ -69,6 +69,13 @@
     story: Patroni and PostgreSQL were killed on ${nodes}. The machines and their data were intact.
     check: promql 'up == 0'
     repair: for node in ${hosts}; do ssh $node sudo systemctl start --no-block ${unit}; done
+- name: postgres-all-frozen
+  on: postgres
+  mapped: true
+  description: PostgreSQL accepts connections, but does not answer
+  command: chaos node pause --nodes ${nodes}
+  hurtsUsers: true
+  aims: []
 - name: postgres-read-only
   on: postgres
   at: postgres

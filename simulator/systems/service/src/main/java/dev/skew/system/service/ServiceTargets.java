@@ -10,13 +10,18 @@ import dev.skew.world.application.ScheduledJob;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.network.Latency;
+import dev.skew.world.plugin.Plugins;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -24,12 +29,40 @@ import java.util.function.Predicate;
  * variable {@code work} is the median processing time in milliseconds, and {@code requests} marks a
  * component that requests pass through.
  */
-record ServiceTargets(ServiceScope services, FaultScope scope) {
+record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> background) {
   /** Good and bad releases share it, and it follows those that precede every course drill. */
   private static final String NEXT_VERSION = "v2.3.0";
 
   /** A slower service counts as this fast, so that every slowdown is one. */
   private static final double MAX_WORK_MILLIS = 200;
+
+  ServiceTargets(ServiceScope services, FaultScope scope) {
+    this(services, scope, neededInBackground(services));
+  }
+
+  /** The consumers of queues, and all that they and the scheduled jobs call. */
+  private static Set<String> neededInBackground(ServiceScope services) {
+    Deque<String> open = new ArrayDeque<>();
+    services
+        .graph()
+        .application()
+        .components()
+        .forEach(
+            (name, component) -> {
+              if (component.kind() instanceof Kind.MessageQueue queue) {
+                open.add(queue.consumer());
+              }
+              component.jobs().forEach(job -> open.addAll(services.callees(name, job.name())));
+            });
+    Set<String> found = new TreeSet<>();
+    while (!open.isEmpty()) {
+      String next = open.remove();
+      if (found.add(next)) {
+        open.addAll(services.callees(next, ""));
+      }
+    }
+    return found;
+  }
 
   List<IncidentTarget> all() {
     List<IncidentTarget> all = new ArrayList<>();
@@ -37,7 +70,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
       ChaosLine release =
           ChaosLine.chaos(RolloutFaults.Release.class)
               .with("service", service)
-              .with("version", NEXT_VERSION);
+              .with("version", nextVersion(service));
       all.add(new IncidentTarget("service", service, valuesOf(service), release.toString()));
       for (String callee : services.callees(service, "")) {
         addCall(service, callee, all);
@@ -93,7 +126,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
     all.add(new IncidentTarget("call", caller, call));
     if (services.hasPool(caller, callee)) {
       Map<String, String> pool = new TreeMap<>(call);
-      pool.remove(IncidentTarget.PART); // a release leaks from all pools
+      pool.keySet().removeAll(List.of(IncidentTarget.PART, IncidentTarget.LOSS)); // all pools leak
       all.add(new IncidentTarget("pool", caller, pool));
     }
     boolean isService = !services.graph().instancesOf(callee).isEmpty();
@@ -101,6 +134,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
     Map<String, String> called = isService ? valuesOf(callee) : new TreeMap<>();
     called.putAll(
         Map.of("service", callee, "name", callee, "host", callee, "caller", objectOf(caller)));
+    addLoss(callee, called);
     if (isExternal) {
       called.put("external", callee);
     }
@@ -119,7 +153,8 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
   private Map<String, String> valuesOf(String service) {
     Map<String, String> values =
         new TreeMap<>(
-            Map.of("service", service, "object", objectOf(service), "version", NEXT_VERSION));
+            Map.of(
+                "service", service, "object", objectOf(service), "version", nextVersion(service)));
     values.put("work", millis(Math.min(MAX_WORK_MILLIS, workOf(service).sampleNanos(0.5) / 1e6)));
     if (!isOnlyConsumer(service)) {
       values.put("requests", service);
@@ -128,10 +163,20 @@ record ServiceTargets(ServiceScope services, FaultScope scope) {
     return values;
   }
 
-  /** A request can succeed although its message was not published. */
-  private void addLoss(String service, Map<String, String> values) {
-    if (services.kindOf(service) instanceof Kind.MessageQueue) {
-      values.put("loss", "messages are not published");
+  /** A release of the tag that pods already run would not replace them. */
+  private String nextVersion(String service) {
+    boolean isTaken =
+        Plugins.of(Placed.Host.class).stream()
+            .anyMatch(host -> host.versions(service, scope).contains(NEXT_VERSION));
+    return isTaken ? "v2.3.1" : NEXT_VERSION;
+  }
+
+  /** Requests can succeed while the work behind them fails. */
+  private void addLoss(String component, Map<String, String> values) {
+    if (services.kindOf(component) instanceof Kind.MessageQueue) {
+      values.put(IncidentTarget.LOSS, "messages are not published");
+    } else if (background.contains(component)) {
+      values.put(IncidentTarget.LOSS, "messages or jobs that need it can fail");
     }
   }
 

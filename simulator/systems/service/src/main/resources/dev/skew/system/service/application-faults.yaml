@@ -104,7 +104,6 @@
   on: site callee
   at: gateway
   mapped: true
-  risk: ${loss}
   description: its name no longer resolves
   command: chaos service dns --name ${host}
   hurtsUsers: true
@@ -132,7 +131,7 @@
   command: chaos node crash --nodes ${down}
   sizes:
     - { name: app-backend-down, what: one instance is, down: "${first}", needs: second }
-    - { name: app-backends-down, what: all instances are, down: "${nodes}", hurtsUsers: true, risk: "${loss}" }
+    - { name: app-backends-down, what: all instances are, down: "${nodes}", hurtsUsers: true }
   aims:
     - { signal: ingress_servers?_(up|check_failures|connection_errors)|ingress_retries }
     - { metric: up, job: service }
@@ -297,7 +296,6 @@
   on: call
   at: web:orders
   mapped: true
-  risk: ${loss}
   description: a setting has the wrong address for ${dependency}
   command: chaos service configure --service ${service} --set ${prefix}_HOST=${dependency}-old --wrong address --dependency ${dependency}
   hurtsUsers: true

@@ -14,7 +14,6 @@ import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.rehearse.tune.trial.NamedFault;
-import dev.skew.rehearse.tune.trial.PresumedPages;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.Score;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
@@ -81,14 +80,14 @@ record MapAnalysis(
             rules.runs().get(0).setIndex(),
             names,
             assumed,
-            symptoms)
+            symptoms,
+            planner.presumed())
         .build(
             planner.system().name(),
             faults,
             planner.representatives(),
             untested,
-            rules.ruleSet().alerts().stream()
-                .anyMatch(new PresumedPages(rules.ruleSet())::includes));
+            rules.ruleSet().alerts().stream().anyMatch(planner.presumed()::includes));
   }
 
   /**

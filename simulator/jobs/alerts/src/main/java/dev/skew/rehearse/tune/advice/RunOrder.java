@@ -8,10 +8,8 @@ import dev.skew.rehearse.tune.coverage.Harm;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
 import dev.skew.rehearse.tune.trial.TuningTrial;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,16 +26,11 @@ import java.util.stream.Collectors;
  * that nothing has fired yet.
  *
  * @param planned the faults that may run
- * @param ruleSets the team's rules, by their index in an outcome
  */
-record RunOrder(SystemPlanner planner, List<PlannedFault> planned, Map<Integer, RuleSet> ruleSets) {
+record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
   /** The names of the faults to run next; empty at the end. */
   Set<String> next(List<TrialOutcome> outcomes) {
-    Map<String, List<FaultRun>> runs = new HashMap<>(); // never iterated
-    outcomes.stream()
-        .filter(each -> each.fault().isPresent())
-        .map(FaultRun::new)
-        .forEach(run -> runs.computeIfAbsent(run.name(), key -> new ArrayList<>()).add(run));
+    Map<String, List<FaultRun>> runs = FaultRun.byName(outcomes, planner.presumed());
     Set<String> mapped = new HashSet<>(); // never iterated
     planner.representatives().values().forEach(each -> mapped.add(each.name()));
     Set<String> due = new TreeSet<>();
@@ -53,7 +46,7 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned, Map<Integer, 
       }
     }
     if (due.isEmpty()) {
-      ruleSets.forEach((index, rules) -> addAimed(index, rules, runs, due));
+      planner.ruleSets().forEach((index, rules) -> addAimed(index, rules, runs, due));
     }
     return due;
   }
@@ -87,7 +80,8 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned, Map<Integer, 
   }
 
   private boolean callsForSmaller(FaultRun run) {
-    return !run.isValid() || (doesDamage(run) && ruleSets.keySet().stream().anyMatch(run::pages));
+    return !run.isValid()
+        || (doesDamage(run) && planner.ruleSets().keySet().stream().anyMatch(run::pages));
   }
 
   private boolean doesDamage(FaultRun run) {
@@ -96,16 +90,18 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned, Map<Integer, 
 
   /** The same run with a longer fault, if a slow rule might still fire or send the first page. */
   Optional<TuningTrial> longer(TrialOutcome outcome) {
-    FaultRun run = new FaultRun(outcome);
+    FaultRun run = new FaultRun(outcome, planner.presumed());
     if (outcome.fault().isEmpty() || !run.isValid()) {
       return Optional.empty();
     }
     Set<Rule.Alerting> fired = new HashSet<>(); // never iterated
-    ruleSets.forEach(
-        (index, rules) ->
-            run.alerts(index).forEach(each -> fired.add(rules.alerts().get(each.rule()))));
+    planner
+        .ruleSets()
+        .forEach(
+            (index, rules) ->
+                run.alerts(index).forEach(each -> fired.add(rules.alerts().get(each.rule()))));
     long millis = planner.aimedMillis(run.name(), rule -> !fired.contains(rule));
-    if (doesDamage(run) && !ruleSets.keySet().stream().allMatch(run::pages)) {
+    if (doesDamage(run) && !planner.ruleSets().keySet().stream().allMatch(run::pages)) {
       boolean hurts = run.harm().level() == Harm.Level.LASTING;
       millis = Math.max(millis, planner.pagingMillis(run.name(), hurts));
     }

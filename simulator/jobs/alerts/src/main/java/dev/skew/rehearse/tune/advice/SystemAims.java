@@ -34,10 +34,18 @@ record SystemAims(
     Set<String> watched = components.readBy(alert);
     Set<String> jobs = new TreeSet<>();
     alert.readings().forEach(each -> jobs.add(each.job()));
-    // A fault without aims is for the rules on the exporter of its system.
+    boolean readsClocks =
+        alert.metrics().stream().anyMatch(each -> each.matches(SystemChoice.OF_CLOCKS));
+    // A fault without aims is for the rules on the exporter of its data store, or else on clocks.
+    Predicate<ApplicableFault> isOfRule =
+        each ->
+            each.target().kind().equals(each.component())
+                    && !each.component().equals(Targets.SYSTEM)
+                ? jobs.contains(each.component())
+                : readsClocks;
     Map<String, ApplicableFault> byName = new LinkedHashMap<>();
     faults.stream()
-        .filter(each -> each.fault().use().isPresent() || jobs.contains(each.component()))
+        .filter(each -> each.fault().use().isPresent() || isOfRule.test(each))
         .forEach(each -> byName.put(each.name(), each));
     Function<Aiming.Hit, ApplicableFault> faultOf =
         hit -> Objects.requireNonNull(byName.get(hit.fault().name()));

@@ -30,7 +30,7 @@ final class SystemChoice {
   private static final int GENERIC_JOBS = 4;
 
   private static final String OF_ANY_TARGET = "up|scrape_.*|process_.*|node_boot_time_seconds";
-  private static final String OF_CLOCKS = "(chrony|node_(time|timex|ntp))_.*";
+  static final String OF_CLOCKS = "(chrony|node_(time|timex|ntp))_.*";
 
   private SystemChoice() {}
 

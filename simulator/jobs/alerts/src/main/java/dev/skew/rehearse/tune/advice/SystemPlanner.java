@@ -18,11 +18,12 @@ import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.RoutineEvent;
 import dev.skew.rehearse.tune.coverage.Components;
 import dev.skew.rehearse.tune.coverage.Equivalents;
+import dev.skew.rehearse.tune.coverage.PresumedPages;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.rehearse.tune.trial.Experiment;
-import dev.skew.rehearse.tune.trial.PresumedPages;
+import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.world.fault.TimelineEntry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -56,6 +58,7 @@ final class SystemPlanner implements Planner {
 
   private final Scenario system;
   private final String topology;
+  private final Map<Integer, RuleSet> ruleSets = new TreeMap<>();
   private final Routing routing;
   private final PresumedPages presumed;
   private final List<Workload> workloads;
@@ -70,11 +73,13 @@ final class SystemPlanner implements Planner {
   /**
    * @param topology the sections of its file, as {@link ScenarioSections#system} gives them
    */
-  SystemPlanner(Adoption adoption, String topology, List<RuleSet> ruleSets) {
+  SystemPlanner(Adoption adoption, String topology, RuleSet current, Optional<RuleSet> against) {
+    ruleSets.put(RuleRuns.TUNED, current);
+    against.ifPresent(old -> ruleSets.put(RuleRuns.OLD, old));
     this.system = adoption.system().orElseThrow().withMonitoring(adoption.profile());
     this.topology = topology;
-    this.routing = ruleSets.get(0).routing();
-    this.presumed = new PresumedPages(ruleSets.get(0));
+    this.routing = current.routing();
+    this.presumed = new PresumedPages(ruleSets);
     this.workloads = steady(system);
     this.rate =
         (int)
@@ -94,7 +99,7 @@ final class SystemPlanner implements Planner {
     this.components = new Components(system, all);
     List<ApplicableFault> timely = all.stream().filter(ApplicableFault::isTimely).toList();
     List<Binding> bindings = adoption.profile().metrics().allBindings(system.model());
-    for (RuleSet rules : ruleSets) {
+    for (RuleSet rules : ruleSets.values()) {
       List<String> names = rules.names();
       for (int i = 0; i < names.size(); i++) {
         if (!ExpressionTraits.isHeartbeat(rules.alerts().get(i))) {
@@ -105,7 +110,15 @@ final class SystemPlanner implements Planner {
     this.representatives =
         new Equivalents(
                 components,
-                aims.stream().map(SystemAims::alert).toList(),
+                ruleSets.values().stream()
+                    .map(
+                        rules ->
+                            rules.alerts().stream()
+                                .filter(each -> !untested.containsKey(each))
+                                .map(adoption::of)
+                                .toList())
+                    .toList(),
+                routing,
                 mapped().stream().filter(ApplicableFault::isTimely).toList())
             .representatives();
   }
@@ -141,6 +154,15 @@ final class SystemPlanner implements Planner {
     return system;
   }
 
+  /** The team's rules and any earlier ones, by their index in an outcome. */
+  Map<Integer, RuleSet> ruleSets() {
+    return ruleSets;
+  }
+
+  PresumedPages presumed() {
+    return presumed;
+  }
+
   Components components() {
     return components;
   }
@@ -154,7 +176,8 @@ final class SystemPlanner implements Planner {
     Map<String, ApplicableFault> byCommand = new LinkedHashMap<>();
     faults.values().stream()
         .filter(ApplicableFault::isMapped)
-        .forEach(each -> byCommand.putIfAbsent(each.fault().command(), each));
+        .forEach(
+            each -> byCommand.merge(each.fault().command(), each, ApplicableFault::orIncidentOf));
     return List.copyOf(byCommand.values());
   }
 

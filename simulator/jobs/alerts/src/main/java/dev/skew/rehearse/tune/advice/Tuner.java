@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -179,10 +178,7 @@ public final class Tuner {
           .filter(seed -> seed < seeds.first() || seed > seeds.last())
           .forEach(seed -> faultTrials.add(each.idle(seed, true)));
     }
-    Map<Integer, RuleSet> ruleSets = new TreeMap<>(Map.of(RuleRuns.TUNED, setup.ruleSet));
-    setup.old.ifPresent(old -> ruleSets.put(RuleRuns.OLD, old));
-    this.order =
-        own.map(each -> new RunOrder(each, setup.plan.orElseThrow().faults().toList(), ruleSets));
+    this.order = own.map(each -> new RunOrder(each, setup.plan.orElseThrow().faults().toList()));
     this.routineRuns = routineTrials().size();
     batchFaults();
     this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
@@ -234,7 +230,7 @@ public final class Tuner {
     }
     if (setup.experiments.isEmpty() && setup.plan.filter(TuningPlan::hasSystem).isPresent()) {
       throw new IllegalArgumentException(
-          "no fault of the catalogs applies to this system; write faults in its timeline, and use --scenario");
+          "no fault of the catalogs applies to this system; write faults in its timeline, and tune on it as a scenario");
     }
     for (Experiment each : setup.experiments) {
       if (each.faults().isEmpty()) {
@@ -324,19 +320,12 @@ public final class Tuner {
    * A partial result: the harm of a run on the team's own system, if it lasted and paged nobody.
    */
   public Optional<Harm> gapIn(TrialOutcome outcome) {
-    return Optional.of(new FaultRun(outcome))
-        .filter(run -> order.isPresent() && outcome.fault().isPresent() && run.isValid())
+    return order
+        .map(each -> new FaultRun(outcome, each.planner().presumed()))
+        .filter(run -> outcome.fault().isPresent() && run.isValid())
         .filter(run -> !run.pages(RuleRuns.TUNED))
         .map(FaultRun::harm)
         .filter(harm -> harm.level() == Harm.Level.LASTING);
-  }
-
-  /** Executes one run on this thread, and returns whether any remain. */
-  public boolean step() {
-    if (!waiting.isEmpty()) {
-      add(run(waiting.remove()));
-    }
-    return !waiting.isEmpty();
   }
 
   /** The result, after the last run. */

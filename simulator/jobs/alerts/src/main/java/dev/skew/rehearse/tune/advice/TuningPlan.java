@@ -88,9 +88,8 @@ public final class TuningPlan {
     Adoption adoption =
         Adoption.onSystem(
             ruleSet.groups(), against.map(RuleSet::groups).orElse(List.of()), system, adopts);
-    List<RuleSet> ruleSets = Stream.concat(Stream.of(ruleSet), against.stream()).toList();
     return new TuningPlan(
-        new SystemPlanner(adoption, sections.system(), ruleSets), adoption, List.of());
+        new SystemPlanner(adoption, sections.system(), ruleSet, against), adoption, List.of());
   }
 
   /** Whether it is for a team's own system, and so gives a coverage map. */

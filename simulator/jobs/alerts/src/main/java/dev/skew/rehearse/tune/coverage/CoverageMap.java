@@ -3,7 +3,6 @@ package dev.skew.rehearse.tune.coverage;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.ApplicableFault;
-import dev.skew.rehearse.tune.trial.PresumedPages;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +34,10 @@ public record CoverageMap(
     SMALLER,
     /** It hits a job that runs less than hourly. */
     RARE_JOB,
-    /** The system refused its command, or violated an invariant under it. */
-    NOT_INJECTED
+    /** The system has nothing that it could change. */
+    REFUSED,
+    /** The system violated an invariant under it, or refused it in only some runs. */
+    ABORTED
   }
 
   /**
@@ -53,6 +54,14 @@ public record CoverageMap(
   /** The failures that hurt users and do not always page, from the most harmful to the least. */
   public List<Failure> gaps() {
     return where(Failure::isGap);
+  }
+
+  /** The names of the faults that apply, but whose runs gave no result. */
+  public List<String> aborted() {
+    return skipped.stream()
+        .filter(each -> each.reason == Reason.ABORTED)
+        .map(each -> each.fault.name())
+        .toList();
   }
 
   public Optional<Failure> failure(String name) {

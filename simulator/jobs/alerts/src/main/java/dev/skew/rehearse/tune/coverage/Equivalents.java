@@ -3,6 +3,7 @@ package dev.skew.rehearse.tune.coverage;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.AdoptedAlert;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,14 +34,22 @@ public final class Equivalents {
   private final List<AdoptedAlert> alerts;
   private final List<ApplicableFault> faults;
 
+  /** Takes the testable alerts of each version of the rules. */
   public Equivalents(
-      Components components, List<AdoptedAlert> alerts, List<ApplicableFault> faults) {
+      Components components,
+      List<List<AdoptedAlert>> versions,
+      Routing routing,
+      List<ApplicableFault> faults) {
     this.components = components;
-    this.alerts = alerts;
+    this.alerts = versions.stream().flatMap(List::stream).toList();
     this.faults = faults;
-    for (AdoptedAlert alert : alerts) {
-      for (String name : components.readBy(alert)) {
-        rules.computeIfAbsent(name, key -> new TreeSet<>()).add(shape(alert, name));
+    for (int version = 0; version < versions.size(); version++) {
+      for (AdoptedAlert alert : versions.get(version)) {
+        for (String name : components.readBy(alert)) {
+          rules
+              .computeIfAbsent(name, key -> new TreeSet<>())
+              .add(version + shape(alert, name) + receivers(alert, name, routing));
+        }
       }
     }
     faults.stream()
@@ -57,6 +67,25 @@ public final class Equivalents {
     Labels labels = SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, "");
     return (PromqlEngine.format(rule.expression()) + rule.forMillis() + labels)
         .replaceAll("(?<![a-z0-9])" + Pattern.quote(component) + "(?![a-z0-9])", "*");
+  }
+
+  /** Where an alert goes if it keeps the labels of a component's series. */
+  private List<String> receivers(AdoptedAlert alert, String component, Routing routing) {
+    Map<String, String> labels = new TreeMap<>();
+    alert.readings().stream()
+        .flatMap(each -> each.series().stream())
+        .map(Labels::toMap)
+        .filter(
+            series ->
+                series.values().stream()
+                    .anyMatch(
+                        value ->
+                            value.startsWith(component)
+                                && components.namedIn(value).contains(component)))
+        .findFirst()
+        .ifPresent(labels::putAll);
+    labels.putAll(SelectorCoverage.staticLabels(alert.rule()).toMap());
+    return routing.receiversOf(Labels.of(labels));
   }
 
   /** By the name of each fault, the fault that runs in its place, which can be itself. */

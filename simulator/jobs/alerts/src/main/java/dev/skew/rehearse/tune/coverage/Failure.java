@@ -5,6 +5,7 @@ import dev.skew.rehearse.tune.ApplicableFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * One fault of one component: how it hurts users, and what it alerts.
@@ -65,6 +66,17 @@ public record Failure(
 
   public String name() {
     return fault.name();
+  }
+
+  /** This failure, followed by its result for each equivalent component. */
+  Stream<Failure> withAlike() {
+    return Stream.concat(
+        Stream.of(this),
+        alike.stream()
+            .map(
+                each ->
+                    new Failure(
+                        each, harm, millis, runs, pagedRuns, alerts, burst, List.of(), catcher)));
   }
 
   public Response response() {

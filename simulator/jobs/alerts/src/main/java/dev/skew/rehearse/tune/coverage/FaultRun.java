@@ -4,12 +4,24 @@ import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.rehearse.tune.trial.RaisedAlert;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * One run of a planned fault, which ends {@link PlanTiming#RECOVERY_MILLIS} before the run does.
  */
-public record FaultRun(TrialOutcome outcome) {
+public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
+  /** The runs with a fault among some outcomes, by the name of the fault. */
+  public static Map<String, List<FaultRun>> byName(
+      List<TrialOutcome> outcomes, PresumedPages presumed) {
+    return outcomes.stream()
+        .filter(each -> each.fault().isPresent())
+        .map(each -> new FaultRun(each, presumed))
+        .collect(Collectors.groupingBy(FaultRun::name, TreeMap::new, Collectors.toList()));
+  }
+
   /** An alert that resolves later than this before the end of the fault did not go quiet. */
   private static final long QUIET_MILLIS = 2 * 60_000;
 
@@ -23,6 +35,11 @@ public record FaultRun(TrialOutcome outcome) {
   /** False if its command was refused, or an invariant violation ended the run. */
   public boolean isValid() {
     return outcome.isComplete() && !outcome.faultWindows().isEmpty();
+  }
+
+  /** Whether the system has nothing that the fault could change, such as a secret to revoke. */
+  boolean isRefused() {
+    return outcome.isComplete() && outcome.faultWindows().isEmpty();
   }
 
   long startMillis() {
@@ -48,6 +65,7 @@ public record FaultRun(TrialOutcome outcome) {
   public List<RaisedAlert> alerts(int ruleSet) {
     return outcome.results().get(ruleSet).alerts().stream()
         .filter(each -> each.activeMillis() >= startMillis() && each.firedMillis() <= endMillis())
+        .map(each -> presumed.apply(ruleSet, each))
         .toList();
   }
 

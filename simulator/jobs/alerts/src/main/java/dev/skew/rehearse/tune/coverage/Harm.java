@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.coverage;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.RequestCounts;
+import java.util.function.ToDoubleFunction;
 
 /**
  * What a fault did to the requests of users, beyond what went wrong before it.
@@ -41,7 +42,10 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
     return new Harm(
         level,
         level == Level.LASTING ? Math.max(share, late) : level == Level.BRIEF ? early : 0,
-        during.slow() > during.failed());
+        during.slow() - during.failed()
+            > (before.slow() - before.failed())
+                * (double) during.total()
+                / Math.max(1, before.total()));
   }
 
   /** The share of the requests of a later range that a fault hurts. */
@@ -54,17 +58,25 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
     return requests.between(STARTUP_MILLIS, faultMillis);
   }
 
-  /** Of the requests that would have been served well; 0 if chance could explain it. */
+  /** Requests that were already slow can still begin to fail. */
   private static double excess(RequestCounts.Count during, RequestCounts.Count before) {
-    double usual = before.badShare();
+    double failed =
+        excess(during, before, each -> (double) each.failed() / Math.max(1, each.total()));
+    return Math.max(failed, excess(during, before, RequestCounts.Count::badShare));
+  }
+
+  /** Of the requests that would have been served well; 0 if chance could explain it. */
+  private static double excess(
+      RequestCounts.Count during,
+      RequestCounts.Count before,
+      ToDoubleFunction<RequestCounts.Count> share) {
+    double usual = share.applyAsDouble(before);
+    double perRequest = 1.0 / Math.max(1, during.total());
     double noise =
-        3
-            * Math.sqrt(
-                usual
-                    * (1 - usual)
-                    * (1.0 / Math.max(1, during.total()) + 1.0 / Math.max(1, before.total())));
-    double more = during.badShare() - usual;
-    double margin = 2 * Math.sqrt(MIN_SHARE / Math.max(1, during.total()));
-    return more > noise && more >= MIN_SHARE + margin ? more / (1 - usual) : 0;
+        3 * Math.sqrt(usual * (1 - usual) * (perRequest + 1.0 / Math.max(1, before.total())));
+    double more = share.applyAsDouble(during) - usual;
+    return more > noise && more >= MIN_SHARE + 2 * Math.sqrt(MIN_SHARE * perRequest)
+        ? more / (1 - usual)
+        : 0;
   }
 }

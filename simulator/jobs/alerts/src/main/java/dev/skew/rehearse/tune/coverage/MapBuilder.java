@@ -33,7 +33,8 @@ public record MapBuilder(
     int ruleSet,
     List<String> names,
     Set<String> assumed,
-    List<SymptomRule> symptoms) {
+    List<SymptomRule> symptoms,
+    PresumedPages presumed) {
   /**
    * Builds the map of a system.
    *
@@ -46,11 +47,7 @@ public record MapBuilder(
       Map<String, ApplicableFault> representatives,
       List<String> untested,
       boolean presumesPages) {
-    Map<String, List<FaultRun>> runs = new HashMap<>(); // never iterated
-    outcomes.stream()
-        .filter(each -> each.fault().isPresent())
-        .map(FaultRun::new)
-        .forEach(run -> runs.computeIfAbsent(run.name(), key -> new ArrayList<>()).add(run));
+    Map<String, List<FaultRun>> runs = FaultRun.byName(outcomes, presumed);
     Map<String, List<ApplicableFault>> alike = new HashMap<>(); // never iterated
     List<Skipped> skipped = new ArrayList<>();
     List<ApplicableFault> valid = new ArrayList<>();
@@ -60,7 +57,10 @@ public record MapBuilder(
         if (runs.get(each.name()).stream().allMatch(FaultRun::isValid)) {
           valid.add(each);
         } else {
-          skipped.add(new Skipped(each, CoverageMap.Reason.NOT_INJECTED, ""));
+          boolean isRefused = runs.get(each.name()).stream().allMatch(FaultRun::isRefused);
+          skipped.add(
+              new Skipped(
+                  each, isRefused ? CoverageMap.Reason.REFUSED : CoverageMap.Reason.ABORTED, ""));
         }
       } else if (runs.containsKey(other)) {
         alike.computeIfAbsent(other, key -> new ArrayList<>()).add(each);

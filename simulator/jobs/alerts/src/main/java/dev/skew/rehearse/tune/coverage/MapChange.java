@@ -39,7 +39,7 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
   /** Compares the faults that both maps ran, and those that are new. */
   public static List<MapChange> between(CoverageMap old, CoverageMap now) {
     List<MapChange> all = new ArrayList<>();
-    for (Failure after : now.failures()) {
+    for (Failure after : now.failures().stream().flatMap(Failure::withAlike).toList()) {
       Optional<Failure> before = old.failure(after.name()).or(() -> standIn(old, after.name()));
       boolean isNew =
           old.skipped().stream().noneMatch(each -> each.fault().name().equals(after.name()));

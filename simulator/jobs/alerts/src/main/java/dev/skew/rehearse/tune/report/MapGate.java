@@ -44,7 +44,13 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
         requirement.result(
             "", value, requirement.needsBaseline() ? "" + gaps.size() : Units.percent(value));
     if (result.isMet()) {
-      return result;
+      return allowsUntested || map.aborted().isEmpty()
+          ? result
+          : new RequirementResult(
+              result.subject(),
+              Status.NOT_TESTED,
+              result.measured(),
+              map.aborted().stream().map(name -> name + " has no result").toList());
     }
     List<String> reasons = new ArrayList<>();
     gaps.stream()

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.stream.LongStream;
 
 /** Routes the alerts of one run and traces each notification back to its rules. */
@@ -46,15 +45,12 @@ final class Notifications {
   private final Map<Key, Page> firstNotifications = new HashMap<>();
   private final Map<Key, Page> firstPages = new HashMap<>();
   private final long startMillis;
-  private final IntPredicate isPresumed;
 
   /** Takes the transitions of each alerting rule of the rule set. */
   Notifications(
       RuleSet ruleSet, List<List<AlertTransition>> transitions, long startMillis, long endMillis) {
     this.routing = ruleSet.routing();
     this.startMillis = startMillis;
-    PresumedPages presumed = new PresumedPages(ruleSet);
-    this.isPresumed = rule -> presumed.includes(ruleSet.alerts().get(rule));
     List<Firing> changes = new ArrayList<>();
     for (int rule = 0; rule < transitions.size(); rule++) {
       for (AlertTransition each : transitions.get(rule)) {
@@ -100,9 +96,8 @@ final class Notifications {
   private RaisedAlert raised(Key key, Firing firing) {
     Function<Optional<Long>, Long> inRun =
         at -> at.map(millis -> millis - startMillis).orElse(RaisedAlert.NEVER);
-    Optional<Page> page =
-        Optional.ofNullable(
-            (isPresumed.test(firing.rule) ? firstNotifications : firstPages).get(key));
+    Optional<Page> page = Optional.ofNullable(firstPages.get(key));
+    Optional<Page> first = Optional.ofNullable(firstNotifications.get(key));
     return new RaisedAlert(
         firing.rule,
         key.labels,
@@ -110,9 +105,9 @@ final class Notifications {
         firing.transition.activeAtMillis() - startMillis,
         firing.transition.atMillis() - startMillis,
         inRun.apply(Optional.ofNullable(resolvedMillis.get(key))),
-        inRun.apply(Optional.ofNullable(firstNotifications.get(key)).map(Page::atMillis)),
+        inRun.apply(first.map(Page::atMillis)),
         inRun.apply(page.map(Page::atMillis)),
-        page.map(each -> each.receiver() + each.group()).orElse(""));
+        page.or(() -> first).map(each -> each.receiver() + each.group()).orElse(""));
   }
 
   List<Undelivered> problems(int rule) {

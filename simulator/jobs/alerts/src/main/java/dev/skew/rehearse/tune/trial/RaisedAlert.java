@@ -10,7 +10,8 @@ import java.util.Map;
  * @param rule the index of its rule
  * @param activeMillis when its condition became true
  * @param notifiedMillis its first notification to any receiver
- * @param page the receiver and the group of its first page; alerts that share it arrive together
+ * @param page the receiver and the group of its first page, or else notification; alerts that share
+ *     it arrive together
  */
 public record RaisedAlert(
     int rule,
@@ -26,6 +27,20 @@ public record RaisedAlert(
 
   public boolean isPaging() {
     return pagedMillis != NEVER;
+  }
+
+  /** The same alert if its first notification is a page. */
+  public RaisedAlert asPage() {
+    return new RaisedAlert(
+        rule,
+        labels,
+        annotations,
+        activeMillis,
+        firedMillis,
+        resolvedMillis,
+        notifiedMillis,
+        notifiedMillis,
+        page);
   }
 
   public boolean isFiringAt(long atMillis) {

@@ -56,6 +56,12 @@ class HarmTest {
   }
 
   @Test
+  void requestsThatWereSlowCanBeginToFail() {
+    assertThat(harm(at -> during(at) && at % 500 == 0, at -> at % 500 == 0))
+        .isEqualTo(new Harm(Harm.Level.LASTING, 0.2, false));
+  }
+
+  @Test
   void aFailoverIsBrief() {
     assertThat(harm(at -> at >= START && at < START + 30_000, at -> false))
         .isEqualTo(new Harm(Harm.Level.BRIEF, 0.25, false));

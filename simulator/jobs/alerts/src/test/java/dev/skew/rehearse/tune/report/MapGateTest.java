@@ -1,0 +1,89 @@
+package dev.skew.rehearse.tune.report;
+
+import static dev.skew.rehearse.tune.coverage.Maps.NEVER;
+import static dev.skew.rehearse.tune.coverage.Maps.NONE;
+import static dev.skew.rehearse.tune.coverage.Maps.OUTAGE;
+import static dev.skew.rehearse.tune.coverage.Maps.failure;
+import static dev.skew.rehearse.tune.coverage.Maps.fault;
+import static dev.skew.rehearse.tune.coverage.Maps.map;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.coverage.CoverageMap;
+import dev.skew.rehearse.tune.coverage.Harm;
+import dev.skew.rehearse.tune.report.Requirement.Status;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MapGateTest {
+  @SuppressWarnings("NullAway") // the gate reads only the map
+  private static Status status(String requirement, CoverageMap map, boolean allowsUntested) {
+    Tuning tuning =
+        new Tuning(
+            "",
+            null,
+            0,
+            0,
+            0,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            Optional.of(map),
+            Optional.empty());
+    return new MapGate(tuning, allowsUntested, false)
+        .evaluate(Requirement.parse(requirement).get(0))
+        .status();
+  }
+
+  private static CoverageMap with(
+      CoverageMap map, List<CoverageMap.Skipped> skipped, List<String> untested) {
+    return new CoverageMap(
+        "s", map.components(), map.failures(), skipped, untested, map.healthy(), false);
+  }
+
+  @Test
+  void boundsTheWorstGap() {
+    CoverageMap small = map(failure(new Harm(Harm.Level.LASTING, 0.03, false), NEVER));
+
+    assertThat(status("silent-harm<=5%", small, false)).isEqualTo(Status.MET);
+    assertThat(status("silent-harm<=2%", small, false)).isEqualTo(Status.NOT_MET);
+    assertThat(status("coverage>=50%", small, false)).isEqualTo(Status.NOT_MET);
+  }
+
+  @Test
+  void isNotMetByASystemThatNothingHurts() {
+    assertThat(status("coverage>=90%", map(failure(NONE, NEVER)), true))
+        .isEqualTo(Status.NOT_TESTED);
+  }
+
+  @Test
+  void anUntestedRuleLeavesAGapOpen() {
+    CoverageMap map = with(map(failure(OUTAGE, NEVER)), List.of(), List.of("Heap"));
+
+    assertThat(status("coverage>=90%", map, false)).isEqualTo(Status.NOT_TESTED);
+    assertThat(status("coverage>=90%", map, true)).isEqualTo(Status.NOT_MET);
+  }
+
+  @Test
+  void aFaultWithoutAResultDoesNotPass() {
+    CoverageMap map =
+        with(
+            map(failure(OUTAGE, 60)),
+            List.of(new CoverageMap.Skipped(fault("b"), CoverageMap.Reason.ABORTED, "")),
+            List.of());
+
+    assertThat(status("coverage>=100%", map, false)).isEqualTo(Status.NOT_TESTED);
+    assertThat(status("coverage>=100%", map, true)).isEqualTo(Status.MET);
+  }
+}
