@@ -2,6 +2,7 @@ package dev.skew.serve.result;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -11,7 +12,6 @@ import dev.skew.rehearse.tune.coverage.Components;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
 import dev.skew.rehearse.tune.coverage.Harm;
-import dev.skew.rehearse.tune.trial.UserRequests;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,10 +50,10 @@ class MapComponentTest {
             failure("app-outage-a", Harm.Level.LASTING, 2),
             failure("app-errors-a", Harm.Level.LASTING, 1, "app-errors-b"),
             failure("app-slow-a", Harm.Level.NONE, 2));
-    UserRequests.Count healthy = new UserRequests.Count(100, 0, 0);
+    RequestCounts.Count healthy = new RequestCounts.Count(100, 0, 0);
     CoverageMap map =
         new CoverageMap(
-            "own", new Components(system, faults), failures, List.of(), List.of(), healthy);
+            "own", new Components(system, faults), failures, List.of(), List.of(), healthy, false);
 
     assertThat(MapComponent.all(map))
         .map(each -> each.name() + each.like() + each.shown().stream().map(each::text).toList())

@@ -34,7 +34,8 @@ final class ApplicationRun implements AutoCloseable {
     for (String group : nodes.split(" ", -1)) {
       String[] parts = (group + "*1").split("\\*", -1);
       String role =
-          parts[0].matches("mysql|etcd|postgres|store")
+          (parts[0].matches("mysql|etcd|postgres")
+                  || (parts[0].equals("store") && parts.length > 1))
               ? parts[0]
               : "service, service: " + parts[0];
       text.append("    - { role: %s, count: %s }\n".formatted(role, parts[1]));
