@@ -15,7 +15,7 @@ final class ApplicationRun implements AutoCloseable {
   private final LiveRun run;
 
   /**
-   * @param nodes such as {@code web*2 cache mysql*3}
+   * @param nodes such as {@code web*2 cache mysql*3}; {@code store} without a count is a service
    * @param services the body of the section, without indentation
    * @param workload the keys of the only workload, besides its name and target
    */
@@ -34,8 +34,7 @@ final class ApplicationRun implements AutoCloseable {
     for (String group : nodes.split(" ", -1)) {
       String[] parts = (group + "*1").split("\\*", -1);
       String role =
-          (parts[0].matches("mysql|etcd|postgres")
-                  || (parts[0].equals("store") && parts.length > 1))
+          group.matches("(mysql|etcd|postgres)(\\*.*)?|store\\*.*")
               ? parts[0]
               : "service, service: " + parts[0];
       text.append("    - { role: %s, count: %s }\n".formatted(role, parts[1]));

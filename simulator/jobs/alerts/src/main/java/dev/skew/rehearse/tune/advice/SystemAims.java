@@ -39,8 +39,8 @@ record SystemAims(
     // A fault without aims is for the rules on the exporter of its data store, or else on clocks.
     Predicate<ApplicableFault> isOfRule =
         each ->
-            each.target().kind().equals(each.component())
-                    && !each.component().equals(Targets.SYSTEM)
+            (each.target().kind().equals(each.component())
+                    && !each.component().equals(Targets.SYSTEM))
                 ? jobs.contains(each.component())
                 : readsClocks;
     Map<String, ApplicableFault> byName = new LinkedHashMap<>();
