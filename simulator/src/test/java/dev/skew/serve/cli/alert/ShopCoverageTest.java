@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -86,6 +87,10 @@ class ShopCoverageTest {
     return first;
   }
 
+  private static JsonNode replay(String fault) {
+    return Objects.requireNonNull(RUNS.get(fault));
+  }
+
   private static boolean isPaging(Rule rule) {
     return rule instanceof Rule.Alerting alert && Severity.label(alert).equals("page");
   }
@@ -108,7 +113,7 @@ class ShopCoverageTest {
                 .map(group -> group.only(rule -> !(isPaging(rule) && rule.name().equals(alert))))
                 .toList()));
     List<String> touched =
-        RUNS.keySet().stream().filter(name -> pages(RUNS.get(name)).containsKey(alert)).toList();
+        RUNS.keySet().stream().filter(name -> pages(replay(name)).containsKey(alert)).toList();
     assertThat(touched).isNotEmpty();
 
     JsonNode report =
@@ -125,7 +130,7 @@ class ShopCoverageTest {
                 .filter(each -> each.get("change").asText().equals("loses-page"))
                 .map(each -> each.get("name").asText()))
         .containsExactlyInAnyOrderElementsOf(
-            touched.stream().filter(name -> pages(RUNS.get(name)).size() == 1).toList());
+            touched.stream().filter(name -> pages(replay(name)).size() == 1).toList());
   }
 
   @Test
@@ -133,7 +138,7 @@ class ShopCoverageTest {
     assertThat(RUNS).hasSizeGreaterThan(40);
     for (JsonNode failure : map.at("/map/failures")) {
       String name = failure.get("name").asText();
-      Map<String, Double> pages = pages(RUNS.get(name));
+      Map<String, Double> pages = pages(replay(name));
       String response = failure.get("response").asText();
 
       assertThat(response)
@@ -144,8 +149,8 @@ class ShopCoverageTest {
                   : List.of("pages", "sometimes"));
       if (failure.at("/harm/level").asText().equals("lasting")) {
         assertThat(
-                RUNS.get(name).at("/measures/request-p99").asDouble() > 1
-                    || RUNS.get(name).at("/measures/request-success").asDouble() < 0.99)
+                replay(name).at("/measures/request-p99").asDouble() > 1
+                    || replay(name).at("/measures/request-success").asDouble() < 0.99)
             .as(name)
             .isTrue();
       }

@@ -32,7 +32,7 @@ class MapGateTest {
             null,
             null,
             null,
-            null,
+            Optional.empty(),
             null,
             null,
             null,
