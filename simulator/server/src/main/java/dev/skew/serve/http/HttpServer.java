@@ -122,9 +122,8 @@ public final class HttpServer {
     this.endpoints =
         Stream.of(
                 serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(),
-                DocsPage.endpoints(),
+                documents(),
                 new PeopleEndpoints(personal.people(), personal).all(),
-                new OperationsEndpoints(Handbook.read()).all(),
                 new ScenarioEndpoints(scenarios).all(),
                 new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate()).all(pacer),
                 new ApplicableFaultEndpoints(sandboxes, blocking).all(),
@@ -150,6 +149,12 @@ public final class HttpServer {
             .flatMap(List::stream)
             .toList();
     this.router = router(sandboxes, peers, metrics, personal.people());
+  }
+
+  private static List<Endpoint> documents() {
+    return Stream.concat(
+            DocsPage.endpoints().stream(), new OperationsEndpoints(Handbook.read()).all().stream())
+        .toList();
   }
 
   private CommandRateLimiter rate() {
