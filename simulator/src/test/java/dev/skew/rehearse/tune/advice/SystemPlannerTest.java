@@ -146,6 +146,28 @@ class SystemPlannerTest {
   }
 
   @Test
+  void aRuleOnAQueueIsAimedAtItsConsumer() throws Exception {
+    String text =
+        SYSTEM
+            .replace("service: d }", "service: d }\n    - { role: service, service: worker }")
+            .replace(
+                "{ name: d }",
+                "{ name: d, messageQueue: { consumer: worker } }\n    - { name: worker }");
+    RuleSet rules = rules("alert: Old, expr: queue_oldest_message_age_seconds > 900");
+    Scenario system = TestScenarios.read(text);
+
+    TuningPlan plan =
+        TuningPlan.onSystem(
+            rules, Optional.empty(), new ScenarioSections("fan.yaml", text, system), system, true);
+
+    assertThat(plan.aimedAt(rules.alerts().get(0)))
+        .extracting(PlannedFault::name)
+        .contains("app-consumer-down-worker");
+    assertThat(plan.replay("app-consumer-down-worker").duration())
+        .isGreaterThan(Duration.ofMinutes(20));
+  }
+
+  @Test
   void onlyTheSteadyLoadAndTheBenignEntriesRemain() throws Exception {
     Scenario scenario = plan(rules(errors("Errors", ""))).experiments().get(0).scenario();
 

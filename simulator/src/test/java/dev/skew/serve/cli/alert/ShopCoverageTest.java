@@ -32,6 +32,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ShopCoverageTest {
   private static final String TUNE = " --system shop.yaml --routine off";
 
+  /** The second at which a fault starts, for rules with ranges of five minutes or more. */
+  private static final int START = 420;
+
   /** A fault ends this many seconds before its run. */
   private static final int RECOVERY = 180;
 
@@ -68,10 +71,20 @@ class ShopCoverageTest {
     }
   }
 
-  /** By the name of each alert that pages during the fault, the time of its first page. */
-  private static Map<String, Double> pages(JsonNode run) {
+  /**
+   * By the name of each alert that pages during a fault, the time of its first page. The map does
+   * not wait for slow rules if a fault does no damage.
+   */
+  private static Map<String, Double> pages(String fault) {
+    JsonNode run = replay(fault);
+    JsonNode failure = CoverageMapTest.failure(map, fault);
+    boolean isHarmless =
+        failure.at("/harm/level").asText().equals("none") && failure.get("risk").isNull();
     Map<String, Double> first = new TreeMap<>();
-    double end = run.get("virtualSeconds").asDouble() - RECOVERY;
+    double end =
+        isHarmless
+            ? START + failure.get("seconds").asDouble()
+            : run.get("virtualSeconds").asDouble() - RECOVERY;
     items(run.get("pages"))
         .filter(each -> each.get("receiver").asText().equals("on-call"))
         .filter(
@@ -113,7 +126,7 @@ class ShopCoverageTest {
                 .map(group -> group.only(rule -> !(isPaging(rule) && rule.name().equals(alert))))
                 .toList()));
     List<String> touched =
-        RUNS.keySet().stream().filter(name -> pages(replay(name)).containsKey(alert)).toList();
+        RUNS.keySet().stream().filter(name -> pages(name).containsKey(alert)).toList();
     assertThat(touched).isNotEmpty();
 
     JsonNode report =
@@ -130,7 +143,7 @@ class ShopCoverageTest {
                 .filter(each -> each.get("change").asText().equals("loses-page"))
                 .map(each -> each.get("name").asText()))
         .containsExactlyInAnyOrderElementsOf(
-            touched.stream().filter(name -> pages(replay(name)).size() == 1).toList());
+            touched.stream().filter(name -> pages(name).size() == 1).toList());
   }
 
   @Test
@@ -138,7 +151,7 @@ class ShopCoverageTest {
     assertThat(RUNS).hasSizeGreaterThan(40);
     for (JsonNode failure : map.at("/map/failures")) {
       String name = failure.get("name").asText();
-      Map<String, Double> pages = pages(replay(name));
+      Map<String, Double> pages = pages(name);
       String response = failure.get("response").asText();
 
       assertThat(response)

@@ -104,6 +104,9 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
     if (doesDamage(run) && !planner.ruleSets().keySet().stream().allMatch(run::pages)) {
       boolean hurts = run.harm().level() == Harm.Level.LASTING;
       millis = Math.max(millis, planner.pagingMillis(run.name(), hurts));
+      if (planner.ruleSets().keySet().stream().anyMatch(run::isPending)) {
+        millis = Math.max(millis, planner.pagingMillis(run.name(), true));
+      }
     }
     if (millis <= run.millis()) {
       return Optional.empty();

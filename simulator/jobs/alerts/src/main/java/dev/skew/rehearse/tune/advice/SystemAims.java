@@ -21,17 +21,22 @@ import java.util.function.Predicate;
  * A testable alert with the faults of a team's system that are aimed at it. Of each kind of fault,
  * that is the one on the component which it watches and users depend on most.
  *
+ * @param watched the components whose failures its series show
  * @param hits those faults, in the order of the catalogs
- * @param others the same kinds on the other components that it watches
+ * @param others the remaining faults whose aims fit it, on any component
  */
 record SystemAims(
-    AdoptedAlert alert, RuleInputs inputs, List<Aiming.Hit> hits, List<Aiming.Hit> others) {
+    AdoptedAlert alert,
+    RuleInputs inputs,
+    Set<String> watched,
+    List<Aiming.Hit> hits,
+    List<Aiming.Hit> others) {
   static SystemAims of(
       AdoptedAlert alert,
       List<Binding> bindings,
       List<ApplicableFault> faults,
       Components components) {
-    Set<String> watched = components.readBy(alert);
+    Set<String> watched = components.withConsumers(components.readBy(alert));
     Set<String> jobs = new TreeSet<>();
     alert.readings().forEach(each -> jobs.add(each.job()));
     boolean readsClocks =
@@ -80,8 +85,9 @@ record SystemAims(
     return new SystemAims(
         alert,
         new RuleInputs.Resolver(alert.groups()).of(alert.rule()),
+        watched,
         near.stream().filter(isChosen).toList(),
-        near.stream().filter(isChosen.negate()).toList());
+        all.stream().filter(hit -> !near.contains(hit) || !isChosen.test(hit)).toList());
   }
 
   /** How long a fault must last for the alert to fire and notify; 0 if no run can be that long. */
@@ -90,6 +96,15 @@ record SystemAims(
         ? 0
         : PlanTiming.faultMillis(
             inputs, FaultSelection.buildUpMillis(hit.fault()) + hit.growthMillis(rate));
+  }
+
+  /** The same for any fault of a watched component, if the alert waits for a value to grow. */
+  long growthMillis(String component, int rate) {
+    return hits.stream()
+        .filter(hit -> watched.contains(component) && hit.growthMillis(rate) > 0)
+        .mapToLong(hit -> millisFor(hit, rate))
+        .max()
+        .orElse(0);
   }
 
   /** The same for a fault by name; 0 if it is not among some hits. */

@@ -314,6 +314,7 @@ final class SystemPlanner implements Planner {
                 LongStream.of(
                     each.millisFor(name, each.hits(), rate),
                     each.millisFor(name, each.others(), rate),
+                    each.growthMillis(fault(name).component(), rate),
                     hurts && each.inputs().forMillis() <= PlanTiming.MAX_FOR_MILLIS
                         ? each.millisFor(any, rate)
                         : 0))

@@ -187,6 +187,17 @@ public final class Components {
     return named;
   }
 
+  /** Some components, and the consumers of the queues among them, whose failures a queue shows. */
+  public Set<String> withConsumers(Set<String> names) {
+    Set<String> all = new TreeSet<>(names);
+    for (String name : names) {
+      if (application().kindOf(name) instanceof Kind.MessageQueue queue) {
+        all.add(queue.consumer());
+      }
+    }
+    return all;
+  }
+
   /** The components that the series of an alert come from or describe. */
   public Set<String> readBy(AdoptedAlert alert) {
     Set<String> values = new TreeSet<>();

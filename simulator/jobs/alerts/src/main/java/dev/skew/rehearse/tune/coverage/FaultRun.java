@@ -87,6 +87,14 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
     return alerts(ruleSet).stream().anyMatch(RaisedAlert::isPaging);
   }
 
+  /** Whether a rule that never fired was at or near its threshold when the fault ended. */
+  public boolean isPending(int ruleSet) {
+    return outcome.results().get(ruleSet).rules().stream()
+        .filter(rule -> rule.alarms().isEmpty())
+        .flatMap(rule -> rule.episodes().stream().limit(1).flatMap(List::stream))
+        .anyMatch(each -> each.fromMillis() >= startMillis() && each.untilMillis() >= endMillis());
+  }
+
   /** Whether a rule fired, and still did when the fault ended. */
   public boolean holds(int ruleSet, int rule) {
     return alerts(ruleSet).stream()
