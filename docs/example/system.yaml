@@ -9,7 +9,7 @@ services:
     - { name: orders, endpoints: [{ name: POST /orders, calls: [payments] }] }
     - { name: payments, work: 40ms }
 workloads:
-  - { name: customers, target: services, open: { rate: 10/s } }
+  - { name: customers, target: services, open: { rate: 5/s } }
 timeline:
   - { at: 3m, fault: chaos service release --service payments --version v2.4.0 --fail 90% }
   - { at: 10m, fault: chaos service rollback --service payments }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code skew tune --system}, on the README's example with a fifth of its traffic. */
+/** {@code skew tune --system}, on the README's example with less traffic. */
 class CoverageMapTest {
   private static final String TUNE = "tune rules.yml --system system.yaml --routine off";
   private static final String DOWN = "expr: 'up{job=\"payments\"} == 0'";
