@@ -223,6 +223,29 @@ class CoverageMapTest {
   }
 
   @Test
+  void theBuiltInRulesNeedNoAssumedBinding() throws IOException {
+    assertThat(files.run("check applications --system shop").out())
+        .contains("can be exercised")
+        .doesNotContain("assumed");
+  }
+
+  @Test
+  void aLeakThatTheKernelEndsIsNoMiss() throws IOException {
+    files.write("db.yaml", "{ name: db, duration: 5m, topology: { nodes: [{ role: mysql }] } }");
+    files.rules(
+        "memory.yml",
+        "alert: Low, for: 2m, expr: node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes < 0.1");
+
+    JsonNode report =
+        files.json(
+            "tune memory.yml --system db.yaml --routine off --faults host-memory-very-high-mysql,host-memory-exhausted-mysql");
+
+    assertThat(report.at("/rules/0/reason").asText())
+        .startsWith("host-memory-very-high-mysql after");
+    assertThat(report.at("/map/summary/0").asText()).contains("has no workloads");
+  }
+
+  @Test
   void wrongOptionsAreRefusedWithARemedy() throws IOException {
     Map.of(
             TUNE + " --scenario system.yaml",

@@ -94,6 +94,7 @@ final class FaultJudge {
   private boolean isReversed(List<FaultRuns> family) {
     FaultRuns largest = family.get(family.size() - 1);
     return !shape.isBand()
+        && !mayHeal(largest)
         && family.stream().anyMatch(this::detects)
         && !(largest.everFires() && isSustained(largest))
         && !(largest.isCutShort() && !largest.everFires());
@@ -119,10 +120,14 @@ final class FaultJudge {
 
   /** The system of a user's scenario may heal a fault, so that its alert rightly resolves. */
   private boolean isSustained(FaultRuns fault) {
-    boolean mayHeal =
-        facts.isOnOwnSystem() && planned(fault).filter(PlannedFault::hurtsUsers).isEmpty();
-    boolean mayResolve = shape.reportsEvents() || shape.isBand() || mayHeal;
+
+    boolean mayResolve = shape.reportsEvents() || shape.isBand() || mayHeal(fault);
     return !facts.isPlanned() || (mayResolve ? fault.startsInTime() : fault.holds());
+  }
+
+  /** The size of a fault can exceed what a team's machines hold, so that the kernel ends it. */
+  private boolean mayHeal(FaultRuns fault) {
+    return facts.isOnOwnSystem() && planned(fault).filter(PlannedFault::hurtsUsers).isEmpty();
   }
 
   private FaultRuns smallestDetected(List<FaultRuns> family) {
