@@ -94,6 +94,7 @@ final class KnownSeries {
   private static Set<String> skewsOwn() {
     Set<String> names = new TreeSet<>();
     InHouseExporter.METRICS.forEach(each -> names.add(each.name()));
+    names.add(InHouseExporter.USER_REQUESTS.name());
     MetricPresets.bindingsOf(MetricPresets.GENERIC).forEach(each -> names.add(each.name()));
     return names;
   }

@@ -3,7 +3,6 @@ package dev.skew.rehearse.adopt;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.observe.binding.Binding;
-import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -111,9 +110,7 @@ final class MetricChoice {
       return false;
     }
     if (known.of(metric).isEmpty()) {
-      // The built-in rules ask which services have this metric, which a guess would falsify.
-      return !metric.equals(InHouseExporter.USER_REQUESTS.name())
-          || uses.stream().anyMatch(use -> !use.matchers().isEmpty() || !use.functions().isEmpty());
+      return true;
     }
     if (KnownSeries.isSkewsOwn(metric)) {
       return uses.stream().noneMatch(known::matches);
