@@ -13,6 +13,7 @@ type Report = Schema<"TuningReport">;
 const VERDICTS = {
   "cannot-fire": "page",
   "always-fires": "page",
+  "fails-to-evaluate": "page",
   missed: "page",
   noisy: "warn",
   detects: "ok",
@@ -44,7 +45,7 @@ export function Verdicts(props: { report: Report }) {
           <li key={name}>
             <b>{name}</b>
             <div>
-              <Severity level={VERDICTS[verdict]} word={verdict.replace("-", " ")} /> {reason}
+              <Severity level={VERDICTS[verdict]} word={verdict.replaceAll("-", " ")} /> {reason}
               {verdict !== "not-tested" && (
                 <p className={styles.range}>
                   Basis: {basis}

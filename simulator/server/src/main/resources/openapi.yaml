@@ -3837,7 +3837,7 @@ components:
         name: { type: string }
         expr: { type: string }
         for: { type: string }
-        verdict: { enum: [detects, noisy, always-fires, cannot-fire, missed, not-reached, not-tested] }
+        verdict: { enum: [detects, noisy, always-fires, cannot-fire, fails-to-evaluate, missed, not-reached, not-tested] }
         reason: { type: string, description: The reason for the verdict. }
         basis: { enum: [known, declared, assumed], description: How the meaning of its metrics is known. }
         group: { type: string, description: Its independent group; empty if it belongs to every group. }

@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.Scenario.Machinery;
 import dev.skew.world.fault.PlannedFaults;
 import dev.skew.world.fault.TimelineEntry;
 import dev.skew.world.fault.nemesis.PlannedEntry;
+import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
 import java.time.Instant;
@@ -133,7 +134,7 @@ final class ScenarioTable {
           Scenario::baseline,
           "Weekly rates for `skew tune` of "
               + String.join(", ", ROUTINE_EVENTS)
-              + ". 0 disables an event.");
+              + " and the other routine events. 0 disables an event.");
 
   static final ObjectShape<Scenario> SCENARIO =
       ObjectShape.of("scenario", TEMPLATE, "Top-level keys of a scenario file.")
@@ -215,9 +216,11 @@ final class ScenarioTable {
   }
 
   private static String routineEvent(String name) {
-    if (!ROUTINE_EVENTS.contains(name)) {
+    List<String> names = new ArrayList<>(ROUTINE_EVENTS);
+    Plugins.of(RoutineSource.class).forEach(each -> names.addAll(each.routineNames()));
+    if (!names.contains(name)) {
       throw new IllegalArgumentException(
-          "unknown routine event" + Suggestions.hint(name, ROUTINE_EVENTS));
+          "unknown routine event" + Suggestions.hint(name, names.stream().distinct().toList()));
     }
     return name;
   }

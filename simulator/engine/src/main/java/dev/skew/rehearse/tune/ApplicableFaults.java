@@ -36,9 +36,12 @@ public final class ApplicableFaults {
 
   /** Aims every catalog at a system. Its timeline does not matter. */
   public static ApplicableFaults of(Scenario system) {
-    return new ApplicableFaults(
-        system.withTimeline(List.of()),
-        Plans.ALL.stream().flatMap(each -> each.catalog().stream()).toList());
+    return of(system, Plans.ALL.stream().flatMap(each -> each.catalog().stream()).toList());
+  }
+
+  /** Aims other entries at a system. */
+  public static ApplicableFaults of(Scenario system, List<CatalogEntry> catalog) {
+    return new ApplicableFaults(system.withTimeline(List.of()), catalog);
   }
 
   /** The faults of a built-in system: each on one target, under its name in the catalog. */
@@ -138,7 +141,10 @@ public final class ApplicableFaults {
                         each.choice().isEmpty() ? "" : each.choice() + suffix,
                         false,
                         "",
-                        each.buildUpMillis() + waitMillis));
+                        each.buildUpMillis() + waitMillis,
+                        "",
+                        each.isSmallest(),
+                        each.exhausts()));
     return new PlannedFault(
         shortened(fault.name() + suffix),
         fault.description(),
@@ -154,7 +160,7 @@ public final class ApplicableFaults {
 
   /** A command keeps the variables that its target lacks, and some names do not fit a command. */
   private boolean isFeasible(String command) {
-    String line = command.replace("${duration}", "10m");
+    String line = PlannedFault.lasting(command, PlanTiming.MIN_FAULT_MILLIS);
     try {
       return !line.contains("${")
           && Feasibility.refusals(FaultGrammar.parse(line), scope).isEmpty();

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  *       {@code every} or {@code once: true}.
  *   <li>{@code on}, {@code at}, {@code needs}, {@code mapped} and {@code risk}, as in {@link
  *       CatalogEntry}. Spaces separate several kinds or variables.
- *   <li>{@code aims}, {@code choice}, {@code always}, {@code blindSpotOf}, {@code buildUp} and
- *       {@code runtime}, as in {@link FaultUse}. Each aim has the keys of an {@link Aim}.
+ *   <li>{@code aims}, {@code choice}, {@code always}, {@code blindSpotOf}, {@code buildUp}, {@code
+ *       runtime}, {@code smallest} and {@code exhausts}, as in {@link FaultUse}. Each aim has the
+ *       keys of an {@link Aim}.
  *   <li>{@code incident}, a map with the keys of an {@link IncidentRecipe}, if {@code skew train}
  *       can generate an incident from the fault, or a list of such maps. With {@code added: true},
  *       it is only for sizes that hurt users, and {@code on} can have several kinds.
@@ -39,6 +41,11 @@ import org.jspecify.annotations.Nullable;
  *       combination. A map sets keys of the entry, or values for {@code ${key}} in its texts. Sizes
  *       are in ascending order.
  * </ul>
+ *
+ * <p>An entry in a catalog of routine events also has the keys of a {@link CatalogEvent}: {@code
+ * perWeek}; {@code lasts}, or {@code standing: true}; {@code spares}; {@code logic} or {@code
+ * errorsOnly}; and {@code systems: built-in} or {@code own} if it is not for both. Its command ends
+ * by itself.
  *
  * <p>In a command, {@code ${duration}} is the fault period, and other variables are those of the
  * {@linkplain Targets target}. {@code ${600/work}} and {@code ${0.9*limit-memory}} give whole
@@ -50,7 +57,8 @@ public final class FaultCatalog {
   private static final Pattern VARIABLE =
       Pattern.compile("\\$\\{(?:([0-9.]+)([*/]))?(\\w+)(?:-(\\w+))?}");
   private static final String[] KEYS =
-      "name description command once every hurtsUsers family variants sizes aims choice always blindSpotOf buildUp runtime incident on at needs mapped risk"
+      ("name description command once every hurtsUsers family variants sizes aims choice always blindSpotOf buildUp runtime incident on at needs mapped risk"
+              + " smallest exhausts perWeek lasts standing spares logic errorsOnly systems")
           .split(" ", -1);
   private static final String[] AIM_KEYS =
       "metric signal job part when selects rejects fallback growsPerSecond growsPerRequest"
@@ -68,14 +76,24 @@ public final class FaultCatalog {
 
   /** The faults in a resource beside a class. */
   public static List<CatalogEntry> read(Class<?> owner, String resource) {
+    return read(owner, resource, FaultCatalog::entry);
+  }
+
+  /** The routine events in a resource beside a class, for the built-in system with a label. */
+  public static List<CatalogEvent> events(Class<?> owner, String resource, String plan) {
+    return read(owner, resource, (item, size) -> item.event(plan));
+  }
+
+  private static <T> List<T> read(
+      Class<?> owner, String resource, BiFunction<FaultCatalog, Integer, T> reader) {
     Problems problems = new Problems(resource);
     YamlValue root = YamlValue.read(BundledText.read(owner, resource), KIND, problems);
-    List<CatalogEntry> faults = new ArrayList<>();
+    List<T> faults = new ArrayList<>();
     for (YamlValue entry : root == null ? List.<YamlValue>of() : root.items()) {
       List<Map<String, String>> sizes = maps(entry, "sizes");
       for (Map<String, String> variant : maps(entry, "variants")) {
         for (int i = 0; i < sizes.size(); i++) {
-          faults.add(new FaultCatalog(entry, variant, sizes.get(i)).entry(i + 1));
+          faults.add(reader.apply(new FaultCatalog(entry, variant, sizes.get(i)), i + 1));
         }
       }
     }
@@ -89,7 +107,7 @@ public final class FaultCatalog {
         : entry.itemsAt(key).stream().map(each -> scalars(each.entries())).toList();
   }
 
-  private static Map<String, String> scalars(Map<String, YamlValue> fields) {
+  static Map<String, String> scalars(Map<String, YamlValue> fields) {
     Map<String, String> texts = new TreeMap<>();
     fields.forEach(
         (key, value) -> {
@@ -109,6 +127,21 @@ public final class FaultCatalog {
         text("mapped"),
         text("risk"),
         incidents(true));
+  }
+
+  private CatalogEvent event(String plan) {
+    return new CatalogEvent(
+        text("systems").equals("own") ? "" : plan,
+        !text("systems").equals("built-in"),
+        entry(1),
+        Double.parseDouble(text("perWeek")),
+        isSet("standing") ? 0 : Durations.parse(text("lasts")),
+        entry.at("spares") == null
+            ? List.of()
+            : entry.itemsAt("spares").stream().map(this::aim).toList(),
+        isSet("errorsOnly")
+            ? CatalogEvent.Blame.ERRORS
+            : isSet("logic") ? CatalogEvent.Blame.LOGIC : CatalogEvent.Blame.SETTINGS);
   }
 
   private List<String> words(String key) {
@@ -165,7 +198,9 @@ public final class FaultCatalog {
         isSet("always"),
         text("blindSpotOf"),
         Durations.parse(values.getOrDefault("buildUp", "0s")),
-        text("runtime"));
+        text("runtime"),
+        isSet("smallest"),
+        isSet("exhausts"));
   }
 
   private Aim aim(YamlValue aim) {

@@ -13,6 +13,9 @@ import java.util.List;
  *     a rule
  * @param buildUpMillis the time that it takes to reach its size
  * @param runtime it is aimed only in a plan whose application has this runtime; empty for any plan
+ * @param isSmallest whether it is a real incident at its least, such as one pod, which every rule
+ *     that it is aimed at must detect
+ * @param exhausts whether no larger fault exists, as with a full disk
  */
 public record FaultUse(
     List<Aim> aims,
@@ -20,7 +23,9 @@ public record FaultUse(
     boolean isAlways,
     String blindSpotOf,
     long buildUpMillis,
-    String runtime) {
+    String runtime,
+    boolean isSmallest,
+    boolean exhausts) {
 
   public FaultUse {
     aims = List.copyOf(aims);
@@ -28,6 +33,6 @@ public record FaultUse(
 
   public FaultUse(
       List<Aim> aims, String choice, boolean isAlways, String blindSpotOf, long buildUpMillis) {
-    this(aims, choice, isAlways, blindSpotOf, buildUpMillis, "");
+    this(aims, choice, isAlways, blindSpotOf, buildUpMillis, "", false, false);
   }
 }

@@ -61,6 +61,11 @@ public record PlannedFault(
     return new PlannedFault(name, description, command, false, Optional.of(every));
   }
 
+  /** A command of a catalog, for a fault of this length. */
+  public static String lasting(String command, long millis) {
+    return command.replace("${duration}", Durations.format(millis));
+  }
+
   PlannedFault withCommand(String other) {
     return new PlannedFault(
         name, description, other, isSustained, every, family, size, hurtsUsers, use, incident);
@@ -76,6 +81,6 @@ public record PlannedFault(
     } else if (isSustained) {
       yaml.put("for", Durations.format(millis));
     }
-    yaml.put("fault", command.replace("${duration}", Durations.format(millis))).end();
+    yaml.put("fault", lasting(command, millis)).end();
   }
 }

@@ -45,6 +45,7 @@ public record PlannedScenario(
    * The scenario of a system with some of its faults.
    *
    * @param rate the requests per second, if the topology leaves them open
+   * @param faultMillis the faults in order, with their lengths
    */
   public static PlannedScenario of(
       PlannedSystem system,
@@ -59,7 +60,7 @@ public record PlannedScenario(
             model,
             BundledText.read(PlannedSystem.class, system.resource()),
             timing,
-            system.faults(),
+            List.copyOf(faultMillis.keySet()),
             byName,
             system.hasVariableRate() ? "Users send %,d requests per second.".formatted(rate) : "")
         .only(List.copyOf(byName.keySet()))

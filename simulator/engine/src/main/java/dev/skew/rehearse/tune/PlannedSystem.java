@@ -3,8 +3,10 @@ package dev.skew.rehearse.tune;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.plugin.Plugin;
 import java.util.AbstractList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -131,6 +133,23 @@ public record PlannedSystem(
   public static PlannedSystem of(Subject subject, ScrapeJob job, PlannedFault... faults) {
     return new PlannedSystem(
         subject.name().toLowerCase(Locale.ROOT), subject, job.label(), SERVERS, List.of(faults));
+  }
+
+  /** Its routine events, each with its command on this system. */
+  public Map<CatalogEvent, PlannedFault> events() {
+    List<CatalogEvent> own =
+        CatalogEvent.all().stream()
+            .filter(each -> each.plan().equals(label) && !each.entry().at().isEmpty())
+            .toList();
+    Map<CatalogEvent, PlannedFault> events = new LinkedHashMap<>();
+    if (!own.isEmpty()) {
+      List<PlannedFault> aimed =
+          ApplicableFaults.ofBuiltIn(
+              PlannedScenario.healthy(label, resource),
+              own.stream().map(CatalogEvent::entry).toList());
+      own.forEach(each -> events.put(each, aimed.get(events.size())));
+    }
+    return events;
   }
 
   /** Whether its topology leaves the request rate open. */

@@ -6,6 +6,7 @@ import dev.skew.world.fault.TimelineEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Events of normal operation, on which no alert should fire. */
 public enum RoutineEvent implements Keyword {
@@ -25,8 +26,22 @@ public enum RoutineEvent implements Keyword {
 
   /** The weekly rate: the override, or else the scenario's, or else the default. */
   public double perWeek(Scenario scenario, Map<String, Double> overrides) {
-    return overrides.getOrDefault(
-        label(), scenario.baseline().getOrDefault(label(), defaultPerWeek));
+    return perWeek(label(), defaultPerWeek, scenario, overrides);
+  }
+
+  /** The same for any event, including those of the catalogs. */
+  public static double perWeek(
+      String event, double usual, Scenario scenario, Map<String, Double> overrides) {
+    return overrides.getOrDefault(event, scenario.baseline().getOrDefault(event, usual));
+  }
+
+  /** The names of these events, and of those in the catalogs. */
+  public static List<String> names() {
+    return Stream.concat(
+            Stream.of(values()).map(RoutineEvent::label),
+            CatalogEvent.all().stream().map(CatalogEvent::name))
+        .distinct()
+        .toList();
   }
 
   /**

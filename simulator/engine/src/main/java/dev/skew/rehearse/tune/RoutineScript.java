@@ -119,16 +119,20 @@ public final class RoutineScript {
   }
 
   public long add(long at, long durationSeconds, String command) {
+    entries.add(entry(event.label() + "-" + (entries.size() + 1), at, command));
+    seconds = Math.max(seconds, at + durationSeconds);
+    return at + durationSeconds;
+  }
+
+  /** A command of the program itself, at this second. */
+  public static TimelineEntry entry(String id, long at, String command) {
     Duration start = Duration.ofSeconds(at);
-    String id = event.label() + "-" + (entries.size() + 1);
-    TimelineEntry.Window window = new TimelineEntry.Window(start, start);
     try {
-      entries.add(new TimelineEntry(id, window, null, FaultGrammar.parse(command), ""));
+      return new TimelineEntry(
+          id, new TimelineEntry.Window(start, start), null, FaultGrammar.parse(command), "");
     } catch (FaultSyntaxException e) {
       throw new IllegalStateException("invalid routine command: " + command, e);
     }
-    seconds = Math.max(seconds, at + durationSeconds);
-    return at + durationSeconds;
   }
 
   public long size(long min, long max) {

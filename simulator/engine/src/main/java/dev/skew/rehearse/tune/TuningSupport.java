@@ -1,16 +1,31 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.scenario.RoutineSource;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.fault.FaultScope;
-import dev.skew.world.plugin.Plugin;
 import java.util.List;
 import java.util.Optional;
 
 /** The faults and routine operations with which {@code skew tune} exercises a system. */
-public interface TuningSupport extends Plugin {
+public interface TuningSupport extends RoutineSource {
 
   /** The plans for rules that read the system's metrics, used if no scenario is given. */
   default List<PlannedSystem> plans() {
+    return List.of();
+  }
+
+  /** The harmless conditions of its catalogs. */
+  default List<CatalogEvent> routines() {
+    return List.of();
+  }
+
+  @Override
+  default List<String> routineNames() {
+    return routines().stream().map(CatalogEvent::name).toList();
+  }
+
+  /** The usual corrections of rules on its metrics. */
+  default List<Rewrite> rewrites() {
     return List.of();
   }
 

@@ -7,7 +7,6 @@ import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
-import dev.skew.rehearse.tune.RoutineEvent;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.TuningPlan;
@@ -147,10 +146,7 @@ public final class TuneSections {
     }
     plan.runtimeNote().ifPresent(section::addParagraph);
     if (plan.hasSystem()) {
-      section.addParagraph(
-          "Routine events: %s."
-              .formatted(
-                  String.join(", ", plan.events().stream().map(RoutineEvent::label).toList())));
+      section.addParagraph("Routine events: %s.".formatted(String.join(", ", plan.events())));
       section.addParagraph(
           "A fault runs only if earlier runs leave its answer open, and may last longer.");
     }

@@ -103,7 +103,8 @@ class ScoreTest {
             List.of(),
             ThresholdProximity.NONE,
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
     TuningTrial trial =
         new TuningTrial(Tunings.scenario("outage.yaml"), seed, false, fault, Optional.empty());
     return new TrialOutcome(

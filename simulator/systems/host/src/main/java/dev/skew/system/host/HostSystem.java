@@ -20,8 +20,11 @@ import dev.skew.rehearse.shell.FileSource;
 import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.tune.CatalogEvent;
+import dev.skew.rehearse.tune.FaultCatalog;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.PlannedSystem.Subject;
+import dev.skew.rehearse.tune.Rewrite;
 import dev.skew.rehearse.tune.TuningSupport;
 import dev.skew.system.host.exporter.ResourceExporter;
 import dev.skew.system.host.tools.HostTools;
@@ -145,6 +148,16 @@ public final class HostSystem
         .flatMap(
             server -> ChronyExporter.stateSeries(sources.resolve(server.name()).server()).stream())
         .toList();
+  }
+
+  @Override
+  public List<CatalogEvent> routines() {
+    return FaultCatalog.events(getClass(), "routine.yaml", "hosts");
+  }
+
+  @Override
+  public List<Rewrite> rewrites() {
+    return Rewrite.read(getClass());
   }
 
   @Override

@@ -19,8 +19,11 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
+import dev.skew.rehearse.tune.CatalogEvent;
+import dev.skew.rehearse.tune.FaultCatalog;
 import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.Rewrite;
 import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.Targets;
 import dev.skew.system.kubernetes.api.Event;
@@ -154,6 +157,16 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
   @Override
   public Optional<String> equivalentCommand(List<String> words) {
     return KubectlCommand.parse(words).flatMap(ActionEquivalents::of);
+  }
+
+  @Override
+  public List<CatalogEvent> routines() {
+    return FaultCatalog.events(getClass(), "routine.yaml", name());
+  }
+
+  @Override
+  public List<Rewrite> rewrites() {
+    return Rewrite.read(getClass());
   }
 
   @Override

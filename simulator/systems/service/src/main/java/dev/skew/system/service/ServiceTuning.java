@@ -4,6 +4,7 @@ import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.rehearse.tune.FaultCatalog;
 import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.rehearse.tune.PlannedSystem;
@@ -29,6 +30,11 @@ interface ServiceTuning extends TuningSupport {
             List.of(ScrapeJob.BLACKBOX.label()),
             "/dev/skew/system/service/application-plan.yaml",
             FaultCatalog.read(ServiceTuning.class, "application-faults.yaml")));
+  }
+
+  @Override
+  default List<CatalogEvent> routines() {
+    return FaultCatalog.events(ServiceTuning.class, "application-routine.yaml", "application");
   }
 
   /**

@@ -137,6 +137,12 @@ final class Aiming {
     return hits(system.faults(), true).stream().map(Hit::fault).toList();
   }
 
+  /** Whether any of some aims fits the alert. */
+  boolean fits(List<Aim> aims) {
+    return aims.stream()
+        .anyMatch(aim -> targets.stream().anyMatch(target -> fits(aim, target, true)));
+  }
+
   /** Whether only the fallback aims of a system, if any, fit the alert. */
   boolean needsFallback(PlannedSystem system) {
     return hits(system.faults(), false).isEmpty();

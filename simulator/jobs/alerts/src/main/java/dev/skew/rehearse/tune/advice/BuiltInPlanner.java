@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StoreUse;
+import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
@@ -17,6 +18,7 @@ import dev.skew.rehearse.tune.advice.UntestedRule.Cause;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.AimedEvent;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ final class BuiltInPlanner implements Planner {
   private final List<Binding> bindings;
   private final List<Placement> placements = new ArrayList<>();
   private final Map<PlannedSystem, FaultSelection> selections;
+  private final Map<PlannedSystem, List<AimedEvent>> events = new TreeMap<>();
   private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
   private final IdentityHashMap<Rule.Alerting, Placement> placed = new IdentityHashMap<>();
   private final IdentityHashMap<Rule.Alerting, List<PlannedFault>> aimed = new IdentityHashMap<>();
@@ -185,6 +188,29 @@ final class BuiltInPlanner implements Planner {
   }
 
   @Override
+  public List<AimedEvent> eventsFor(Rule.Alerting rule) {
+    Placement placement = placed.get(rule);
+    return placement == null
+        ? List.of()
+        : placement.monitored.stream()
+            .flatMap(system -> events.computeIfAbsent(system, this::eventsOf).stream())
+            .filter(each -> !placement.aiming.hits(List.of(each.fault())).isEmpty())
+            .filter(each -> !placement.aiming.fits(each.source().spares()))
+            .toList();
+  }
+
+  private List<AimedEvent> eventsOf(PlannedSystem system) {
+    List<AimedEvent> all = new ArrayList<>();
+    Map<CatalogEvent, PlannedFault> own = system.events();
+    List<PlannedFault> named = scenario(system, List.copyOf(own.values())).faults();
+    own.keySet()
+        .forEach(
+            each ->
+                all.add(new AimedEvent(system.label(), each, named.get(all.size()), List.of())));
+    return all;
+  }
+
+  @Override
   public List<String> defaultsFor(List<Rule.Alerting> rules) {
     Map<PlannedSystem, FaultSelection> own = emptySelections();
     for (Placement rule : rules.stream().map(placed::get).filter(Objects::nonNull).toList()) {
@@ -231,20 +257,23 @@ final class BuiltInPlanner implements Planner {
     List<PlannedScenario> scenarios = new ArrayList<>();
     selections.forEach(
         (system, selection) -> {
-          boolean isApplication = system.equals(SystemChoice.APPLICATION);
           List<PlannedFault> faults =
               named.isEmpty() && !selection.isMonitored()
                   ? List.of()
                   : system.faults().stream().filter(each -> names.contains(each.name())).toList();
           if (!faults.isEmpty()) {
-            PlannedScenario planned = selection.scenario(model, faults);
-            scenarios.add(isApplication ? adapted(planned) : planned);
+            scenarios.add(scenario(system, faults));
           }
         });
     return List.copyOf(scenarios);
   }
 
-  private PlannedScenario adapted(PlannedScenario planned) {
+  /** The application gets the team's names and runtime. */
+  private PlannedScenario scenario(PlannedSystem system, List<PlannedFault> faults) {
+    PlannedScenario planned = selection(system).scenario(model, faults);
+    if (!system.equals(SystemChoice.APPLICATION)) {
+      return planned;
+    }
     String topology =
         Plugins.of(TuningSupport.class).stream()
             .filter(each -> !runtime.isEmpty())

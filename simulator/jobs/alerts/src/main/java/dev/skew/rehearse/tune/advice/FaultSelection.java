@@ -11,6 +11,7 @@ import dev.skew.rehearse.tune.rule.RuleInputs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +115,7 @@ final class FaultSelection {
   }
 
   PlannedScenario scenario(Model model, List<PlannedFault> faults) {
-    Map<PlannedFault, Long> millis = new HashMap<>();
+    Map<PlannedFault, Long> millis = new LinkedHashMap<>();
     faults.forEach(each -> millis.put(each, millisOf(each)));
     return PlannedScenario.of(system, model, rate, PlanTiming.of(evaluated), millis);
   }

@@ -96,7 +96,8 @@ final class HistoryEvidence {
         incidents,
         new ThresholdProximity(worst(rule), Double.NaN, 0, false, false, false),
         List.of(),
-        notes("only partly", rule));
+        notes("only partly", rule),
+        Optional.empty());
   }
 
   private List<String> notes(String extent, Candidates rule) {

@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.trial.AimedEvent;
 import dev.skew.rehearse.tune.trial.Experiment;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,9 @@ sealed interface Planner permits BuiltInPlanner, SystemPlanner {
 
   /** The names of the faults that are aimed at a rule, whether they run or not. */
   List<String> aimedAt(Rule.Alerting rule);
+
+  /** The routine events of the catalogs that a rule is held to. */
+  List<AimedEvent> eventsFor(Rule.Alerting rule);
 
   /** The names of the faults that would run if these were the only rules. */
   List<String> defaultsFor(List<Rule.Alerting> rules);

@@ -22,6 +22,7 @@ import dev.skew.rehearse.tune.coverage.PresumedPages;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
+import dev.skew.rehearse.tune.trial.AimedEvent;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.world.fault.TimelineEntry;
@@ -65,9 +66,11 @@ final class SystemPlanner implements Planner {
   private final int rate;
   private final Map<String, ApplicableFault> faults = new LinkedHashMap<>();
   private final List<RoutineEvent> events;
+  private final SystemEvents catalogEvents;
   private final Components components;
   private final List<SystemAims> aims = new ArrayList<>();
   private final IdentityHashMap<Rule.Alerting, UntestedRule> untested = new IdentityHashMap<>();
+  private final IdentityHashMap<Rule.Alerting, List<String>> aimed = new IdentityHashMap<>();
   private final Map<String, ApplicableFault> representatives;
 
   /**
@@ -99,6 +102,7 @@ final class SystemPlanner implements Planner {
     this.components = new Components(system, all);
     List<ApplicableFault> timely = all.stream().filter(ApplicableFault::isTimely).toList();
     List<Binding> bindings = adoption.profile().metrics().allBindings(system.model());
+    this.catalogEvents = new SystemEvents(system, bindings, components);
     for (RuleSet rules : ruleSets.values()) {
       List<String> names = rules.names();
       for (int i = 0; i < names.size(); i++) {
@@ -146,7 +150,15 @@ final class SystemPlanner implements Planner {
     if (excluded.isPresent()) {
       untested.put(alert.rule(), excluded.get());
     } else {
-      aims.add(SystemAims.of(alert, bindings, all, components));
+      SystemAims own = SystemAims.of(alert, bindings, all, components);
+      aims.add(own);
+      aimed.put(
+          alert.rule(),
+          own.hits().stream()
+              .filter(hit -> own.millisFor(hit, rate) > 0)
+              .map(hit -> hit.fault().name())
+              .distinct()
+              .toList());
     }
   }
 
@@ -167,8 +179,18 @@ final class SystemPlanner implements Planner {
     return components;
   }
 
-  List<RoutineEvent> events() {
-    return events;
+  List<String> events() {
+    return Stream.concat(events.stream().map(RoutineEvent::label), catalogEvents.names().stream())
+        .toList();
+  }
+
+  @Override
+  public List<AimedEvent> eventsFor(Rule.Alerting rule) {
+    return aims.stream()
+        .filter(each -> each.alert().rule().equals(rule))
+        .limit(1)
+        .flatMap(each -> catalogEvents.aimedAt(each.alert()).stream())
+        .toList();
   }
 
   /** The faults of the map. Two catalogs can have the same command, which runs once. */
@@ -233,12 +255,7 @@ final class SystemPlanner implements Planner {
 
   @Override
   public List<String> aimedAt(Rule.Alerting rule) {
-    return aims.stream()
-        .filter(each -> each.alert().rule().equals(rule))
-        .flatMap(each -> each.hits().stream().filter(hit -> each.millisFor(hit, rate) > 0))
-        .map(hit -> hit.fault().name())
-        .distinct()
-        .toList();
+    return aimed.getOrDefault(rule, List.of());
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.skew.rehearse.tune.coverage.Harm;
 import dev.skew.rehearse.tune.coverage.SymptomRule;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.AimedEvent;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.rehearse.tune.trial.RoutineRates;
 import dev.skew.rehearse.tune.trial.RoutineRuns;
@@ -135,6 +136,7 @@ public final class Tuner {
   private final Optional<TrialOutcome> history;
   private final List<SymptomRule> symptoms;
   private final Optional<RunOrder> order;
+  private final List<AimedEvent> events;
   private final int routineRuns;
   private int batched;
   private boolean isRoutineBatched;
@@ -164,11 +166,9 @@ public final class Tuner {
             Optional.empty()));
     setup.old.ifPresent(
         old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted())));
-    this.runner =
-        new TrialRunner(
-            simulation,
-            List.copyOf(evaluators),
-            (rule, trial) -> setup.isLeftOut(rule, trial.scenario(), trial.event().isPresent()));
+    this.runner = new TrialRunner(simulation, List.copyOf(evaluators), this::isLeftOut);
+    List<RuleSet> versions = Stream.concat(Stream.of(setup.ruleSet), setup.old.stream()).toList();
+    this.events = setup.plan.map(each -> each.eventsFor(versions)).orElse(List.of());
     Seeds seeds = setup.seeds;
     for (Experiment each : filled.experiments()) {
       faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
@@ -182,6 +182,14 @@ public final class Tuner {
     this.routineRuns = routineTrials().size();
     batchFaults();
     this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
+  }
+
+  private boolean isLeftOut(Rule.Alerting rule, TuningTrial trial) {
+    return trial
+        .event()
+        .flatMap(TuningTrial.Event::aimed)
+        .map(each -> !each.holds(rule))
+        .orElseGet(() -> setup.isLeftOut(rule, trial.scenario(), trial.event().isPresent()));
   }
 
   private List<RuleGroup> suggestible() {
@@ -285,12 +293,16 @@ public final class Tuner {
               .toList();
       List<Candidates> testable =
           RuleRuns.ofUser(evaluators, own).stream()
-              .filter(RuleRuns::isEvaluated)
+              .filter(each -> own.isEmpty() || each.isEvaluated())
               .map(RuleRuns::candidates)
               .toList();
       RoutineRuns routine = new RoutineRuns(experiment, setup.rates, testable);
       trials.addAll(routine.trials(seeds.first(), seeds.lastSelection(), false));
       trials.addAll(routine.trials(seeds.lastSelection() + 1, seeds.last(), true));
+      events.stream()
+          .filter(each -> each.scenario().equals(experiment.scenario().name()))
+          .forEach(
+              each -> trials.addAll(routine.trials(each, seeds.lastSelection() + 1, seeds.last())));
       setup
           .quiet
           .filter(quiet -> quiet.first() > seeds.last() || quiet.last() < seeds.first())

@@ -7,12 +7,17 @@ import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
-import dev.skew.rehearse.tune.RoutineEvent;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.trial.AimedEvent;
 import dev.skew.rehearse.tune.trial.Experiment;
+import dev.skew.rehearse.tune.verdict.RuleShape;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -107,7 +112,7 @@ public final class TuningPlan {
   }
 
   /** The routine events that apply to the team's system. */
-  public List<RoutineEvent> events() {
+  public List<String> events() {
     return systemPlanner().map(SystemPlanner::events).orElse(List.of());
   }
 
@@ -199,6 +204,28 @@ public final class TuningPlan {
                             .isPresent())
             .map(Tuning.RuleTuning::rule)
             .findFirst());
+  }
+
+  /**
+   * The routine events of the catalogs that some rules are held to. An object more or less says
+   * nothing about a limit that depends on the size of the system.
+   */
+  List<AimedEvent> eventsFor(List<RuleSet> ruleSets) {
+    Map<AimedEvent, List<Rule.Alerting>> held = new LinkedHashMap<>();
+    for (RuleSet rules : ruleSets) {
+      List<RuleShape> shapes = RuleShape.of(rules);
+      for (int i = 0; i < shapes.size(); i++) {
+        Rule.Alerting rule = rules.alerts().get(i);
+        for (AimedEvent each : planner.eventsFor(rule)) {
+          boolean addsObjects =
+              each.source().isStanding() && each.source().blame() != CatalogEvent.Blame.ERRORS;
+          if (!addsObjects || !shapes.get(i).dependsOnSize()) {
+            held.computeIfAbsent(each, key -> new ArrayList<>()).add(rule);
+          }
+        }
+      }
+    }
+    return held.entrySet().stream().map(each -> each.getKey().with(each.getValue())).toList();
   }
 
   Stream<PlannedFault> faults() {

@@ -73,8 +73,7 @@ record BenignEntries(
       return "timeline-" + (scenario.timeline().indexOf(entry) + 1);
     }
     boolean isTaken =
-        List.of(Noise.IDLE, Noise.HISTORY).contains(id)
-            || Stream.of(RoutineEvent.values()).anyMatch(each -> each.label().equals(id));
+        List.of(Noise.IDLE, Noise.HISTORY).contains(id) || RoutineEvent.names().contains(id);
     return isTaken ? "timeline-" + id : id;
   }
 

@@ -3,6 +3,7 @@ package dev.skew.rehearse.tune.trial;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.pager.Undelivered;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What one alerting rule did in one run.
@@ -14,6 +15,8 @@ import java.util.List;
  * @param incidents the same during the known incidents of history; empty for a simulated run
  * @param deliveryProblems why a firing alert reached no receiver
  * @param notes caveats, such as a route that is muted at other times or a gap in history
+ * @param failure the first error with which it, or a recording rule that it reads, failed to
+ *     evaluate
  */
 public record Observation(
     RuleCoverage coverage,
@@ -23,11 +26,34 @@ public record Observation(
     List<List<Episode>> incidents,
     ThresholdProximity proximity,
     List<Undelivered> deliveryProblems,
-    List<String> notes) {
+    List<String> notes,
+    Optional<String> failure) {
 
   public static Observation untested(RuleCoverage coverage, List<String> notes) {
     return new Observation(
-        coverage, 0, List.of(), List.of(), List.of(), ThresholdProximity.NONE, List.of(), notes);
+        coverage,
+        0,
+        List.of(),
+        List.of(),
+        List.of(),
+        ThresholdProximity.NONE,
+        List.of(),
+        notes,
+        Optional.empty());
+  }
+
+  /** Nothing but whether it failed to evaluate. */
+  Observation onlyFailure() {
+    return new Observation(
+        coverage,
+        0,
+        List.of(),
+        List.of(),
+        List.of(),
+        ThresholdProximity.NONE,
+        List.of(),
+        List.of(),
+        failure);
   }
 
   public boolean isEvaluated() {

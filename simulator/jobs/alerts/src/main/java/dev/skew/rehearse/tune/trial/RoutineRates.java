@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads overrides of the weekly rates of routine events. */
 public final class RoutineRates {
@@ -14,8 +13,7 @@ public final class RoutineRates {
   private static final int MAX_PER_WEEK = 10_000;
   private static final Pattern RATE =
       Pattern.compile("([^=\\s]+)\\s*=\\s*(\\d{1,9}(?:\\.\\d{1,9})?)(?:/week)?");
-  private static final List<String> EVENTS =
-      Stream.of(RoutineEvent.values()).map(RoutineEvent::label).toList();
+  private static final List<String> EVENTS = RoutineEvent.names();
 
   private RoutineRates() {}
 

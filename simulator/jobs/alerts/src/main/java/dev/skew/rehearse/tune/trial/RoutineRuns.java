@@ -2,7 +2,11 @@ package dev.skew.rehearse.tune.trial;
 
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.tune.CatalogEvent;
+import dev.skew.rehearse.tune.FaultUse;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.RoutineEvent;
+import dev.skew.rehearse.tune.RoutineScript;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.world.fault.TimelineEntry;
 import java.time.Duration;
@@ -13,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * Plans the runs of a scenario that each contain one routine event.
@@ -28,6 +33,9 @@ public record RoutineRuns(
 
   private static final Duration MAX_WARM_UP = Duration.ofHours(6);
   private static final int SEEDS_PER_OCCURRENCE = 16;
+
+  /** Longer than any run. */
+  private static final Duration STANDING = Duration.ofHours(24);
 
   /** The runs for one half of the seeds. Every applicable event occurs at least once. */
   public List<TuningTrial> trials(long first, long last, boolean isHeldOut) {
@@ -60,6 +68,37 @@ public record RoutineRuns(
       }
     }
     return trials;
+  }
+
+  /**
+   * The runs of an event from a catalog. Its size is fixed, so it runs in the second half only. A
+   * run of a standing condition is extended if an alert is pending.
+   */
+  public List<TuningTrial> trials(AimedEvent event, long first, long last) {
+    CatalogEvent source = event.source();
+    RoutineRuns own =
+        new RoutineRuns(
+            experiment, rates, rules.stream().filter(each -> event.holds(each.rule())).toList());
+    double perWeek =
+        RoutineEvent.perWeek(source.name(), source.perWeek(), experiment.scenario(), rates);
+    if (own.rules.isEmpty() || perWeek == 0) {
+      return List.of();
+    }
+    Duration start = own.warmUp();
+    TuningTrial.Event planned =
+        new TuningTrial.Event(
+            source.name(), perWeek, start.toMillis(), List.of(), Optional.of(event));
+    String command =
+        PlannedFault.lasting(
+            event.fault().command(), source.isStanding() ? STANDING.toMillis() : source.millis());
+    List<TimelineEntry> timeline =
+        shifted(List.of(RoutineScript.entry(source.name(), 0, command)), start);
+    Duration length =
+        Duration.ofMillis(
+            source.millis() + event.fault().use().map(FaultUse::buildUpMillis).orElse(0L));
+    return LongStream.range(0, Math.max(1, (last - first + 1) / SEEDS_PER_OCCURRENCE))
+        .mapToObj(i -> own.trial(first + i, true, planned, timeline, length))
+        .toList();
   }
 
   /** The run continues until the event has left the rules' windows. */

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Evaluates a rule set and its candidate thresholds on a finished run. Thread-safe.
@@ -90,7 +91,10 @@ public record RuleEvaluator(
 
   /** An alert with its input, and what it did if it was evaluated. */
   private record Evaluated(
-      RuleCoverage coverage, Input input, Optional<List<AlertTransition>> transitions) {}
+      RuleCoverage coverage,
+      Input input,
+      Optional<List<AlertTransition>> transitions,
+      Optional<String> failure) {}
 
   /**
    * Rules that the series cannot exercise are not evaluated.
@@ -130,7 +134,8 @@ public record RuleEvaluator(
                   List.of(),
                   ThresholdProximity.of(rule, transitions.get(i), input),
                   notifications.problems(i),
-                  notifications.warnings(i))
+                  notifications.warnings(i),
+                  all.get(i).failure)
               : Observation.untested(all.get(i).coverage, List.of()));
     }
     return new RuleSetResult(observations, notifications.delivered(), notifications.raised());
@@ -155,15 +160,29 @@ public record RuleEvaluator(
             .map(group -> group.with(group.rules().stream().filter(needed::contains).toList()))
             .filter(group -> !group.rules().isEmpty())
             .toList();
-    List<List<AlertTransition>> transitions = replay(groups, view.alerts(), input.setup, input);
-    for (int i = 0; i < transitions.size(); i++) {
-      Rule.Alerting rule = view.alerts().get(i);
+    Replayed replayed = replay(groups, input.setup, input);
+    for (Rule.Alerting rule : view.alerts()) {
+      boolean isNeeded = needed.contains(rule);
+      Optional<String> failure =
+          replayed.errors.isEmpty() || !isNeeded
+              ? Optional.empty()
+              : Stream.concat(
+                      analysis.dependencies(rule.expression()).stream()
+                          .filter(Rule.Recording.class::isInstance),
+                      Stream.of(rule))
+                  .filter(replayed.errors::containsKey)
+                  .map(
+                      each ->
+                          (each.equals(rule) ? "" : "in " + each.name() + ", ")
+                              + replayed.errors.get(each))
+                  .findFirst();
       results.put(
           rule,
           new Evaluated(
               analysis.of(rule),
               input,
-              Optional.of(transitions.get(i)).filter(each -> needed.contains(rule))));
+              Optional.of(replayed.of(rule)).filter(each -> isNeeded),
+              failure));
     }
   }
 
@@ -180,10 +199,10 @@ public record RuleEvaluator(
     List<List<Episode>> episodes = new ArrayList<>();
     boolean mayBeTrue = true;
     for (Rule probe : rule.probes()) {
-      List<Rule> only = List.of(probe);
+
       List<AlertTransition> transitions =
           mayBeTrue
-              ? replay(List.of(rule.group().with(only)), only, readOnly, input).get(0)
+              ? replay(List.of(rule.group().with(List.of(probe))), readOnly, input).of(probe)
               : List.of();
       episodes.add(Episode.of(transitions, input.startMillis, input.endMillis, interval));
       // Later thresholds are less sensitive. Only a group's limit can hide a true condition.
@@ -192,13 +211,30 @@ public record RuleEvaluator(
     return List.copyOf(episodes);
   }
 
-  private static List<List<AlertTransition>> replay(
-      List<RuleGroup> groups, List<? extends Rule> alerts, RuleSetup setup, Input input) {
-    IdentityHashMap<Rule, List<AlertTransition>> byRule = new IdentityHashMap<>();
-    TransitionSink sink =
-        (rule, transition) ->
-            byRule.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition);
-    RuleReplay.run(groups, rule -> List.of(), setup, input.startMillis, input.endMillis, sink);
-    return alerts.stream().map(rule -> byRule.getOrDefault(rule, List.of())).toList();
+  private static Replayed replay(List<RuleGroup> groups, RuleSetup setup, Input input) {
+    Replayed result = new Replayed();
+    RuleReplay.run(groups, rule -> List.of(), setup, input.startMillis, input.endMillis, result);
+    return result;
+  }
+
+  /** The transitions and the first error of each rule. */
+  private static final class Replayed implements TransitionSink {
+    private final IdentityHashMap<Rule, List<AlertTransition>> transitions =
+        new IdentityHashMap<>();
+    private final IdentityHashMap<Rule, String> errors = new IdentityHashMap<>();
+
+    @Override
+    public void accept(Rule.Alerting rule, AlertTransition transition) {
+      transitions.computeIfAbsent(rule, key -> new ArrayList<>()).add(transition);
+    }
+
+    @Override
+    public void failed(Rule rule, long atMillis, String error) {
+      errors.putIfAbsent(rule, error);
+    }
+
+    List<AlertTransition> of(Rule rule) {
+      return transitions.getOrDefault(rule, List.of());
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune.trial;
 
 import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.tune.CatalogEvent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,22 @@ public record TrialOutcome(
       List<RuleSetResult> results,
       Optional<String> defect) {
     this(trial, durationMillis, isComplete, faultWindows, results, defect, new RequestCounts(1));
+  }
+
+  /** Without the firings, if its routine event only shows whether rules evaluate. */
+  public TrialOutcome counted() {
+    if (event().filter(each -> each.blames(CatalogEvent.Blame.ERRORS)).isEmpty()) {
+      return this;
+    }
+    List<RuleSetResult> failures =
+        results.stream()
+            .map(
+                each ->
+                    new RuleSetResult(
+                        each.rules.stream().map(Observation::onlyFailure).toList(), List.of()))
+            .toList();
+    return new TrialOutcome(
+        trial, durationMillis, isComplete, faultWindows, failures, defect, requests);
   }
 
   /** Pairs a fault run with the idle run that is identical up to the fault. */

@@ -47,7 +47,7 @@ public record TrialRunner(
 
   /** A routine run that ends with a pending alert is repeated until that alert could have fired. */
   public TrialOutcome run(TuningTrial trial) {
-    TrialOutcome outcome = simulate(trial);
+    TrialOutcome outcome = simulate(trial).counted();
     long extension =
         trial.event().isPresent() && outcome.defect().isEmpty() ? extensionMillis(outcome) : 0;
     return extension == 0

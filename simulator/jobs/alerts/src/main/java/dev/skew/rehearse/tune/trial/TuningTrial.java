@@ -5,6 +5,7 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.tune.CatalogEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +28,23 @@ public record TuningTrial(
    *
    * @param fromMillis when it starts, from the start of the run
    * @param missedScrapes the nodes whose targets miss their first scrape from then on
+   * @param aimed present if it is from a catalog
    */
-  public record Event(String label, double perWeek, long fromMillis, List<String> missedScrapes) {
+  public record Event(
+      String label,
+      double perWeek,
+      long fromMillis,
+      List<String> missedScrapes,
+      Optional<AimedEvent> aimed) {
+
+    public Event(String label, double perWeek, long fromMillis, List<String> missedScrapes) {
+      this(label, perWeek, fromMillis, missedScrapes, Optional.empty());
+    }
+
+    /** Whether it is from a catalog, and shows this about a rule. */
+    public boolean blames(CatalogEvent.Blame blame) {
+      return aimed.filter(each -> each.source().blame() == blame).isPresent();
+    }
 
     /** Makes the missed scrapes fail. Call it before the run. */
     public void applyTo(Monitoring monitoring) {

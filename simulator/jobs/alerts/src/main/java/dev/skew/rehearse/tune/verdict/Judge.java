@@ -14,10 +14,12 @@ import dev.skew.rehearse.tune.trial.ThresholdProximity;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
 import dev.skew.rehearse.tune.verdict.RuleShape.Unit;
 import dev.skew.rehearse.tune.verdict.Verdict.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides the verdict of an alert. A proof comes first, then its behavior without a fault, and then
@@ -40,6 +42,7 @@ public final class Judge {
   private final RuleShape shape;
   private final Score score;
   private final FaultJudge faults;
+  private final Untidiness untidiness;
 
   private Judge(RuleRuns rule, AlertFacts facts, RuleShape shape) {
     this.rule = rule;
@@ -47,6 +50,7 @@ public final class Judge {
     this.shape = shape;
     this.score = rule.score();
     this.faults = new FaultJudge(rule, score, facts, shape);
+    this.untidiness = new Untidiness(rule);
   }
 
   /** Takes runs in which all firings of the rule count. */
@@ -55,7 +59,29 @@ public final class Judge {
       return Verdict.of(Kind.NOT_TESTED, "a heartbeat, which fires by design").with(Credit.FULL);
     }
     Judge judge = new Judge(rule, facts, shape);
-    return facts.proof().map(judge::proven).or(judge::withoutFault).orElseGet(judge::withFaults);
+    return facts.proof().map(judge::proven).orElseGet(judge::observed);
+  }
+
+  /** A rule that fails only at times keeps the credit for what it does at other times. */
+  private Verdict observed() {
+    Verdict verdict = withoutFault().orElseGet(this::withFaults);
+    return untidiness
+        .failure()
+        .map(
+            failure -> {
+              boolean isAlso = verdict.kind().isProblem();
+              return verdict.kind() == Kind.ALWAYS_FIRES
+                  ? verdict.as(
+                      Kind.ALWAYS_FIRES,
+                      verdict.reason() + "; it also fails to evaluate " + failure)
+                  : verdict.as(
+                      Kind.FAILS_TO_EVALUATE,
+                      failure
+                          + (isAlso
+                              ? "; also " + verdict.kind().text() + ": " + verdict.reason()
+                              : ""));
+            })
+        .orElse(verdict);
   }
 
   private Verdict proven(Finding proof) {
@@ -115,16 +141,25 @@ public final class Judge {
       return Optional.of(
           Verdict.of(Kind.ALWAYS_FIRES, "fires on a healthy system" + value + hint(moved)));
     }
+    return Optional.of(noisy(sources, value));
+  }
+
+  private Verdict noisy(List<String> sources, String value) {
     Verdict response = withFaults();
-    String reason = "fires without a fault, on " + String.join(", ", sources);
-    return Optional.of(
-        new Verdict(
-            Kind.NOISY,
-            sources.equals(List.of(Noise.IDLE))
-                ? "fires at times on a healthy system" + value
-                : reason,
-            response.detected(),
-            response.credit()));
+    if (!untidiness.standing().isEmpty()) {
+      return response.as(Kind.ALWAYS_FIRES, "fires and never resolves " + untidiness.standing());
+    }
+    List<String> others = new ArrayList<>(sources);
+    others.removeAll(untidiness.names());
+    String reason =
+        Stream.of(untidiness.firings(), others.isEmpty() ? "" : "on " + String.join(", ", others))
+            .filter(each -> !each.isEmpty())
+            .collect(Collectors.joining(", and ", "fires without a fault, ", ""));
+    return response.as(
+        Kind.NOISY,
+        sources.equals(List.of(Noise.IDLE))
+            ? "fires at times on a healthy system" + value
+            : reason);
   }
 
   /** An example, if only objects that come and go in a plan fire it, as finished pods can. */

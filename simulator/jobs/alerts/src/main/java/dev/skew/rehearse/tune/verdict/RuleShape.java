@@ -79,6 +79,11 @@ public final class RuleShape {
     return unit != Unit.RATIO && !testsState();
   }
 
+  /** The same, unless it is a latency. */
+  public boolean dependsOnSize() {
+    return unit == Unit.ABSOLUTE && !testsState();
+  }
+
   /** Whether it asks if something is so, as {@code == 0} and {@code > 0} do, and not how much. */
   boolean testsState() {
     if (threshold.isEmpty()) {

@@ -16,6 +16,7 @@ public record Verdict(Kind kind, String reason, List<Detected> detected, Credit 
   public enum Kind implements Keyword {
     CANNOT_FIRE,
     ALWAYS_FIRES,
+    FAILS_TO_EVALUATE,
     MISSED,
     NOISY,
     DETECTS,
@@ -44,6 +45,11 @@ public record Verdict(Kind kind, String reason, List<Detected> detected, Credit 
   /** A verdict under which no firing is a detection. */
   public static Verdict of(Kind kind, String reason) {
     return new Verdict(kind, reason, List.of(), Credit.NOISE_ONLY);
+  }
+
+  /** Another conclusion about the same detections. */
+  public Verdict as(Kind other, String why) {
+    return new Verdict(other, why, detected, credit);
   }
 
   Verdict with(Credit other) {
