@@ -15,7 +15,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Alerts that are evaluated together, because they see a run's series under the same names. */
 public final class RuleView {
@@ -43,6 +45,31 @@ public final class RuleView {
   /** The alerts, with the rules that can affect them. */
   public List<RuleGroup> groups() {
     return groups;
+  }
+
+  /** The same names and recording rules for other versions of its alerts. */
+  public RuleView with(Function<Rule.Alerting, List<Rule.Alerting>> versions) {
+    return new RuleView(
+        naming,
+        alerts.stream().flatMap(each -> versions.apply(each).stream()).toList(),
+        replacing(groups, each -> alerts.contains(each) ? versions.apply(each) : List.of()));
+  }
+
+  /** Groups in which other versions take the place of each alert. */
+  public static List<RuleGroup> replacing(
+      List<RuleGroup> groups, Function<Rule.Alerting, List<Rule.Alerting>> versions) {
+    return groups.stream()
+        .map(
+            group ->
+                group.with(
+                    group.rules().stream()
+                        .<Rule>flatMap(
+                            each ->
+                                each instanceof Rule.Alerting alert
+                                    ? versions.apply(alert).stream()
+                                    : Stream.of(each))
+                        .toList()))
+        .toList();
   }
 
   /** Of the series of a run, those that its rules may read, under its names. */

@@ -31,12 +31,27 @@ final class ExpressionEdits {
       return List.of();
     }
     List<Difference> inner = new ArrayList<>();
-    if (before.children().size() == after.children().size()) {
+    if (isSameNode(before, after)) {
       for (int i = 0; i < before.children().size(); i++) {
         inner.addAll(differences(before.children().get(i), after.children().get(i)));
       }
     }
     return inner.isEmpty() ? List.of(new Difference(before, after)) : inner;
+  }
+
+  private static boolean isSameNode(Expr one, Expr other) {
+    return one.getClass() == other.getClass()
+        && one.children().size() == other.children().size()
+        && !(one instanceof Expr.Binary left
+            && other instanceof Expr.Binary right
+            && left.operator() != right.operator())
+        && !wraps(other, one);
+  }
+
+  private static boolean wraps(Expr outer, Expr inner) {
+    return outer.children().stream()
+        .map(PromqlEngine::format)
+        .anyMatch(PromqlEngine.format(inner)::equals);
   }
 
   /** Returns edited versions of the whole file that may remove a difference. */
@@ -48,6 +63,14 @@ final class ExpressionEdits {
       int from = difference.before().span().start();
       int to = difference.before().span().end();
       String text = query.text();
+      String kept = PromqlEngine.format(difference.before());
+      if (replacement.startsWith(
+          kept + " ")) { // a guard leaves the layout of the condition as it is
+        edits.add(
+            YamlEdit.set(
+                query,
+                text.substring(0, to) + replacement.substring(kept.length()) + text.substring(to)));
+      }
       edits.add(YamlEdit.replace(query, from, to, replacement));
       edits.add(YamlEdit.set(query, text.substring(0, from) + replacement + text.substring(to)));
       edits.add(YamlEdit.set(query, PromqlEngine.format(wanted)));

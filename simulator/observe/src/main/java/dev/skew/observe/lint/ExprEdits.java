@@ -66,7 +66,7 @@ public final class ExprEdits {
   }
 
   /** Replaces the outermost nodes for which a function does not return null. */
-  private static Expr transform(Expr tree, Function<Expr, @Nullable Expr> change) {
+  public static Expr transform(Expr tree, Function<Expr, @Nullable Expr> change) {
     Expr changed = change.apply(tree);
     if (changed != null) {
       return changed;

@@ -59,7 +59,9 @@ record JudgedRules(
     for (int i = 0; i < all.size() && adoption.system().isPresent(); i++) {
       Rule.Alerting rule = all.get(i).rule();
       AlertFacts wider =
-          facts.get(i).withAimed(alsoAimed(rule, verdicts.get(i), setup.plan().orElseThrow()));
+          facts
+              .get(i)
+              .withAimed(alsoAimed(all.get(i), verdicts.get(i), setup.plan().orElseThrow()));
       Optional<Verdict> other =
           Optional.of(Judge.of(all.get(i), wider, shapes.get(i)))
               .filter(each -> each.kind() == Verdict.Kind.DETECTS);
@@ -81,7 +83,7 @@ record JudgedRules(
           && runtimes.leavesOpen(adoption.of(all.get(i).rule()))) {
         facts.set(i, facts.get(i).withBasis(Basis.ASSUMED));
         String reason = verdict.reason() + "; a runtime could change this";
-        verdicts.set(i, new Verdict(verdict.kind(), reason, verdict.detected(), verdict.credit()));
+        verdicts.set(i, verdict.as(verdict.kind(), reason));
       }
     }
     return new JudgedRules(
@@ -93,14 +95,18 @@ record JudgedRules(
    * the same kinds on other components. Otherwise any can, because the failure of one component
    * shows in the series of others in ways that aims do not foresee.
    */
-  private static List<PlannedFault> alsoAimed(
-      Rule.Alerting rule, Verdict verdict, TuningPlan plan) {
+  private static List<PlannedFault> alsoAimed(RuleRuns runs, Verdict verdict, TuningPlan plan) {
     SystemPlanner planner = plan.systemPlanner().orElseThrow();
-    Set<String> kinds =
-        planner.aimedAt(rule).stream()
-            .map(name -> planner.fault(name).kind())
+    List<String> aimed = planner.aimedAt(runs.rule());
+    Set<String> noticed =
+        runs.score().detections().entrySet().stream()
+            .filter(each -> each.getValue().detectedCount() > 0)
+            .map(each -> planner.fault(each.getKey().label()).fault().family())
             .collect(Collectors.toSet());
+    Set<String> kinds =
+        aimed.stream().map(name -> planner.fault(name).kind()).collect(Collectors.toSet());
     return plan.faults()
+        .filter(each -> aimed.contains(each.name()) || noticed.contains(each.family()))
         .filter(
             each ->
                 verdict.kind() == Verdict.Kind.NOT_REACHED

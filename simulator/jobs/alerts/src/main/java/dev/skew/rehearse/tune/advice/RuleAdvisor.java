@@ -1,7 +1,10 @@
 package dev.skew.rehearse.tune.advice;
 
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.advice.SettingSweep.ScoredVariant;
 import dev.skew.rehearse.tune.advice.Tuning.Advice;
 import dev.skew.rehearse.tune.advice.Tuning.Delivery;
@@ -132,8 +135,9 @@ final class RuleAdvisor {
   /** Whether the rule is wrong in a way that another threshold or {@code for} would only hide. */
   private boolean hasOtherDefect() {
     boolean firesInVain = runs.credit() != RuleRuns.Credit.FULL && !score.isSilent() && !isNoisy();
-    return verdict.kind() != Verdict.Kind.ALWAYS_FIRES
-        && (firesInVain || facts.proof().isPresent());
+    return verdict.isLogicError()
+        || (verdict.kind() != Verdict.Kind.ALWAYS_FIRES
+            && (firesInVain || facts.proof().isPresent()));
   }
 
   /** Whether a threshold that fits the simulation need not fit the user's system. */
@@ -367,6 +371,23 @@ final class RuleAdvisor {
       parts.add("'for: " + Durations.format(setting.forMillis()) + "'");
     }
     return String.join(" with ", parts);
+  }
+
+  /** A Grafana rule is a graph of queries, in which only thresholds can be written. */
+  Optional<Advice> writable(Advice repair) {
+    YamlValue name = runs.rule().source().get("alert");
+    if (name == null || name.parent().at("data") == null) {
+      return Optional.of(repair);
+    }
+    Rule.Alerting rule = repair.variant().rule();
+    whyNotLoosened =
+        Optional.of(
+            "change it by hand to the equivalent of %s with 'for: %s' (%s)"
+                .formatted(
+                    PromqlEngine.format(rule.expression()),
+                    Durations.format(rule.forMillis()),
+                    String.join("; ", repair.caveats())));
+    return Optional.empty();
   }
 
   void note(String text) {

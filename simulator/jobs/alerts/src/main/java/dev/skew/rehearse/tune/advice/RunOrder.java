@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.FaultUse;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.coverage.FaultRun;
 import dev.skew.rehearse.tune.coverage.Harm;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 /**
  * Decides from earlier outcomes which faults of a team's system still need to run, and for how
  * long. A family starts with its largest size. A fault that is not on the map runs only for a rule
- * that nothing has fired yet.
+ * that nothing has fired yet, or if it is the smallest real fault.
  *
  * @param planned the faults that may run
  */
@@ -63,6 +64,12 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
                   name ->
                       runs.getOrDefault(name, List.of()).stream()
                           .allMatch(run -> run.holds(ruleSet, rule)));
+      aimed.stream()
+          .filter(
+              name ->
+                  !runs.containsKey(name)
+                      && planner.fault(name).fault().use().filter(FaultUse::isSmallest).isPresent())
+          .forEach(due::add);
       if (!isSettled) {
         families(name -> aimed.contains(name) && !runs.containsKey(name))
             .forEach(family -> due.add(family.get(0).name()));

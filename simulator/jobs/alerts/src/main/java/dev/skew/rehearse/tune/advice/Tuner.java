@@ -137,6 +137,7 @@ public final class Tuner {
   private final List<SymptomRule> symptoms;
   private final Optional<RunOrder> order;
   private final List<AimedEvent> events;
+  private final Repairs repairs;
   private final int routineRuns;
   private int batched;
   private boolean isRoutineBatched;
@@ -164,11 +165,13 @@ public final class Tuner {
             false,
             rule -> Optional.empty(),
             Optional.empty()));
+    List<RuleSet> versions = Stream.concat(Stream.of(setup.ruleSet), setup.old.stream()).toList();
+    this.events = setup.plan.map(each -> each.eventsFor(versions)).orElse(List.of());
+    this.repairs = new Repairs(evaluators.get(RuleRuns.TUNED), events, setup.plan.isPresent());
+    evaluators.add(repairs.evaluator());
     setup.old.ifPresent(
         old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted())));
     this.runner = new TrialRunner(simulation, List.copyOf(evaluators), this::isLeftOut);
-    List<RuleSet> versions = Stream.concat(Stream.of(setup.ruleSet), setup.old.stream()).toList();
-    this.events = setup.plan.map(each -> each.eventsFor(versions)).orElse(List.of());
     Seeds seeds = setup.seeds;
     for (Experiment each : filled.experiments()) {
       faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
@@ -184,7 +187,8 @@ public final class Tuner {
     this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
   }
 
-  private boolean isLeftOut(Rule.Alerting rule, TuningTrial trial) {
+  private boolean isLeftOut(Rule.Alerting version, TuningTrial trial) {
+    Rule.Alerting rule = repairs.originalOf(version);
     return trial
         .event()
         .flatMap(TuningTrial.Event::aimed)
@@ -350,7 +354,8 @@ public final class Tuner {
             evaluators,
             Stream.concat(outcomes.stream(), history.stream()).toList(),
             setup,
-            symptoms)
+            symptoms,
+            repairs)
         .tuning(name, filled.notesWithWarnings(setup.seeds.first()));
   }
 }

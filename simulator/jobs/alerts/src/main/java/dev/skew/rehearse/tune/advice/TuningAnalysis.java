@@ -54,15 +54,21 @@ final class TuningAnalysis {
   private final List<TrialOutcome> discarded;
   private final Tuner.Setup setup;
   private final JudgedRules judged;
+  private final Repairs repairs;
   private final List<RuleRuns> rules;
   private final Optional<MapAnalysis> maps;
 
-  /** Takes the rules under test, the built-in rules and, optionally, rules to compare with. */
+  /**
+   * Takes the rules under test, the built-in rules, the repairs and, optionally, rules to compare
+   * with.
+   */
   TuningAnalysis(
       List<RuleEvaluator> evaluators,
       List<TrialOutcome> all,
       Tuner.Setup setup,
-      List<SymptomRule> symptoms) {
+      List<SymptomRule> symptoms,
+      Repairs repairs) {
+    this.repairs = repairs;
     this.evaluators = evaluators;
     this.ruleSet = evaluators.get(RuleRuns.TUNED).ruleSet();
     this.names = ruleSet.names();
@@ -159,8 +165,16 @@ final class TuningAnalysis {
   private List<RuleTuning> results() {
     List<RuleAdvisor> advisors =
         rules.stream().map(each -> new RuleAdvisor(judged, each.index())).toList();
+    List<Optional<Advice>> repaired =
+        rules.stream().map(each -> repairs.adviceFor(judged, each.index())).toList();
     List<List<Advice>> options =
-        advisors.stream().map(each -> each.options(advisors, discarded)).toList();
+        IntStream.range(0, rules.size())
+            .mapToObj(
+                i ->
+                    repaired.get(i).isPresent()
+                        ? List.<Advice>of()
+                        : advisors.get(i).options(advisors, discarded))
+            .toList();
     List<Optional<Advice>> chosen = chosen(options);
     List<RuleTuning> results = new ArrayList<>();
     for (int i = 0; i < rules.size(); i++) {
@@ -170,7 +184,9 @@ final class TuningAnalysis {
             "not changed: a better setting would merge or swap severity tiers with " + tiersOf(i));
       }
       collect(i, Observation::notes).forEach(advisor::note);
-      results.add(advisor.result(names.get(i), chosen.get(i), delivery(i, advisor)));
+      Optional<Advice> advice =
+          repaired.get(i).isPresent() ? advisor.writable(repaired.get(i).get()) : chosen.get(i);
+      results.add(advisor.result(names.get(i), advice, delivery(i, advisor)));
     }
     return results;
   }

@@ -90,6 +90,7 @@ public final class TuningJson {
             "detects",
             rule.verdict().detected(),
             (out, each) -> out.put("fault", each.fault()).putRounded("seconds", each.seconds()))
+        .put("misses", rule.verdict().missed())
         .put("duplicates", rule.delivery().duplicated());
   }
 

@@ -43,8 +43,11 @@ public record RuleRuns(
 
   public static final int BUILT_IN = 1;
 
+  /** That of the corrected versions of the rules under test. */
+  public static final int REPAIRED = 2;
+
   /** That of the rules to compare with, if there are any. */
-  public static final int OLD = 2;
+  public static final int OLD = 3;
 
   private static final long STARTUP_MILLIS = 5 * 60_000;
 
@@ -62,7 +65,7 @@ public record RuleRuns(
         .toList();
   }
 
-  /** The rules under test and those that they are compared with. */
+  /** The rules under test, their corrected versions, and those that they are compared with. */
   public static List<RuleRuns> ofUser(List<RuleEvaluator> evaluators, List<TrialOutcome> outcomes) {
     return IntStream.range(0, evaluators.size())
         .filter(setIndex -> setIndex != BUILT_IN)

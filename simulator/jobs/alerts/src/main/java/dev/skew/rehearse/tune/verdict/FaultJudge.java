@@ -3,7 +3,9 @@ package dev.skew.rehearse.tune.verdict;
 import static dev.skew.rehearse.tune.verdict.SilenceDiagnosis.number;
 
 import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.tune.FaultUse;
 import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.Threshold;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.RuleRuns.Credit;
@@ -17,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Judges how an alert responded to the faults that are aimed at it. */
@@ -29,6 +32,9 @@ final class FaultJudge {
 
   /** A ratio above this has reached 1. */
   private static final double FULL = 0.999;
+
+  /** Clients give up on a request long before this time. */
+  private static final double ENDLESS_SECONDS = 500;
 
   private final RuleRuns rule;
   private final AlertFacts facts;
@@ -63,9 +69,77 @@ final class FaultJudge {
     List<FaultRuns> firing = aimed.stream().filter(FaultRuns::usuallyFires).toList();
     return inverted()
         .or(() -> movement().flatMap(moved -> new Accidents(facts, shape, moved, firing).first()))
+        .or(this::blind)
         .or(this::detection)
         .or(this::unreliable)
-        .orElseGet(this::silent);
+        .orElseGet(this::silent)
+        .missing(names(missed()));
+  }
+
+  /** The aimed faults that it does not detect, apart from those that ended too soon. */
+  private List<FaultRuns> missed() {
+    return families().stream()
+        .flatMap(List::stream)
+        .filter(each -> facts.isPlanned() && !detects(each))
+        .filter(each -> each.everFires() || !each.isCutShort() || each.keepsResetting())
+        .toList();
+  }
+
+  private static List<String> names(List<FaultRuns> faults) {
+    return faults.stream().map(FaultRuns::name).toList();
+  }
+
+  /** A miss that outweighs any detection. The rule keeps the credit for those. */
+  private Optional<Verdict> blind() {
+    Optional<Verdict> found = detection();
+    Optional<String> resets =
+        missed().stream()
+            .filter(
+                each ->
+                    shape.testsState()
+                        && each.keepsResetting()
+                        && planned(each).flatMap(PlannedFault::every).isEmpty())
+            .findFirst()
+            .map(
+                each ->
+                    "'for: %s' keeps resetting during %s: the condition holds for at most %s at a time"
+                        .formatted(
+                            Durations.format(rule.rule().forMillis()),
+                            described(each),
+                            Durations.format(each.longestMillis())));
+    Optional<String> smallest =
+        missed().stream()
+            .filter(
+                each ->
+                    found.isPresent()
+                        && !shape.countsObjects()
+                        && !shape.isBand()
+                        && !each.usuallyFires()
+                        && has(each, FaultUse::isSmallest))
+            .findFirst()
+            .map(each -> "silent for " + described(each));
+    return resets
+        .or(() -> smallest)
+        .map(
+            reason ->
+                found
+                    .map(
+                        each ->
+                            each.as(
+                                Kind.MISSED,
+                                reason
+                                    + "; it detects "
+                                    + String.join(", ", each.detectedFaults())))
+                    .orElse(Verdict.of(Kind.MISSED, reason))
+                    .ofLogic(true));
+  }
+
+  private boolean has(FaultRuns fault, Predicate<FaultUse> trait) {
+    return planned(fault).flatMap(PlannedFault::use).filter(trait).isPresent();
+  }
+
+  private String described(FaultRuns fault) {
+    return fault.name() + planned(fault).map(each -> " (" + each.description() + ")").orElse("");
   }
 
   /** A rate that exists only during a fault counts failures, so a lower limit on it is wrong. */
@@ -152,19 +226,38 @@ final class FaultJudge {
             .map(each -> new Detected(each.name(), each.seconds()))
             .toList();
     return Optional.of(
-        new Verdict(Kind.DETECTS, describe(detected.get(0), faults.size()), faults, Credit.FULL));
+        new Verdict(
+            Kind.DETECTS,
+            describe(detected.get(0), faults.size()),
+            faults,
+            List.of(),
+            Credit.FULL,
+            false));
   }
 
   private String describe(List<FaultRuns> family, int faults) {
     FaultRuns first = smallestDetected(family);
-    int size = family.indexOf(first);
-    return "%s after %s%s%s%s"
+    List<FaultRuns> smaller = family.subList(0, family.indexOf(first));
+    List<String> missed = names(missed().stream().filter(each -> !smaller.contains(each)).toList());
+    long outage =
+        planned(first).filter(PlannedFault::hurtsUsers).isPresent() ? first.outageMillis() : 0;
+    return "%s after %s%s%s%s%s%s"
         .formatted(
             first.name(),
             Durations.format(Math.round(first.seconds()) * 1000),
             planned(first).map(each -> " (" + each.description() + ")").orElse(""),
             faults == 1 ? "" : ", and " + (faults - 1) + " more",
-            size == 0 ? "" : "; not the smaller " + family.get(size - 1).name());
+            outage == 0
+                ? ""
+                : "; until it notifies, users lose as much as in an outage of "
+                    + Durations.format(outage),
+            smaller.isEmpty()
+                ? ""
+                : "; not the smaller "
+                    + (smaller.size() == 1
+                        ? described(smaller.get(0))
+                        : String.join(", ", names(smaller))),
+            missed.isEmpty() ? "" : "; misses " + String.join(", ", missed));
   }
 
   /** The alert fired for an aimed fault, but in a way that cannot be relied on. */
@@ -310,8 +403,12 @@ final class FaultJudge {
             .orElseThrow();
     String reason =
         "%s took the value to %s (threshold %s)".formatted(furthest.name(), value, all.condition());
+    if (!isRatio && isImplausible(all, furthest)) {
+      return Verdict.of(
+          Kind.MISSED, reason + ", and no plausible size reaches the threshold; check its unit");
+    }
     return isRatio && isOutOfReach(all, furthest)
-        ? Verdict.of(Kind.MISSED, reason)
+        ? Verdict.of(Kind.MISSED, reason).ofLogic(has(furthest, FaultUse::exhausts))
         : Verdict.of(
             Kind.NOT_REACHED,
             reason
@@ -333,7 +430,22 @@ final class FaultJudge {
         shape.isUnscaledRatio() && worst <= 1 && all.threshold().value() >= PERCENT;
     boolean isExtreme =
         planned(furthest).filter(each -> each.size() > 1).isPresent() && !shape.isPooled();
-    return isAtLimit || isPercentage || (isExtreme && all.progress() < NEAR);
+    boolean isExhausted = has(furthest, FaultUse::exhausts) && !shape.isPooled();
+    return isAtLimit || isPercentage || isExhausted || (isExtreme && all.progress() < NEAR);
+  }
+
+  /** An assumed binding may have another unit than the team's metric, so it proves nothing. */
+  private boolean isImplausible(Movement all, FaultRuns furthest) {
+    double limit = all.threshold().value();
+    boolean isEndless =
+        shape.unit() == Unit.LATENCY
+            && limit >= ENDLESS_SECONDS
+            && !ExpressionTraits.isInMilliseconds(rule.rule().expression())
+            && planned(furthest).filter(PlannedFault::hurtsUsers).isPresent();
+    return facts.assumed().isEmpty()
+        && all.threshold().isUpper()
+        && all.faulty().worst() > 0
+        && (isEndless || limit >= Judge.ABSURD_FACTOR * Math.max(1, all.faulty().worst()));
   }
 
   /** The aimed faults by family, each from the smallest to the largest. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -128,6 +129,56 @@ record FaultRuns(
                     .max(Comparator.comparingLong(Episode::millis))
                     .filter(each -> each.untilMillis() >= end(run))
                     .isPresent());
+  }
+
+  /**
+   * Whether the condition keeps turning false, so that no length of the fault would fire the alert.
+   * Its two longest periods must be alike, because those of a back-off grow at first.
+   */
+  boolean keepsResetting() {
+    long slack = 2 * rule.candidates().group().intervalMillis();
+    return !everFires()
+        && runs.stream()
+            .allMatch(
+                run -> {
+                  long longest = episodes(run).mapToLong(Episode::millis).max().orElse(0);
+                  return episodes(run)
+                      .filter(
+                          each ->
+                              each.untilMillis() < end(run)
+                                  && each.millis() + slack >= longest
+                                  && longest > slack)
+                      .collect(Collectors.groupingBy(Episode::labels, Collectors.counting()))
+                      .values()
+                      .stream()
+                      .anyMatch(count -> count > 1);
+                });
+  }
+
+  /**
+   * The harm before the first notification, as the median length of an outage in which as many
+   * requests fail.
+   */
+  long outageMillis() {
+    long[] each =
+        runs.stream()
+            .flatMap(
+                run ->
+                    run.results().get(rule.setIndex()).pages().stream()
+                        .filter(
+                            page -> page.rule() == rule.index() && page.firedMillis() >= start(run))
+                        .limit(1)
+                        .map(page -> outageMillis(run, page.atMillis())))
+            .mapToLong(Long::longValue)
+            .sorted()
+            .toArray();
+    return each.length == 0 ? 0 : each[(each.length - 1) / 2];
+  }
+
+  private static long outageMillis(TrialOutcome run, long untilMillis) {
+    double usual = run.requests().between(start(run) / 2, start(run)).badShare();
+    double share = run.requests().between(start(run), untilMillis).badShare() - usual;
+    return Math.round(Math.max(0, share) * (untilMillis - start(run)) / 1_000) * 1_000;
   }
 
   ThresholdProximity proximity() {

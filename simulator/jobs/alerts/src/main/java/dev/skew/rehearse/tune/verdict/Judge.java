@@ -30,7 +30,7 @@ public final class Judge {
   private static final double PLAUSIBLE_FACTOR = 10;
 
   /** No difference in traffic or size explains a healthy value this far beyond its threshold. */
-  private static final double ABSURD_FACTOR = 1e5;
+  static final double ABSURD_FACTOR = 1e5;
 
   /** A condition that is true by then has been since the simulated system started. */
   private static final long START_MILLIS = 150_000;
@@ -67,21 +67,16 @@ public final class Judge {
     Verdict verdict = withoutFault().orElseGet(this::withFaults);
     return untidiness
         .failure()
-        .map(
-            failure -> {
-              boolean isAlso = verdict.kind().isProblem();
-              return verdict.kind() == Kind.ALWAYS_FIRES
-                  ? verdict.as(
-                      Kind.ALWAYS_FIRES,
-                      verdict.reason() + "; it also fails to evaluate " + failure)
-                  : verdict.as(
-                      Kind.FAILS_TO_EVALUATE,
-                      failure
-                          + (isAlso
-                              ? "; also " + verdict.kind().text() + ": " + verdict.reason()
-                              : ""));
-            })
+        .map(failure -> failing(verdict, failure).ofLogic(true))
         .orElse(verdict);
+  }
+
+  private static Verdict failing(Verdict other, String failure) {
+    if (other.kind() == Kind.ALWAYS_FIRES) {
+      return other.as(other.kind(), other.reason() + "; it also fails to evaluate " + failure);
+    }
+    String also = "; also " + other.kind().text() + ": " + other.reason();
+    return other.as(Kind.FAILS_TO_EVALUATE, failure + (other.kind().isProblem() ? also : ""));
   }
 
   private Verdict proven(Finding proof) {
@@ -109,8 +104,10 @@ public final class Judge {
     }
     Optional<Movement> moved =
         faults.movement().filter(each -> !Double.isNaN(each.healthy().worst()));
+    // Another operand of "or" can be the one that fires.
     String value =
         moved
+            .filter(each -> !shape.isUnion() || each.isCrossedBy(each.healthy().worst()))
             .map(
                 each ->
                     " (value %s, threshold %s)".formatted(number(steady(each)), each.condition()))
@@ -139,13 +136,14 @@ public final class Judge {
     }
     if (score.isAlwaysFiring()) {
       return Optional.of(
-          Verdict.of(Kind.ALWAYS_FIRES, "fires on a healthy system" + value + hint(moved)));
+          Verdict.of(Kind.ALWAYS_FIRES, "fires on a healthy system" + value + hint(moved))
+              .ofLogic(moved.filter(this::isInverted).isPresent()));
     }
     return Optional.of(noisy(sources, value));
   }
 
   private Verdict noisy(List<String> sources, String value) {
-    Verdict response = withFaults();
+    Verdict response = withFaults().ofLogic(untidiness.showsLogicError());
     if (!untidiness.standing().isEmpty()) {
       return response.as(Kind.ALWAYS_FIRES, "fires and never resolves " + untidiness.standing());
     }
@@ -155,11 +153,16 @@ public final class Judge {
         Stream.of(untidiness.firings(), others.isEmpty() ? "" : "on " + String.join(", ", others))
             .filter(each -> !each.isEmpty())
             .collect(Collectors.joining(", and ", "fires without a fault, ", ""));
+    String also =
+        response.kind() == Kind.MISSED && response.isLogicError()
+            ? "; also missed: " + response.reason()
+            : "";
     return response.as(
         Kind.NOISY,
-        sources.equals(List.of(Noise.IDLE))
-            ? "fires at times on a healthy system" + value
-            : reason);
+        (sources.equals(List.of(Noise.IDLE))
+                ? "fires at times on a healthy system" + value
+                : reason)
+            + also);
   }
 
   /** An example, if only objects that come and go in a plan fire it, as finished pods can. */
@@ -196,7 +199,7 @@ public final class Judge {
   }
 
   private String hint(Optional<Movement> moved) {
-    if (moved.filter(this::isInverted).isPresent()) {
+    if (moved.filter(this::isInverted).isPresent() && shape.comparisons() == 1) {
       return "; faults move the value the other way, so the comparison is inverted";
     }
     return ExpressionTraits.isInMilliseconds(rule.rule().expression())
@@ -219,7 +222,7 @@ public final class Judge {
     double factor = healthy / moved.threshold().value();
     boolean isPerfect = shape.unit() == Unit.RATIO && (healthy == 1 || healthy == 100);
     if (shape.unit() == Unit.ABSOLUTE) {
-      return factor < ABSURD_FACTOR;
+      return factor < ABSURD_FACTOR && !(factor > 0 && factor < 1 / ABSURD_FACTOR);
     }
     boolean isFraction = shape.isPercentage() && moved.threshold().value() < 1;
     return !isPerfect && !isFraction && factor < PLAUSIBLE_FACTOR && factor > 1 / PLAUSIBLE_FACTOR;

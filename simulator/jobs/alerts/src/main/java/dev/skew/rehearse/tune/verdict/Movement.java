@@ -57,11 +57,14 @@ record Movement(Threshold threshold, ThresholdProximity healthy, ThresholdProxim
 
   /** Whether the comparison was true at some time. */
   boolean crosses() {
-    if (faulty.worst() == threshold.value()) {
+    return isCrossedBy(faulty.worst());
+  }
+
+  boolean isCrossedBy(double value) {
+    if (value == threshold.value()) {
       return threshold.symbol().matches("[<>=]=");
     }
-    return !threshold.symbol().matches("[=!]=")
-        && sign() * (faulty.worst() - threshold.value()) > 0;
+    return !threshold.symbol().matches("[=!]=") && sign() * (value - threshold.value()) > 0;
   }
 
   private double toward() {

@@ -121,6 +121,28 @@ public final class RuleShape {
                         == total.grouping().labels().stream().anyMatch(TARGETS::contains));
   }
 
+  /** Whether it asks how many objects are in some state, so that one is meant to be too few. */
+  boolean countsObjects() {
+    return !testsState()
+        && isPooled()
+        && (!calls(measured, CHANGES)
+            || nodes(measured)
+                .anyMatch(
+                    each ->
+                        each instanceof Aggregate total
+                            && total.operator() == AggregateOperator.COUNT));
+  }
+
+  boolean isUnion() {
+    return expression instanceof Binary top && top.operator() == BinaryOperator.OR;
+  }
+
+  long comparisons() {
+    return ExprTrees.walk(expression, Binary.class)
+        .filter(each -> each.operator().isComparison())
+        .count();
+  }
+
   /** Whether it is a ratio that is multiplied by 100. */
   boolean isPercentage() {
     return unit == Unit.RATIO

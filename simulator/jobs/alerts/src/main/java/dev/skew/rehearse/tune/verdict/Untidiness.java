@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune.verdict;
 
+import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.rehearse.tune.trial.AimedEvent;
 import dev.skew.rehearse.tune.trial.FiringPeriod;
 import dev.skew.rehearse.tune.trial.RuleRuns;
@@ -22,6 +23,12 @@ record Untidiness(RuleRuns rule) {
   /** Those of them that never end, and kept it firing. */
   String standing() {
     return describe(each -> each.source().isStanding(), true);
+  }
+
+  /** Whether it fired in one that no setting keeps it from. */
+  boolean showsLogicError() {
+    return fired(false).stream()
+        .anyMatch(each -> each.source().blame() == CatalogEvent.Blame.LOGIC);
   }
 
   List<String> names() {

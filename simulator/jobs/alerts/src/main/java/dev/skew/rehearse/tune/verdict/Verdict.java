@@ -9,9 +9,17 @@ import java.util.List;
  *
  * @param reason one line
  * @param detected the aimed faults that it detects, starting with the one that the reason names
+ * @param missed the aimed faults that it does not detect, although they lasted long enough
  * @param credit which of its firings count in the scores
+ * @param isLogicError whether another threshold or {@code for} would only hide the defect
  */
-public record Verdict(Kind kind, String reason, List<Detected> detected, Credit credit) {
+public record Verdict(
+    Kind kind,
+    String reason,
+    List<Detected> detected,
+    List<String> missed,
+    Credit credit,
+    boolean isLogicError) {
   /** The possible conclusions, in the order of a report. */
   public enum Kind implements Keyword {
     CANNOT_FIRE,
@@ -44,15 +52,27 @@ public record Verdict(Kind kind, String reason, List<Detected> detected, Credit 
 
   /** A verdict under which no firing is a detection. */
   public static Verdict of(Kind kind, String reason) {
-    return new Verdict(kind, reason, List.of(), Credit.NOISE_ONLY);
+    return new Verdict(kind, reason, List.of(), List.of(), Credit.NOISE_ONLY, false);
   }
 
   /** Another conclusion about the same detections. */
   public Verdict as(Kind other, String why) {
-    return new Verdict(other, why, detected, credit);
+    return new Verdict(other, why, detected, missed, credit, isLogicError);
+  }
+
+  public List<String> detectedFaults() {
+    return detected.stream().map(Detected::fault).toList();
+  }
+
+  Verdict ofLogic(boolean isSo) {
+    return new Verdict(kind, reason, detected, missed, credit, isLogicError || isSo);
+  }
+
+  Verdict missing(List<String> faults) {
+    return new Verdict(kind, reason, detected, faults, credit, isLogicError);
   }
 
   Verdict with(Credit other) {
-    return new Verdict(kind, reason, detected, other);
+    return new Verdict(kind, reason, detected, missed, other, isLogicError);
   }
 }
