@@ -3853,6 +3853,7 @@ components:
             properties:
               fault: { type: string }
               seconds: { type: number, description: Median time until the alert fired. }
+        misses: { type: array, items: { type: string }, description: The aimed faults that it does not detect. }
         duplicates: { type: array, items: { type: string }, description: Earlier rules whose alerts have the same labels. }
         score: { $ref: "#/components/schemas/AlertScore" }
         heartbeat: { type: boolean, description: Whether the alert is meant to fire at all times. }

@@ -2,14 +2,16 @@ package dev.skew.rehearse.tune;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.rehearse.tune.trial.NamedFault;
+import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,8 +20,6 @@ import org.junit.jupiter.api.Test;
 class FaultCatalogTest {
 
   private static final Path PAGE = Path.of("../docs/tuning.md");
-  private static final String BEGIN = "<!-- planned faults -->\n";
-  private static final String END = "<!-- end of planned faults -->";
   private static final List<PlannedFault> ALL =
       Plans.ALL.stream().flatMap(each -> each.faults().stream()).toList();
 
@@ -27,7 +27,7 @@ class FaultCatalogTest {
   void everyPlanIsAValidScenarioWithAClassForEachFault() {
     PlanTiming timing = PlanTiming.of(List.of());
     for (PlannedSystem system : Plans.ALL) {
-      Map<PlannedFault, Long> faults = new HashMap<>();
+      Map<PlannedFault, Long> faults = new LinkedHashMap<>();
       system.faults().forEach(each -> faults.put(each, timing.faultMillis()));
       Scenario scenario = PlannedScenario.of(system, Model.DEFAULT, 1_000, timing, faults).read();
 
@@ -65,15 +65,83 @@ class FaultCatalogTest {
             .collect(
                 Collectors.joining(
                     "", "| Fault | Description | Hurts users |\n| --- | --- | --- |\n", ""));
+    assertListed("planned faults", table);
+  }
+
+  @Test
+  void theDocumentationListsEveryRoutineEvent() throws IOException {
+    String table =
+        CatalogEvent.all().stream()
+            .filter(each -> !each.plan().isEmpty())
+            .collect(
+                Collectors.toMap(
+                    CatalogEvent::name,
+                    FaultCatalogTest::row,
+                    (first, next) -> first,
+                    LinkedHashMap::new))
+            .values()
+            .stream()
+            .collect(
+                Collectors.joining(
+                    "",
+                    "| Event | Per week | Lasts | What happens | A rule that fires |\n| --- | --: | --- | --- | --- |\n",
+                    ""));
+
+    assertListed("harmless conditions", table);
+  }
+
+  @Test
+  void everyRoutineEventHasAValidCommandOnItsPlan() {
+    for (PlannedSystem system : Plans.ALL) {
+      system
+          .events()
+          .forEach(
+              (event, fault) ->
+                  assertThat(
+                          RoutineScript.entry(
+                                  event.name(), 0, PlannedFault.lasting(fault.command(), 60_000))
+                              .script()
+                              .steps())
+                      .as(event.name())
+                      .isNotEmpty());
+    }
+    assertThat(CatalogEvent.all())
+        .extracting(CatalogEvent::plan)
+        .filteredOn(plan -> !plan.isEmpty())
+        .isSubsetOf(Plans.ALL.stream().map(PlannedSystem::label).toList());
+  }
+
+  private static String row(CatalogEvent event) {
+    PlannedFault fault =
+        Plans.ALL.stream()
+            .filter(each -> each.label().equals(event.plan()))
+            .findFirst()
+            .orElseThrow()
+            .events()
+            .get(event);
+    return "| `%s` | %s | %s | %s | %s |\n"
+        .formatted(
+            event.name(),
+            Quantities.number(event.perWeek()),
+            event.isStanding() ? "always" : Durations.format(event.millis()),
+            fault.description(),
+            switch (event.blame()) {
+              case SETTINGS -> "is too sensitive";
+              case LOGIC -> "has an error of logic";
+              case ERRORS -> "may be right";
+            });
+  }
+
+  private static void assertListed(String what, String table) throws IOException {
+    String begin = "<!-- " + what + " -->\n";
     String page = Files.readString(PAGE);
     String expected =
-        page.substring(0, page.indexOf(BEGIN) + BEGIN.length())
+        page.substring(0, page.indexOf(begin) + begin.length())
             + table
-            + page.substring(page.indexOf(END));
+            + page.substring(page.indexOf("<!-- end of " + what));
     if (Boolean.getBoolean("update")) {
       Files.writeString(PAGE, expected);
     }
-
     assertThat(Files.readString(PAGE)).isEqualTo(expected);
   }
 

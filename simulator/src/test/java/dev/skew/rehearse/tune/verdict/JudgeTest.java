@@ -52,6 +52,9 @@ class JudgeTest {
         not-reached             | 1m | up{job="node"} == 0 and on () hour() > 20
         not-reached             | 1m | up{job="node"} == 0 and on () count(up{job="node"}) > 100
         not-reached             | 1m | count(up{job="node"} == 0) > 10
+        missed                  | 1m | count(up{job="node"} == 0) > 1e6
+        always-fires            | 1m | count(up{job="node"} == 1) < 1e6
+        fails-to-evaluate       | 1m | up{job="node"} * on (job) up{job="node"} < 1
         not-tested              | 1m | count(up{job="node"} == 1) < 50
         not-tested              | 1m | up{job="node"} == 0 or absent(no_such_metric)
         not-tested              | 1m | up{job="node"} == 1 unless on (instance) no_such_metric
@@ -138,6 +141,7 @@ class JudgeTest {
         always-fires            | 1m | P95 < 0.5
         always-fires            | 1m | MEAN > 0.0005
         not-reached             | 1m | MEAN > 30
+        missed                  | 1m | MEAN > 500
         not-tested              | 1m | MEAN > 0.02
         noisy                   | 1m | histogram_quantile(95, sum by (le) (rate(H_bucket[2m]))) > 0.5
         cannot-fire, not-tested | 1m | histogram_quantile(0.95, sum(rate(H_bucket[2m]))) > 0.5

@@ -71,6 +71,34 @@ class RuleFileUpdaterTest {
   }
 
   @Test
+  void aGuardOrAWrapperLeavesTheRestOfTheExpression() throws BadFileException {
+    String text =
+        """
+      groups:
+      - name: one
+        rules:
+        - alert: Failing
+          expr: |
+            errors
+              / requests > 0.1
+          for: 30s
+        - {alert: Full, expr: used/limit>0.9, for: 30s}
+        - {alert: Joined, expr: "a / on(pod) b>1", for: 30s}
+      """;
+
+    assertThat(
+            updated(
+                text,
+                "errors / requests > 0.1 and requests > 5",
+                "used / (limit > 0) > 0.9",
+                "max by (pod) (a) / on (pod) max by (pod) (b) > 1"))
+        .isEqualTo(
+            text.replace("> 0.1", "> 0.1 and requests > 5")
+                .replace("/limit", "/(limit > 0)")
+                .replace("a / on(pod) b", "max by (pod) (a) / on(pod) max by (pod) (b)"));
+  }
+
+  @Test
   void aRuleOnOneLineStaysOnOne() throws BadFileException {
     assertThat(updated("groups: [{name: one, rules: [{alert: Late, expr: lag > 5}]}]", "lag > 10"))
         .isEqualTo("groups: [{name: one, rules: [{alert: Late, expr: lag > 10, for: 30s}]}]");
