@@ -136,10 +136,12 @@
         </includes>
       </resource>
       <resource>
-        <!-- The pages for people on call, which the server and the shell show. -->
+        <!-- The pages that the server and the shell show. -->
         <directory>../docs</directory>
         <includes>
           <include>operations/*.md</include>
+          <include>checks/*.md</include>
+          <include>verdicts/*.md</include>
         </includes>
       </resource>
     </resources>

@@ -2859,6 +2859,46 @@ paths:
             text/css:
               schema: { type: string }
         "404": { $ref: "#/components/responses/NotFound" }
+  /docs/checks/{page}:
+    parameters:
+      - name: page
+        in: path
+        required: true
+        description: The name of a lint check, or `README` for the index, with or without `.md`.
+        example: no-buckets
+        schema: { type: string }
+    get:
+      tags: [Server]
+      operationId: checkPage
+      summary: Get the page that explains a lint check
+      security: []
+      responses:
+        "200":
+          description: The page.
+          content:
+            text/html:
+              schema: { type: string }
+        "404": { $ref: "#/components/responses/NotFound" }
+  /docs/verdicts/{page}:
+    parameters:
+      - name: page
+        in: path
+        required: true
+        description: The name of a verdict, or `README` for the index, with or without `.md`.
+        example: noisy
+        schema: { type: string }
+    get:
+      tags: [Server]
+      operationId: verdictPage
+      summary: Get the page that explains a verdict
+      security: []
+      responses:
+        "200":
+          description: The page.
+          content:
+            text/html:
+              schema: { type: string }
+        "404": { $ref: "#/components/responses/NotFound" }
   /operations:
     get:
       tags: [Server]
@@ -3582,6 +3622,7 @@ components:
           check: { type: string }
           problem: { type: string }
           better: { type: string, description: The whole corrected expression or advice in words. }
+          page: { type: string, description: "The page that explains the check, as a path on this server and in the archive." }
           effect: { enum: [cannot-fire, misses, always-fires, noisy, none], description: Omitted for notes. }
     Bounds:
       type: array
@@ -3839,6 +3880,7 @@ components:
         for: { type: string }
         verdict: { enum: [detects, noisy, always-fires, cannot-fire, fails-to-evaluate, missed, not-reached, not-tested] }
         reason: { type: string, description: The reason for the verdict. }
+        page: { type: string, description: "The page that explains the verdict, as a path on this server and in the archive." }
         basis: { enum: [known, declared, assumed], description: How the meaning of its metrics is known. }
         group: { type: string, description: Its independent group; empty if it belongs to every group. }
         adopted: { type: array, items: { type: string }, description: "The label values that the runs took from it, as matchers." }

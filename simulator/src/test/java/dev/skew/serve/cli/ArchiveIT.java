@@ -37,6 +37,8 @@ class ArchiveIT {
   @Test
   void containsTheManualAndNoBuildFiles() {
     assertThat(installation.home().resolve("docs/guides/validate-alerts.md")).isRegularFile();
+    assertThat(installation.home().resolve("docs/checks/no-buckets.md")).isRegularFile();
+    assertThat(installation.home().resolve("docs/verdicts/noisy.md")).isRegularFile();
     assertThat(installation.home().resolve("LICENSE")).isRegularFile();
     assertThat(installation.home().resolve("visualizer/grafana/dashboards/slo.json"))
         .hasSameBinaryContentAs(Path.of("target/grafana/slo.json"));

@@ -127,6 +127,18 @@ class WebUiTest {
   }
 
   @Test
+  void thePagesThatReportsNameAreServedUnderTheSamePaths() {
+    assertThat(get("/docs/checks/no-buckets.md").body())
+        .contains(">no-buckets</h1>", "sum by (job, le)");
+    assertThat(get("/docs/verdicts/noisy").body()).contains(">noisy</h1>", "href=\"README\"");
+    assertThat(get("/docs/checks/README").body())
+        .contains("href=\"no-buckets\"")
+        .doesNotContain("href=\"../");
+    assertThat(get("/docs/checks/noisy.md").statusCode()).isEqualTo(404);
+    assertThat(get("/docs/checks/..%2foperations%2fclocks.md").statusCode()).isEqualTo(404);
+  }
+
+  @Test
   void otherClassPathResourcesAreNotServed() {
     for (String file : List.of("..%2findex.html", "..%2f..%2freference.conf", "none.js", ".js")) {
       assertThat(get("/assets/" + file).statusCode()).as(file).isEqualTo(404);

@@ -1,5 +1,8 @@
 package dev.skew.serve.http.content;
 
+import dev.skew.kernel.text.BundledText;
+import dev.skew.rehearse.handbook.Handbook.Page;
+import dev.skew.serve.http.content.OperationsHtml.Tab;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
@@ -15,7 +18,7 @@ import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
-/** The API reference: Swagger UI, served from its WebJar. */
+/** The API reference, which is Swagger UI from its WebJar, and the pages that reports name. */
 public final class DocsPage {
 
   private static final String POLICY =
@@ -27,7 +30,22 @@ public final class DocsPage {
   public static List<Endpoint> endpoints() {
     return List.of(
         Access.PUBLIC.get("/docs", call -> send("text/html", "docs.html")),
-        Access.PUBLIC.get("/docs/{file}", call -> asset(call.variable("file"))));
+        Access.PUBLIC.get("/docs/{file}", call -> asset(call.variable("file"))),
+        Access.PUBLIC.get(
+            "/docs/checks/{page}", call -> explanation("checks", call.variable("page"))),
+        Access.PUBLIC.get(
+            "/docs/verdicts/{page}", call -> explanation("verdicts", call.variable("page"))));
+  }
+
+  private static CompletionStage<HttpResponse> explanation(String folder, String file) {
+    String name = file.replaceFirst("\\.md$", "");
+    String resource = "/" + folder + "/" + name + ".md";
+    if (!name.matches("[a-z0-9-]+|README") || DocsPage.class.getResource(resource) == null) {
+      throw HttpProblem.notFound("unknown page; see /docs/" + folder + "/README");
+    }
+    Page page = new Page(name, name, BundledText.read(DocsPage.class, resource));
+    List<Tab> tabs = List.of(new Tab("README", "All " + folder, name.equals("README")));
+    return Responses.text("text/html; charset=UTF-8", OperationsHtml.of(page, tabs, ""));
   }
 
   private static CompletionStage<HttpResponse> asset(String file) {

@@ -19,7 +19,7 @@ import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 import org.commonmark.renderer.text.TextContentRenderer;
 
-/** Renders a handbook page as self-contained HTML without scripts. */
+/** Renders a page of the documentation as self-contained HTML without scripts. */
 final class OperationsHtml {
 
   private static final List<Extension> TABLES = List.of(TablesExtension.create());
@@ -40,13 +40,17 @@ final class OperationsHtml {
    * @param basePath the path of the pages relative to this page's URL
    */
   static String of(Handbook handbook, Page page, String basePath) {
-    Node document = PARSER.parse(page.markdown());
-    document.accept(new LinkRewriter(basePath));
     List<Tab> tabs = new ArrayList<>();
     tabs.add(new Tab(handbook.index().name(), "Index", handbook.index().equals(page)));
     handbook
         .pages()
         .forEach(each -> tabs.add(new Tab(each.name(), label(each), each.equals(page))));
+    return of(page, tabs, basePath);
+  }
+
+  static String of(Page page, List<Tab> tabs, String basePath) {
+    Node document = PARSER.parse(page.markdown());
+    document.accept(new LinkRewriter(basePath));
     return HtmlPage.render(
         OperationsHtml.class,
         "operations.mustache",
