@@ -52,7 +52,9 @@ class RuleCommandsTest {
     assertThat(json.exitCode()).isEqualTo(ExitCode.FAILED);
     assertThat(json.out())
         .contains("\"problems\":[],\"findings\":[{\"check\":\"always-fires\",\"line\":1,")
-        .contains("\"better\":\"add a comparison with a threshold\",\"effect\":\"always-fires\"}]");
+        .contains(
+            "\"better\":\"add a comparison with a threshold\",\"effect\":\"always-fires\","
+                + "\"page\":\"docs/checks/always-fires.md\"}]");
   }
 
   @Test

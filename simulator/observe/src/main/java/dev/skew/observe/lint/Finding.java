@@ -33,6 +33,11 @@ public record Finding(
     return problem.message().replaceFirst("^" + Pattern.quote(CANNOT_FIRE_PREFIX), "");
   }
 
+  /** The page that explains the check, as a path in the distribution and on a server. */
+  public String page() {
+    return "docs/checks/" + check + ".md";
+  }
+
   Finding with(Effect other) {
     return new Finding(check, problem, suggestion, isNote, other);
   }

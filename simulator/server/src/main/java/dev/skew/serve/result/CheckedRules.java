@@ -344,16 +344,17 @@ public final class CheckedRules {
   /** Writes {@code findings} and, if there are any, {@code lintNotes}. */
   public static void writeFindings(
       JsonObject json, List<Finding> all, BiConsumer<JsonObject, Finding> fields) {
+    BiConsumer<JsonObject, Finding> effect =
+        (out, each) ->
+            out.put("effect", each.effect().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    BiConsumer<JsonObject, Finding> page = (out, each) -> out.put("page", each.page());
     json.putObjects(
         "findings",
         all.stream().filter(each -> !each.isNote()).toList(),
-        fields.andThen(
-            (out, each) ->
-                out.put(
-                    "effect", each.effect().name().toLowerCase(Locale.ROOT).replace('_', '-'))));
+        fields.andThen(effect).andThen(page));
     List<Finding> notes = all.stream().filter(Finding::isNote).toList();
     if (!notes.isEmpty()) {
-      json.putObjects("lintNotes", notes, fields);
+      json.putObjects("lintNotes", notes, fields.andThen(page));
     }
   }
 }

@@ -386,13 +386,15 @@ public final class TuneSections {
             .flatMap(each -> each.facts().proof().stream())
             .map(Finding::problem)
             .collect(Collectors.toSet());
-    addLimited(
-        section,
+    List<Finding> others =
         report.findings().stream()
             .filter(each -> !proven.contains(each.problem()) && (isDetailed || !each.isNote()))
-            .map(each -> (each.isNote() ? "note: " : "") + each.problem())
-            .toList(),
+            .toList();
+    addLimited(
+        section,
+        others.stream().map(each -> (each.isNote() ? "note: " : "") + each.problem()).toList(),
         MAX_LISTED);
+    Explanations.line(others.stream().map(Finding::page)).ifPresent(section::addParagraph);
     return section;
   }
 

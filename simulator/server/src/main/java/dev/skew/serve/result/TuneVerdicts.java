@@ -1,11 +1,13 @@
 package dev.skew.serve.result;
 
+import dev.skew.observe.lint.Finding;
 import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.report.Difference;
 import dev.skew.rehearse.tune.report.Gate;
 import dev.skew.rehearse.tune.report.Requirement.RequirementResult;
+import dev.skew.rehearse.tune.report.TuningFormat;
 import dev.skew.rehearse.tune.verdict.Verdict.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,7 +61,19 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
       cut(section);
       section.addParagraph("Use --details for the verdict of every alert.");
     }
+    Explanations.line(rules.stream().flatMap(this::pages)).ifPresent(section::addParagraph);
     return section;
+  }
+
+  /**
+   * The pages of a verdict and of its proof, if the rule needs a change or the report is detailed.
+   */
+  private Stream<String> pages(RuleTuning rule) {
+    Kind kind = rule.verdict().kind();
+    return kind.isProblem() || isDetailed
+        ? Stream.concat(
+            Stream.of(TuningFormat.page(kind)), rule.facts().proof().map(Finding::page).stream())
+        : Stream.empty();
   }
 
   /** The name of an alert. Among several groups, its group tells it apart if that is enough. */

@@ -6,6 +6,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Finding;
 import dev.skew.observe.lint.LintContext;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Durations;
@@ -24,6 +25,7 @@ import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
 import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.result.CheckedRules;
+import dev.skew.serve.result.Explanations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -121,6 +123,9 @@ public final class CheckCommand extends CliCommand {
           each -> console.printJson(json -> write(json, each, set, drills.of(each.file()))));
     } else {
       checked.forEach(each -> write(each, drills.of(each.file())));
+      Explanations.line(
+              checked.stream().flatMap(each -> each.findings().stream()).map(Finding::page))
+          .ifPresent(console::println);
       set.printCoverage(console.out(), verbose);
       for (CheckedFile each : checked) {
         long now = System.currentTimeMillis();

@@ -8,6 +8,7 @@ import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
 import dev.skew.rehearse.tune.trial.Interval;
 import dev.skew.rehearse.tune.trial.Score;
+import dev.skew.rehearse.tune.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +56,11 @@ public final class TuningFormat {
   /** Why alerts of a rule reached no receiver. */
   public static List<String> undelivered(RuleTuning rule) {
     return rule.delivery().problems().stream().map(Undelivered::message).distinct().toList();
+  }
+
+  /** The page that explains a verdict, as a path in the distribution and on a server. */
+  public static String page(Verdict.Kind verdict) {
+    return "docs/verdicts/" + verdict.label() + ".md";
   }
 
   public static String number(double value) {

@@ -81,6 +81,7 @@ public final class TuningJson {
   private static void verdict(JsonObject json, RuleTuning rule) {
     json.put("verdict", rule.verdict().kind().label())
         .put("reason", rule.verdict().reason())
+        .put("page", TuningFormat.page(rule.verdict().kind()))
         .put("basis", rule.facts().basis().label())
         .put("group", rule.facts().group())
         .put("adopted", rule.facts().names())
