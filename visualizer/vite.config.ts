@@ -19,6 +19,7 @@ export default defineConfig({
     proxy: {
       // The server accepts only same-origin requests.
       "/api": { target: server, ws: true, changeOrigin: true, headers: { Origin: server } },
+      "/docs": { target: server, changeOrigin: true },
       "/operations": { target: server, changeOrigin: true },
     },
   },

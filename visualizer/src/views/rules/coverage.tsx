@@ -75,8 +75,9 @@ function Checked(props: { check: Check; adopts: boolean; onProfile: (profile: st
       <Reasons
         lines={[
           ...undelivered.map((each) => line(title(each), `not delivered: ${each.reason}`)),
-          ...findings.map(({ check, problem, better }) => ({
+          ...findings.map(({ check, problem, better, page }) => ({
             name: check,
+            page,
             texts: [problem, `Suggested: ${better}`],
           })),
           ...[...assumed.values()].map(({ metric, reason, yaml }) => ({

@@ -4,7 +4,7 @@ import type { Schema } from "../../api/client";
 import { CopyText } from "../../widgets/copy-text";
 import { Panel } from "../../widgets/panel";
 import { Severity } from "../../widgets/severity";
-import { Reasons } from "./reasons";
+import { Explanation, Reasons } from "./reasons";
 import styles from "./rules.module.css";
 
 type Report = Schema<"TuningReport">;
@@ -41,7 +41,7 @@ export function Verdicts(props: { report: Report }) {
   return rules.length === 0 ? null : (
     <Panel title="Verdicts" flush>
       <ul className={styles.silent}>
-        {shown.map(({ name, verdict, reason, basis, adopted = [] }) => (
+        {shown.map(({ name, verdict, reason, page, basis, adopted = [] }) => (
           <li key={name}>
             <b>{name}</b>
             <div>
@@ -52,6 +52,9 @@ export function Verdicts(props: { report: Report }) {
                   {adopted.length > 0 && `; adopted ${adopted.join(", ")}`}
                 </p>
               )}
+              <p className={styles.range}>
+                <Explanation name={`“${verdict.replace("-", " ")}”`} page={page} />
+              </p>
             </div>
           </li>
         ))}
