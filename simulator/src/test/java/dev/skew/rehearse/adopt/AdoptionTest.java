@@ -14,6 +14,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AdoptionTest {
@@ -40,6 +41,29 @@ class AdoptionTest {
 
     assertThat(adoption.groups().stream().map(each -> each.name() + " " + each.alerts().size()))
         .containsExactly("shop-prod 2", "https://other.example 1", "shop-staging 1", " 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          kube_pod_info{namespace=~"alpha|beta"};   kube_pod_info{namespace="beta"};  true
+          kube_pod_info{namespace=~"alpha|beta"};   kube_pod_info{namespace="gamma"}; false
+          kube_pod_info{namespace=~"shop-.*"};      kube_pod_info{namespace="shop-prod"}; true
+          kube_pod_info{namespace=~"shop-.*", namespace!="shop-dev"}; kube_pod_info{namespace="shop-dev"}; false
+          kube_pod_info{exported_namespace=~"alpha|beta"}; kube_pod_info{namespace="beta"}; true
+          kube_pod_info{namespace!="beta"};         kube_pod_info{namespace="beta"};  false
+          kube_pod_info{namespace!="beta"};         kube_pod_info{namespace="gamma"}; true
+          kube_pod_info{namespace=~"alpha|beta"};   node_load1;                       false
+          node_load1{job="hosts"};                  up{job="cart"};                   true
+          up{job=~"checkout|cart"};                 up{job="cart"};                   true
+          up{job=~"checkout|cart", namespace="eu"}; up{job="cart"};                   false
+          """)
+  void anAlertWatchesEachGroupThatItAccepts(String selector, String other, boolean expected) {
+    List<AdoptedAlert> alerts = Adoptions.of(selector + " == 0", other + " == 0").alerts();
+
+    assertThat(alerts.get(0).watchesGroupOf(alerts.get(1))).isEqualTo(expected);
   }
 
   @Test

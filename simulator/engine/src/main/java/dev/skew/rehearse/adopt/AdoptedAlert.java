@@ -128,17 +128,68 @@ public final class AdoptedAlert {
    * applies to all. The services of one system are one group.
    */
   public String group() {
-    String namespace = valuesOf(each -> LabelKinds.isNamespace(each.label()));
-    String application =
-        valuesOf(
+    return groupNames().stream()
+        .map(Naming.Step::value)
+        .distinct()
+        .collect(Collectors.joining(" "));
+  }
+
+  private List<Naming.Step> groupNames() {
+    return Stream.<Predicate<Naming.Step>>of(
+            each -> LabelKinds.isNamespace(each.label()),
             each ->
                 each.isTarget()
                     && !examples.isOnSystem()
                     && !each.source().service().isEmpty()
-                    && !LabelKinds.isInstallation(each.label()));
-    String others =
-        valuesOf(each -> each.label().equals("cluster") || (isOneOfMany && !isJobOfExporter(each)));
-    return !namespace.isEmpty() ? namespace : !application.isEmpty() ? application : others;
+                    && !LabelKinds.isInstallation(each.label()),
+            each -> each.label().equals("cluster") || (isOneOfMany && !isJobOfExporter(each)))
+        .map(kind -> chosen().filter(kind).toList())
+        .filter(names -> !names.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  /**
+   * Whether it watches the group of another alert: it accepts the names of that group and needs no
+   * others, or it has no group and does not exclude that namespace.
+   */
+  public boolean watchesGroupOf(AdoptedAlert other) {
+    List<LabelMatcher> matchers =
+        trace.selections().stream().flatMap(each -> each.matchers().stream()).toList();
+    List<Naming.Step> theirs = other.groupNames();
+    if (group().isEmpty()) {
+      return theirs.stream()
+          .filter(name -> LabelKinds.isNamespace(name.label()))
+          .allMatch(name -> wanted(matchers, name).accepts(name.value()));
+    }
+    Set<String> kinds =
+        theirs.stream().map(each -> LabelKinds.kindOf(each.label())).collect(Collectors.toSet());
+    return group().equals(other.group())
+        || (groupNames().stream().allMatch(each -> kinds.contains(LabelKinds.kindOf(each.label())))
+            && other.isGroupSelectedBy(matchers));
+  }
+
+  /** Whether some matchers select by all names of its group, and accept them. */
+  public boolean isGroupSelectedBy(List<LabelMatcher> matchers) {
+    List<Naming.Step> names = groupNames();
+    return !names.isEmpty()
+        && names.stream()
+            .allMatch(
+                name -> {
+                  WantedValue wanted = wanted(matchers, name);
+                  return !wanted.matchers().isEmpty() && wanted.accepts(name.value());
+                });
+  }
+
+  /** The matchers on the label of a name, or else those on its other spellings. */
+  private static WantedValue wanted(List<LabelMatcher> matchers, Naming.Step name) {
+    List<LabelMatcher> alike =
+        matchers.stream()
+            .filter(each -> LabelKinds.kindOf(each.name()).equals(LabelKinds.kindOf(name.label())))
+            .toList();
+    List<LabelMatcher> same =
+        alike.stream().filter(each -> each.name().equals(name.label())).toList();
+    return new WantedValue(same.isEmpty() ? alike : same);
   }
 
   /**
@@ -152,14 +203,6 @@ public final class AdoptedAlert {
     return step.isTarget()
         && !step.source().job().equals(ScrapeJob.BLACKBOX)
         && List.of("job", "metrics_path").contains(step.label());
-  }
-
-  private String valuesOf(Predicate<Naming.Step> filter) {
-    return chosen()
-        .filter(filter)
-        .map(Naming.Step::value)
-        .distinct()
-        .collect(Collectors.joining(" "));
   }
 
   /** Leaves out the labels that only have to exist. */

@@ -39,7 +39,7 @@ final class Evidence {
             .computeIfAbsent(matcher.name(), key -> new TreeSet<>())
             .add(KnownSeries.prefixOf(each.metric()));
         if (!matcher.kind().operator().startsWith("!")) {
-          names.add(LabelMatcher.equal(kindOf(matcher.name()), matcher.value()));
+          names.add(LabelMatcher.equal(LabelKinds.kindOf(matcher.name()), matcher.value()));
         }
       }
     }
@@ -68,7 +68,7 @@ final class Evidence {
         () ->
             COMMON_JOBS.contains(value)
                 ? Optional.empty()
-                : spelling.rival(file, kindOf(label), value));
+                : spelling.rival(file, LabelKinds.kindOf(label), value));
   }
 
   /** Whether a metric is nearly named like a known one, or like another one in all its files. */
@@ -76,9 +76,5 @@ final class Evidence {
     return known.stream().anyMatch(each -> Spelling.isTypo(metric, each))
         || filesByMetric.getOrDefault(metric, Set.of()).stream()
             .allMatch(file -> spelling.rival(file, Labels.NAME, metric).isPresent());
-  }
-
-  private static String kindOf(String label) {
-    return LabelKinds.isNamespace(label) ? "namespace" : label;
   }
 }

@@ -55,6 +55,11 @@ final class LabelKinds {
     return is("namespace", label);
   }
 
+  /** The same text for all spellings of a namespace; any other label is its own kind. */
+  static String kindOf(String label) {
+    return isNamespace(label) ? "namespace" : label;
+  }
+
   /** Whether it tells the series of one target apart, so that it is never a target label. */
   static boolean isDimension(String label) {
     return is("dimension", label);

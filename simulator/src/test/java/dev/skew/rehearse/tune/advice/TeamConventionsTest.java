@@ -31,6 +31,7 @@ class TeamConventionsTest {
           node_a                            | node_ntp_b            |
           etcd_a{job="kv"}                  | up{job="etcd"} or etcd_b | up{job="kv"} or etcd_b{job="kv"}
           etcd_a                            | up{job="etcd"} or etcd_b |
+          etcd_a                            | etcd_debugging_b      |
           envoy_a                           | messages_sent_total   |
           sent_total                        | sum by (layer) (sent_total) |
           sent_total{layer="a"}             | sum by (layer) (sent_total) | sum by (layer) (sent_total)

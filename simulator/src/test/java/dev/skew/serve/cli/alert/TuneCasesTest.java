@@ -147,6 +147,42 @@ class TuneCasesTest {
   }
 
   @Test
+  @Tag("soak")
+  void anAlertOnSeveralNamespacesCountsInEach() throws IOException {
+    String rule =
+        "alert: %s, for: 1m, labels: {severity: warning}, expr: '%s{namespace=~\"%s\"} %s'";
+    skew.rules(
+        "r.yml",
+        rule.formatted("Down", "kube_deployment_status_replicas_available", "alpha|beta", "== 0"),
+        rule.formatted("Jobs", "kube_job_status_failed", "beta", "> 0"),
+        rule.formatted("Jobs", "kube_job_status_failed", "gamma", "> 0"));
+
+    JsonNode report =
+        skew.json(
+            "tune r.yml --faults deployment-down,job-failing,endpoints-missing --require recall>=1"
+                + QUICK);
+
+    assertThat(report.get("required").findParents("what"))
+        .filteredOn(each -> each.get("met").asBoolean())
+        .extracting(each -> each.get("what").asText().replace("recall>=1 for ", ""))
+        .containsExactlyInAnyOrder(
+            "deployment-down in alpha",
+            "deployment-down in beta",
+            "job-failing in beta",
+            "job-failing in gamma");
+    assertThat(
+            report
+                .get("changes")
+                .asText()
+                .lines()
+                .filter(each -> each.contains("kube_endpoint_info")))
+        .as("the rule that alpha adds covers beta")
+        .satisfiesExactly(
+            line -> assertThat(line).contains("alpha|beta"),
+            line -> assertThat(line).contains("gamma"));
+  }
+
+  @Test
   void onlyTheLargestSizeOfAFaultIsRequired() throws IOException {
     skew.rules(
         "r.yml",

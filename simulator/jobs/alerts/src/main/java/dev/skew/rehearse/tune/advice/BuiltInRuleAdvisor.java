@@ -2,7 +2,9 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.tune.PlannedFault;
@@ -74,7 +76,9 @@ final class BuiltInRuleAdvisor {
     Set<Rule> kept = new HashSet<>(); // never iterated
     for (Rule.Alerting alert : AlertingConfig.of(builtIn).alerts()) {
       List<Rule.Recording> reads = recordings(builtIn, alert.expression());
-      if (conventions.adapt(alert, missingIn(userRules, reads), true).isPresent()) {
+      if (!TeamConventions.readsOnlyIntent(alert.expression())
+          && !comparesWithPast(alert.expression())
+          && conventions.adapt(alert, missingIn(userRules, reads), true).isPresent()) {
         kept.add(alert);
         kept.addAll(reads);
       }
@@ -83,6 +87,17 @@ final class BuiltInRuleAdvisor {
         .map(group -> group.with(group.rules().stream().filter(kept::contains).toList()))
         .filter(group -> !group.rules().isEmpty())
         .toList();
+  }
+
+  /** Such a rule resolves once the failure is as old as its lookback, whether it lasts or not. */
+  private static boolean comparesWithPast(Expr expression) {
+    return ExprTrees.walk(expression, Expr.Binary.class)
+        .filter(each -> each.operator().isComparison() || each.operator() == BinaryOperator.UNLESS)
+        .anyMatch(
+            each ->
+                ExpressionTraits.metrics(each.left()).equals(ExpressionTraits.metrics(each.right()))
+                    && (ExpressionTraits.windowMillis(each.left()) == 0)
+                        != (ExpressionTraits.windowMillis(each.right()) == 0));
   }
 
   private static TeamConventions conventionsOf(
@@ -100,8 +115,7 @@ final class BuiltInRuleAdvisor {
   /**
    * For each fault, a rule that detects it soon and is silent on routine events, if there is one.
    */
-  List<Addition> additionsFor(List<NamedFault> undetected, List<RuleTuning> team) {
-    List<NamedFault> faults = undetected.stream().filter(each -> !isAddressed(each, team)).toList();
+  List<Addition> additionsFor(List<NamedFault> faults, List<RuleTuning> team) {
     List<Rule.Alerting> alerts = team.stream().map(RuleTuning::rule).toList();
     TeamConventions conventions = conventionsOf(alerts, inputs);
     List<Option> adapted =
@@ -135,26 +149,44 @@ final class BuiltInRuleAdvisor {
     return additions;
   }
 
-  /**
-   * Whether the team has a rule for a fault that only the size of the fault, or a defect that the
-   * report names, kept from firing.
-   */
-  private boolean isAddressed(NamedFault fault, List<RuleTuning> team) {
-    PlannedFault own = planned.get(fault.label());
-    return own != null
-        && team.stream()
-            .filter(each -> each.facts().isAimed(fault))
-            .anyMatch(
-                each ->
-                    !each.verdict().kind().isConclusive()
-                        || each.verdict().detected().stream()
-                            .map(found -> planned.get(found.fault()))
-                            .anyMatch(
-                                other -> other != null && other.family().equals(own.family())));
+  /** The undetected faults that concern a team and that it has no rule for. */
+  static List<NamedFault> needingRule(
+      List<NamedFault> undetected, List<RuleTuning> team, Optional<TuningPlan> plan) {
+    Map<String, PlannedFault> planned = new HashMap<>(); // never iterated
+    plan.stream().flatMap(TuningPlan::faults).forEach(each -> planned.put(each.name(), each));
+    Set<String> aimed = new HashSet<>(); // never iterated
+    team.forEach(rule -> rule.facts().aimed().forEach(each -> aimed.add(each.name())));
+    return undetected.stream()
+        .filter(
+            fault -> {
+              PlannedFault own = planned.get(fault.label());
+              return own == null
+                  || (concerns(own, aimed, plan.orElseThrow().named())
+                      && team.stream()
+                          .filter(rule -> rule.facts().isAimed(fault))
+                          .noneMatch(rule -> addresses(rule, own, planned)));
+            })
+        .toList();
+  }
+
+  /** A plan also runs faults only to show a gap, which the team may close in other files. */
+  static boolean concerns(PlannedFault fault, Set<String> aimed, List<String> named) {
+    return named.contains(fault.name())
+        || aimed.contains(fault.name())
+        || fault.use().filter(use -> aimed.contains(use.blindSpotOf())).isPresent();
+  }
+
+  /** Whether only the size of a fault, or a defect that the report names, kept a rule silent. */
+  private static boolean addresses(
+      RuleTuning rule, PlannedFault fault, Map<String, PlannedFault> planned) {
+    return !rule.verdict().kind().isConclusive()
+        || rule.verdict().detected().stream()
+            .map(found -> planned.get(found.fault()))
+            .anyMatch(other -> other != null && other.family().equals(fault.family()));
   }
 
   /** A second rule on the same metrics does not repair the first. */
-  private static boolean duplicates(Rule.Alerting alert, RuleTuning own) {
+  static boolean duplicates(Rule.Alerting alert, RuleTuning own) {
     return own.rule().name().equals(alert.name())
         || (own.verdict().detected().isEmpty()
             && ExpressionTraits.metrics(own.rule().expression())

@@ -1,17 +1,27 @@
 package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.tune.advice.Tuning.Addition;
 import dev.skew.rehearse.tune.advice.Tuning.GroupResult;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.Tuning.Scores;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,45 +38,69 @@ record GroupAnalysis(
     List<RuleTuning> results,
     List<TrialOutcome> outcomes,
     Optional<TuningPlan> plan,
-    BiFunction<List<NamedFault>, List<RuleTuning>, List<Tuning.Addition>> advisor) {
+    BiFunction<List<NamedFault>, List<RuleTuning>, List<Addition>> advisor) {
 
-  List<GroupResult> groups() {
-    List<String> names =
-        rules.runs().stream()
-            .filter(RuleRuns::isSimulated)
-            .map(each -> rules.facts().get(each.index()).group())
-            .distinct()
-            .sorted()
-            .toList();
-    List<String> named = names.stream().filter(each -> !each.isEmpty()).toList();
-    if (named.size() <= 1) {
-      return List.of(group(named.isEmpty() ? "" : named.get(0), outcomes, true));
+  /**
+   * One of several groups.
+   *
+   * @param example one of its own alerts
+   */
+  private record Group(String name, AdoptedAlert example, Adoption adoption) {
+    /** Whether an alert is its own, or selects it among others. */
+    boolean isSelectedBy(Rule.Alerting rule) {
+      AdoptedAlert alert = adoption.of(rule);
+      return alert.group().isEmpty() ? name.isEmpty() : alert.watchesGroupOf(example);
     }
-    return names.stream().map(name -> group(name, relevantTo(name), false)).toList();
+
+    /** Whether an alert counts in it. Those of other groups, or of none, must have been tested. */
+    boolean includes(RuleRuns rule) {
+      AdoptedAlert alert = adoption.of(rule.rule());
+      return alert.group().equals(name) || (rule.isSimulated() && alert.watchesGroupOf(example));
+    }
   }
 
-  /** The runs without a fault, and those of the faults that the group's own rules call for. */
-  private List<TrialOutcome> relevantTo(String group) {
+  List<GroupResult> groups() {
+    Map<String, Rule.Alerting> examples = new TreeMap<>();
+    rules.runs().stream()
+        .filter(RuleRuns::isSimulated)
+        .forEach(
+            each -> examples.putIfAbsent(rules.facts().get(each.index()).group(), each.rule()));
+    List<String> named = examples.keySet().stream().filter(each -> !each.isEmpty()).toList();
+    if (named.size() <= 1) {
+      return List.of(result(named.isEmpty() ? "" : named.get(0), outcomes, Optional.empty()));
+    }
+    // Only a plan adopts names, so only a plan has several groups.
+    Adoption adoption = plan.orElseThrow().adoption();
+    Map<Group, GroupResult> all = new LinkedHashMap<>();
+    examples.forEach(
+        (name, example) -> {
+          Group group = new Group(name, adoption.of(example), adoption);
+          all.put(group, result(name, relevantTo(group), Optional.of(group)));
+        });
+    List.copyOf(all.keySet()).forEach(group -> all.put(group, withoutShared(group, all)));
+    return List.copyOf(all.values());
+  }
+
+  /** The runs without a fault, and those of the faults that the group's rules call for. */
+  private List<TrialOutcome> relevantTo(Group group) {
     List<Rule.Alerting> alerts =
         Stream.concat(Stream.of(rules), old.stream())
-            .flatMap(
-                set ->
-                    set.runs().stream()
-                        .filter(each -> set.facts().get(each.index()).group().equals(group)))
-            .map(RuleRuns::rule)
+            .flatMap(set -> set.runs().stream().map(RuleRuns::rule))
+            .filter(group::isSelectedBy)
             .toList();
-    Optional<Set<String>> faults = plan.map(each -> each.relevantTo(alerts));
+    Set<String> faults = plan.orElseThrow().relevantTo(alerts);
     return outcomes.stream()
-        .filter(
-            run ->
-                run.fault()
-                    .flatMap(fault -> faults.map(each -> each.contains(fault.label())))
-                    .orElse(true))
+        .filter(run -> run.fault().map(fault -> faults.contains(fault.label())).orElse(true))
         .toList();
   }
 
-  private GroupResult group(String name, List<TrialOutcome> runs, boolean isOnlyGroup) {
-    IntPredicate belongs = i -> isOnlyGroup || rules.belongsTo(i, name);
+  /**
+   * @param group empty if there is only one
+   */
+  private GroupResult result(String name, List<TrialOutcome> runs, Optional<Group> group) {
+    Function<JudgedRules, IntPredicate> belongsIn =
+        set -> i -> group.map(each -> each.includes(set.runs().get(i))).orElse(true);
+    IntPredicate belongs = belongsIn.apply(rules);
     List<RuleTuning> members =
         IntStream.range(0, results.size()).filter(belongs).mapToObj(results::get).toList();
     Scores scores = rules.scores(runs, belongs);
@@ -74,14 +108,52 @@ record GroupAnalysis(
         members.stream().noneMatch(RuleTuning::isAssumed)
             ? scores
             : rules.scores(runs, i -> belongs.test(i) && !results.get(i).isAssumed());
+    List<RuleTuning> team =
+        members.stream()
+            .filter(rule -> group.map(each -> each.isSelectedBy(rule.rule())).orElse(true))
+            .toList();
     List<RuleTuning> own =
-        members.stream().filter(each -> isOnlyGroup || each.facts().group().equals(name)).toList();
+        team.stream().filter(each -> group.isEmpty() || each.facts().group().equals(name)).toList();
+    List<NamedFault> open =
+        BuiltInRuleAdvisor.needingRule(Tuning.undetected(scores.fired(), members), team, plan);
+    List<Addition> additions =
+        advisor.apply(open, own).stream()
+            .filter(
+                added ->
+                    team.stream()
+                        .filter(each -> !own.contains(each))
+                        .noneMatch(shared -> BuiltInRuleAdvisor.duplicates(added.rule(), shared)))
+            .toList();
     return new GroupResult(
         name,
         members,
         scores,
         confirmed,
-        advisor.apply(Tuning.undetected(scores.fired(), members), own),
-        old.map(each -> each.scores(runs, i -> isOnlyGroup || each.belongsTo(i, name))));
+        additions,
+        old.map(each -> each.scores(runs, belongsIn.apply(each))));
+  }
+
+  /** A rule that another group adds for this one too would otherwise fire twice. */
+  private static GroupResult withoutShared(Group group, Map<Group, GroupResult> all) {
+    GroupResult own = Objects.requireNonNull(all.get(group));
+    Set<String> shared =
+        all.values().stream()
+            .filter(other -> !other.name().equals(own.name()))
+            .flatMap(other -> other.additions().stream().map(Addition::rule))
+            .filter(
+                rule ->
+                    group.example.isGroupSelectedBy(
+                        ExpressionTraits.selectors(rule.expression())
+                            .flatMap(each -> each.matchers().stream())
+                            .toList()))
+            .map(Rule::name)
+            .collect(Collectors.toSet());
+    return new GroupResult(
+        own.name(),
+        own.rules(),
+        own.scores(),
+        own.confirmed(),
+        own.additions().stream().filter(each -> !shared.contains(each.rule().name())).toList(),
+        own.old());
   }
 }

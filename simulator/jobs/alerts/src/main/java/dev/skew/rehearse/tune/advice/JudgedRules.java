@@ -139,12 +139,6 @@ record JudgedRules(
         plan.filter(each -> isRun).map(each -> each.aimedAt(runs.rule())).orElse(List.of()));
   }
 
-  /** Whether an alert is one of a group's own, or was tested and belongs to every group. */
-  boolean belongsTo(int rule, String group) {
-    String own = facts.get(rule).group();
-    return own.equals(group) || (own.isEmpty() && runs.get(rule).isSimulated());
-  }
-
   /** Scores some of the alerts together. */
   Tuning.Scores scores(List<TrialOutcome> outcomes, IntPredicate includes) {
     List<RuleRuns> included = runs.stream().filter(each -> includes.test(each.index())).toList();

@@ -33,13 +33,13 @@ final class TeamConventions {
   private static final List<String> SUMMARIES = List.of("summary", "message", "description");
 
   /** A line of {@code exporters.txt}. */
-  private record Exporter(Pattern evidence, Pattern standard, Pattern namespaced) {
+  private record Exporter(Pattern evidence, Pattern standard, Pattern namespaced, Pattern intent) {
     static List<Exporter> read() {
       return BundledText.read(TeamConventions.class, "exporters.txt")
           .lines()
           .filter(line -> !line.isBlank() && !line.startsWith("#"))
           .map(line -> Stream.of(line.split(" +", -1)).map(Pattern::compile).toList())
-          .map(fields -> new Exporter(fields.get(0), fields.get(1), fields.get(2)))
+          .map(fields -> new Exporter(fields.get(0), fields.get(1), fields.get(2), fields.get(3)))
           .toList();
     }
   }
@@ -92,6 +92,13 @@ final class TeamConventions {
                     routed,
                     annotations(alert),
                     alert.source()));
+  }
+
+  /** Whether all its metrics only say what someone has asked for, which cannot show a failure. */
+  static boolean readsOnlyIntent(Expr expression) {
+    return ExpressionTraits.metrics(expression).stream()
+        .allMatch(
+            metric -> EXPORTERS.stream().anyMatch(each -> each.intent.matcher(metric).matches()));
   }
 
   /** The exporter that has a metric by default, if the team's rules show that it runs. */
