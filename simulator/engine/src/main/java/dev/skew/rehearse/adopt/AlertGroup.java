@@ -1,5 +1,6 @@
 package dev.skew.rehearse.adopt;
 
+import dev.skew.kernel.text.Listing;
 import java.util.List;
 
 /**
@@ -17,10 +18,6 @@ public record AlertGroup(String name, List<AdoptedAlert> alerts) {
 
   /** The first of them, on one line. */
   public String describeNames() {
-    List<String> names = names();
-    String first = String.join(", ", names.subList(0, Math.min(names.size(), MAX_SHOWN)));
-    return names.size() > MAX_SHOWN
-        ? first + " and " + (names.size() - MAX_SHOWN) + " more"
-        : first;
+    return Listing.of(names(), MAX_SHOWN);
   }
 }

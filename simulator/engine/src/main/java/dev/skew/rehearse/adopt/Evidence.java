@@ -38,7 +38,7 @@ final class Evidence {
         programsByLabel
             .computeIfAbsent(matcher.name(), key -> new TreeSet<>())
             .add(KnownSeries.prefixOf(each.metric()));
-        if (!matcher.kind().operator().startsWith("!")) {
+        if (!matcher.isNegated()) {
           names.add(LabelMatcher.equal(LabelKinds.kindOf(matcher.name()), matcher.value()));
         }
       }

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.adopt;
 
 import com.google.re2j.Pattern;
+import dev.skew.kernel.text.Listing;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.monitor.ReferenceSeries;
@@ -11,13 +12,11 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.application.Application;
 import dev.skew.world.application.Kind;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -162,7 +161,8 @@ final class OwnNames {
     if (LabelKinds.isService(label)
         && servicesIn(name).isEmpty()
         && known.targets().stream().noneMatch(each -> wanted.accepts(each.labels().get(label)))) {
-      refusals.addMissing(matchers, "no such service (it has %s)".formatted(list(services)));
+      refusals.addMissing(
+          matchers, "no such service (it has %s)".formatted(Listing.of(services, MAX_LISTED)));
     } else if (!isStated) {
       refusals.add(
           "%s does not say which service it means; set that label under services in the profile"
@@ -179,8 +179,8 @@ final class OwnNames {
         wanted.matchers().stream()
             .anyMatch(
                 each ->
-                    each.matches(service) == isPositive(each)
-                        && each.matches(value) != isPositive(each));
+                    each.matches(service) != each.isNegated()
+                        && each.matches(value) == each.isNegated());
     boolean isApplication = LabelKinds.isApplication(label) && !LabelKinds.isNamespace(label);
     return Optional.of(service)
         .filter(name -> !name.isEmpty() && isApplication && isMeant && !isStated(target, label));
@@ -382,7 +382,7 @@ final class OwnNames {
       refusals.add("the system does not describe " + name);
     } else {
       List<String> quoted = values.stream().map(each -> '"' + each + '"').toList();
-      refusals.addMissing(matchers, "only " + list(quoted));
+      refusals.addMissing(matchers, "only " + Listing.of(quoted, MAX_LISTED));
     }
   }
 
@@ -452,15 +452,6 @@ final class OwnNames {
   }
 
   private static List<LabelMatcher> positive(List<LabelMatcher> matchers) {
-    return matchers.stream().filter(OwnNames::isPositive).toList();
-  }
-
-  private static boolean isPositive(LabelMatcher matcher) {
-    return !matcher.kind().operator().startsWith("!");
-  }
-
-  private static String list(Collection<String> names) {
-    return names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
-        + (names.size() > MAX_LISTED ? ", ..." : "");
+    return matchers.stream().filter(each -> !each.isNegated()).toList();
   }
 }

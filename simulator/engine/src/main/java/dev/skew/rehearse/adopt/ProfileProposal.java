@@ -54,14 +54,24 @@ public record ProfileProposal(
         .filter(best -> best.testable() > now);
   }
 
-  /** The profile with the names that are adopted on a system, if it beats the system's own. */
-  public static Optional<ProfileProposal> onSystem(List<RuleGroup> groups, Scenario system) {
+  /**
+   * The profile with the names that are adopted on a system, if it beats the system's own.
+   *
+   * @param known the rules on that system, which is not simulated again
+   * @param adopts whether {@code known} adopts names
+   */
+  public static Optional<ProfileProposal> onSystem(
+      List<RuleGroup> groups, Adoption known, boolean adopts) {
+    Scenario system = known.system().orElseThrow();
     ToIntFunction<MonitoringProfile> count =
         each -> testable(Adoption.onSystem(groups, List.of(), system.withMonitoring(each), false));
-    return Adoption.onSystem(groups, List.of(), system, true)
+    return (adopts ? known : Adoption.onSystem(groups, List.of(), system, true))
         .profileText(Optional.empty())
         .flatMap(yaml -> generated(yaml, count))
-        .filter(best -> best.testable() > count.applyAsInt(system.monitoring()));
+        .filter(
+            best ->
+                best.testable()
+                    > (adopts ? count.applyAsInt(system.monitoring()) : testable(known)));
   }
 
   private static Optional<ProfileProposal> generated(

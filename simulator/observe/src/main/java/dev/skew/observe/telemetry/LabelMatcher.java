@@ -92,7 +92,7 @@ public final class LabelMatcher {
     return isNegated() ? List.of() : literals;
   }
 
-  private boolean isNegated() {
+  public boolean isNegated() {
     return kind == Kind.NOT_EQUAL || kind == Kind.NO_MATCH;
   }
 

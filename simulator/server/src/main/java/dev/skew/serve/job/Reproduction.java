@@ -7,6 +7,7 @@ import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
 import dev.skew.rehearse.tune.trial.TuningTrial;
+import dev.skew.serve.result.MapComponent;
 import dev.skew.serve.sandbox.MissedScrape;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +88,7 @@ record Reproduction(
 
   private static List<Failure> gapsFirst(CoverageMap map) {
     return map.failures().stream()
-        .sorted(Comparator.comparingInt(each -> each.isGap() ? 0 : each.isUnnoticedRisk() ? 1 : 2))
+        .sorted(Comparator.comparing(each -> MapComponent.Finding.of(each, map)))
         .toList();
   }
 

@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A tuning, with one run per step. A canceled one ends at once, without a report. */
@@ -33,7 +33,9 @@ public final class TuningTask extends StatusTask {
   /** By fault, the run that shows it best: the first that was a gap, or else the first. */
   private final Map<String, TuningTrial> examples = new HashMap<>(); // never iterated
 
-  private final Map<String, Harm> gaps = new TreeMap<>();
+  /** The most harmful first. Replaced when it grows, because a status may be reading it. */
+  private List<Gap> gaps = List.of();
+
   private volatile Progress progress;
 
   /**
@@ -93,19 +95,18 @@ public final class TuningTask extends StatusTask {
             tuner.runs(),
             tuner.done(),
             Math.max(progress.seedsDone(), order.seeds() * tuner.done() / tuner.runs()),
-            gaps.entrySet().stream()
-                .map(
-                    each ->
-                        new Gap(
-                            each.getKey(),
-                            Math.round(each.getValue().share() * 1e4) / 1e4,
-                            MapText.harm(each.getValue())))
-                .sorted(Comparator.comparingDouble(Gap::share).reversed())
-                .toList());
+            gaps);
   }
 
-  private void note(TuningTrial trial, Optional<Harm> gap) {
-    if (gap.isPresent() && gaps.putIfAbsent(trial.label(), gap.get()) == null) {
+  private void note(TuningTrial trial, Optional<Harm> harm) {
+    if (harm.isPresent() && gaps.stream().noneMatch(each -> each.name().equals(trial.label()))) {
+      Gap gap =
+          new Gap(
+              trial.label(), Math.round(harm.get().share() * 1e4) / 1e4, MapText.harm(harm.get()));
+      gaps =
+          Stream.concat(gaps.stream(), Stream.of(gap))
+              .sorted(Comparator.comparingDouble(Gap::share).reversed().thenComparing(Gap::name))
+              .toList();
       examples.put(trial.label(), trial);
     }
     examples.putIfAbsent(trial.label(), trial);

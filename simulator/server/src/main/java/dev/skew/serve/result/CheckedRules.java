@@ -102,10 +102,9 @@ public final class CheckedRules {
     if (!hasSearched) {
       hasSearched = true;
       proposal =
-          adoption
-              .system()
-              .map(system -> ProfileProposal.onSystem(all.groups(), system))
-              .orElseGet(() -> ProfileProposal.find(all.groups(), adoption.declared()));
+          adoption.system().isPresent()
+              ? ProfileProposal.onSystem(all.groups(), adoption, adopts)
+              : ProfileProposal.find(all.groups(), adoption.declared());
     }
     return proposal;
   }

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
  * @param like the equivalent components whose failures stand for others of its own
  * @param findings one for each failure of either sort, from the worst to the best
  */
-record MapComponent(
+public record MapComponent(
     String name, String kind, List<Failure> failures, List<String> like, List<Finding> findings) {
 
   /** From the worst to the best. */
-  enum Finding implements Keyword {
+  public enum Finding implements Keyword {
     GAP,
     UNNOTICED_RISK,
     PAGE_WITHOUT_HARM,
@@ -31,7 +31,7 @@ record MapComponent(
     NO_GAP,
     NOT_RUN;
 
-    static Finding of(Failure failure, CoverageMap map) {
+    public static Finding of(Failure failure, CoverageMap map) {
       if (failure.hurts()) {
         return failure.isGap() ? GAP : PAGED;
       }

@@ -1,5 +1,6 @@
 package dev.skew.serve.result;
 
+import dev.skew.kernel.text.Listing;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
@@ -138,8 +139,6 @@ public final class MapText {
   }
 
   static String listing(List<String> names) {
-    return names.size() <= 4
-        ? String.join(", ", names)
-        : String.join(", ", names.subList(0, 3)) + " and " + (names.size() - 3) + " more";
+    return Listing.of(names, names.size() <= 4 ? 4 : 3);
   }
 }

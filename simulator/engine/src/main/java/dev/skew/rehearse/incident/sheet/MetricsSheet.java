@@ -3,6 +3,7 @@ package dev.skew.rehearse.incident.sheet;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.CsvSource;
 import dev.skew.kernel.text.CsvSource.Cell;
+import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.observe.telemetry.Labels;
@@ -293,8 +294,7 @@ public final class MetricsSheet {
 
   /** The first names of series, and the number of the others, for a note. */
   public static String listed(Collection<String> names) {
-    return names.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
-        + (names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "");
+    return Listing.of(names, MAX_LISTED);
   }
 
   private static String quoted(String text) {

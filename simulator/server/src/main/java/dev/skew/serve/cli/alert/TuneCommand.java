@@ -364,13 +364,9 @@ public final class TuneCommand extends CliCommand {
           "--dry-run has no results; remove --require, --format, --write, --report and --export");
     }
     for (Requirement each : requirements) {
-      if (each.needsMap() && !scenarios.hasSystem()) {
-        throw new BadInputException(
-            "--require: " + each.text() + " needs a coverage map; add --system");
-      }
-      if (each.needsBaseline() && against.isEmpty()) {
-        throw new BadInputException(
-            "--require: " + each.text() + " needs a baseline; add --against");
+      Optional<String> missing = each.missingInput(scenarios.hasSystem(), !against.isEmpty(), "--");
+      if (missing.isPresent()) {
+        throw new BadInputException("--require: " + missing.get());
       }
     }
     if (format == TuneFormat.JUNIT && requirements.isEmpty()) {

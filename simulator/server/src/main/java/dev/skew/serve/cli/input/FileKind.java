@@ -5,6 +5,10 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.catalog.ScenarioBase;
+import dev.skew.serve.cli.console.BadInputException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +31,8 @@ public enum FileKind {
   /** The manifest of a {@link Project}, which only its name identifies. */
   PROJECT;
 
-  private static final Pattern KEY = Pattern.compile("^(\\w+) *:", Pattern.MULTILINE);
+  private static final Pattern KEY =
+      Pattern.compile("^\\x{FEFF}?[\"']?(\\w+)[\"']? *:", Pattern.MULTILINE);
   private static final Set<String> SCENARIO_KEYS = Set.of("topology", "timeline", "expect");
   private static final Set<String> PROMETHEUS_KEYS = Set.of("global", "scrape_configs", "alerting");
   private static final Set<String> PROFILE_KEYS =
@@ -48,11 +53,8 @@ public enum FileKind {
   public static FileKind of(String text) {
     Problems problems = new Problems("");
     List<YamlValue> documents = YamlValue.readAll(text, RuleDocument.FILE, problems);
-    Set<String> keys = new HashSet<>();
-    documents.forEach(document -> keys.addAll(document.peekEntries().keySet()));
-    if (problems.count() > 0) {
-      KEY.matcher(text).results().forEach(key -> keys.add(key.group(1)));
-    } else if (keys.isEmpty() && documents.stream().allMatch(YamlValue::isMap)) {
+    Set<String> keys = keys(text, documents, problems);
+    if (problems.count() == 0 && keys.isEmpty() && documents.stream().allMatch(YamlValue::isMap)) {
       return RULES; // generators write an empty file when there are no rules
     }
     if (documents.stream().anyMatch(document -> !RuleDocument.in(document).isEmpty())
@@ -60,6 +62,33 @@ public enum FileKind {
       return RULES;
     }
     return byKeys(keys, text);
+  }
+
+  /** Whether a file describes a system, even if it has errors. */
+  public static boolean isSystem(Path file) {
+    return hasKey(file, "topology", ScenarioBase.KEY);
+  }
+
+  /** False for a pipe, which can be read only once, and for a file that cannot be read. */
+  static boolean hasKey(Path file, String... names) {
+    try {
+      String text = Files.isRegularFile(file) ? InputFiles.anyText(file) : "";
+      Problems problems = new Problems("");
+      List<YamlValue> documents = YamlValue.readAll(text, RuleDocument.FILE, problems);
+      return !Collections.disjoint(keys(text, documents, problems), List.of(names));
+    } catch (BadInputException e) {
+      return false;
+    }
+  }
+
+  /** The top-level keys. In invalid YAML, they are the words that start a line. */
+  private static Set<String> keys(String text, List<YamlValue> documents, Problems problems) {
+    Set<String> keys = new HashSet<>();
+    documents.forEach(document -> keys.addAll(document.peekEntries().keySet()));
+    if (problems.count() > 0) {
+      KEY.matcher(text).results().forEach(key -> keys.add(key.group(1)));
+    }
+    return keys;
   }
 
   private static FileKind byKeys(Set<String> keys, String text) {

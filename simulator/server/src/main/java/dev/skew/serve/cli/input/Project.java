@@ -4,19 +4,15 @@ import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
-import dev.skew.rehearse.catalog.ScenarioBase;
 import dev.skew.rehearse.init.draft.Starter;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.input.CourseLayout.Part;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +43,7 @@ public record Project(
     }
     // Other tools also have a scenario.yaml.
     Path system = directory.resolve(Starter.SCENARIO_FILE);
-    return hasKey(system, "topology|" + ScenarioBase.KEY)
+    return FileKind.isSystem(system)
         ? Optional.of(complete(directory, system, List.of(), List.of(), List.of()))
         : Optional.empty();
   }
@@ -110,7 +106,7 @@ public record Project(
       Path directory, Path system, List<Path> profile, List<Path> rules, List<Path> routing) {
     return new Project(
         system,
-        profile.isEmpty() && hasKey(system, "monitoring")
+        profile.isEmpty() && FileKind.hasKey(system, "monitoring")
             ? Optional.empty()
             : orUsual(profile, directory, Part.PROFILE).stream().findFirst(),
         orUsual(rules, directory, Part.RULES),
@@ -125,19 +121,6 @@ public record Project(
               .formatted(RuleDirectory.listing(paths), part.label(), MANIFEST));
     }
     return paths;
-  }
-
-  /** Does not parse the file, so that a scenario with errors is still found and then reported. */
-  private static boolean hasKey(Path file, String keys) {
-    try {
-      return Files.isRegularFile(file)
-          && Files.size(file) <= YamlTree.MAX_STREAM_CHARACTERS
-          && Pattern.compile("(?m)^\\x{FEFF}?[\"']?(" + keys + ")[\"']? *:")
-              .matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
-              .find();
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   /** The text of a manifest. The paths are relative to its directory. */

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.serve.cli.console.BadInputException;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Lists the files below a directory that may contain rules. */
 public final class RuleDirectory {
@@ -77,9 +77,7 @@ public final class RuleDirectory {
 
   /** The first few paths of a list, such as "a.yml, b.yml and 20 more". */
   public static String listing(List<?> files) {
-    int listed = Math.min(files.size(), MAX_LISTED);
-    return files.stream().limit(listed).map(Object::toString).collect(Collectors.joining(", "))
-        + (listed < files.size() ? " and " + (files.size() - listed) + " more" : "");
+    return Listing.of(files, MAX_LISTED);
   }
 
   private void visit(Path path, int depth) {

@@ -130,11 +130,9 @@ public final class ImportCommand extends CliCommand {
   }
 
   private void draft(Timeline timeline, boolean writes, boolean hasMetrics) {
-    if (!impact.hasSystem()) {
-      draftOnProject(timeline);
-    }
+    Optional<Draft> onProject = impact.hasSystem() ? Optional.empty() : draftOnProject(timeline);
     try {
-      Draft read = impact.applyTo(Draft.of(timeline));
+      Draft read = onProject.orElseGet(() -> impact.applyTo(Draft.of(timeline)));
       boolean mayAsk = !hasMetrics && !format.isJson() && !output.isDrill();
       Draft draft = mayAsk ? impact.complete(read, console) : read;
       Fitted fitted = hasMetrics ? fit(timeline, draft) : null;
@@ -147,18 +145,20 @@ public final class ImportCommand extends CliCommand {
   }
 
   /** An incident that does not fit the project's system is drafted as it is without a project. */
-  private void draftOnProject(Timeline timeline) {
+  private Optional<Draft> draftOnProject(Timeline timeline) {
     try {
       Path system = project.find(services).map(Project::system).orElse(null);
       if (system != null && !output.replaces(system)) {
         impact.replayOn(system);
-        impact.applyTo(Draft.of(timeline)); // throws if it does not fit
+        Draft draft = impact.applyTo(Draft.of(timeline)); // throws if it does not fit
         ProjectOption.announce(List.of(system), console);
+        return Optional.of(draft);
       }
     } catch (BadInputException | IllegalArgumentException e) {
       impact.replayOn(null);
       warnOfProject(e);
     }
+    return Optional.empty();
   }
 
   private void warnOfProject(RuntimeException e) {

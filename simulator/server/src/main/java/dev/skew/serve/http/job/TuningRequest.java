@@ -13,6 +13,7 @@ import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -91,13 +92,10 @@ record TuningRequest(
             ? List.of()
             : HttpProblem.parse("require", () -> Requirement.parse(require));
     for (Requirement each : requirements) {
-      if (each.needsMap() && !hasSystem()) {
-        throw HttpProblem.badRequest(
-            "require: " + each.text() + " needs a coverage map; add system");
-      }
-      if (each.needsBaseline() && (against == null || against.isNull())) {
-        throw HttpProblem.badRequest(
-            "require: " + each.text() + " needs earlier rules; add against");
+      Optional<String> missing =
+          each.missingInput(hasSystem(), against != null && !against.isNull(), "");
+      if (missing.isPresent()) {
+        throw HttpProblem.badRequest("require: " + missing.get());
       }
     }
     return new Gate(

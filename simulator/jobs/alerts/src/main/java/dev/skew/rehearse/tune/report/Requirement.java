@@ -8,6 +8,7 @@ import dev.skew.rehearse.tune.trial.Score.Detection;
 import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -158,12 +159,26 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   }
 
   /** Whether it needs the coverage map of a system. */
-  public boolean needsMap() {
+  boolean needsMap() {
     return measure.isOfMap();
   }
 
+  /**
+   * Why it cannot be checked with these inputs, if so.
+   *
+   * @param prefix of the names of inputs, such as {@code --}
+   */
+  public Optional<String> missingInput(boolean hasSystem, boolean hasBaseline, String prefix) {
+    if (needsMap() && !hasSystem) {
+      return Optional.of(text() + " needs a coverage map; add " + prefix + "system");
+    }
+    return needsBaseline() && !hasBaseline
+        ? Optional.of(text() + " needs an earlier version; add " + prefix + "against")
+        : Optional.empty();
+  }
+
   /** Whether it needs earlier rules or an earlier system. */
-  public boolean needsBaseline() {
+  boolean needsBaseline() {
     return measure == Measure.NEW_GAPS;
   }
 
