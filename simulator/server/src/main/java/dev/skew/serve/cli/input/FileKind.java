@@ -2,11 +2,13 @@ package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.catalog.ScenarioBase;
-import dev.skew.serve.cli.console.BadInputException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -72,11 +74,14 @@ public enum FileKind {
   /** False for a pipe, which can be read only once, and for a file that cannot be read. */
   static boolean hasKey(Path file, String... names) {
     try {
-      String text = Files.isRegularFile(file) ? InputFiles.anyText(file) : "";
+      if (!Files.isRegularFile(file) || Files.size(file) > YamlTree.MAX_STREAM_CHARACTERS) {
+        return false;
+      }
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
       Problems problems = new Problems("");
       List<YamlValue> documents = YamlValue.readAll(text, RuleDocument.FILE, problems);
       return !Collections.disjoint(keys(text, documents, problems), List.of(names));
-    } catch (BadInputException e) {
+    } catch (IOException e) {
       return false;
     }
   }
