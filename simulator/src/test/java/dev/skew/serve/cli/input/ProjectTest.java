@@ -179,6 +179,21 @@ class ProjectTest {
   }
 
   @Test
+  void trainUsesTheManifestForItsOwnScenarioOnly() throws IOException {
+    draft();
+    String system = out.resolve("scenario.yaml").toString();
+    String other = inputs.write("other.yaml", Files.readString(Path.of(system)));
+
+    assertThat(type("train", system, "--fault", "none").err())
+        .containsPattern("using this project's .*my alerts, .*am.yml");
+    assertThat(
+            Stream.of(
+                type("train", system, "--fault", "none", "--no-project"),
+                type("train", other, "--fault", "none")))
+        .allSatisfy(each -> assertThat(each.err()).contains("none").doesNotContain("project's"));
+  }
+
+  @Test
   void importDraftsOnTheSystemAndComparesWithItsRules() throws IOException {
     draft();
     String timeline = inputs.write("incident.csv", TIMELINE);

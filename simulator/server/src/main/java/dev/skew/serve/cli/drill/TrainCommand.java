@@ -121,6 +121,11 @@ public final class TrainCommand extends CliCommand {
     }
     Path source = arguments.isEmpty() ? projectSystem() : source();
     if (source != null && server == null && IncidentSource.isScenario(source)) {
+      if (!arguments.isEmpty()) {
+        project
+            .describing(source, services)
+            .ifPresent(found -> monitoring.useProject(found, console));
+      }
       return generate(source);
     }
     if (saves || fault != null) {
@@ -204,6 +209,7 @@ public final class TrainCommand extends CliCommand {
             + " train "
             + DisplayText.quoted(source.toString())
             + (fault == null ? "" : " --fault " + fault)
+            + project.argument()
             + options;
     debrief.ifPresent(each -> text.debrief(each, repeat));
     historyWarnings.forEach(console::warn);

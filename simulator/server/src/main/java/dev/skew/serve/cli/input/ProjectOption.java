@@ -2,6 +2,7 @@ package dev.skew.serve.cli.input;
 
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,19 @@ public final class ProjectOption {
 
   public Optional<Project> find(Services services) {
     return isIgnored ? Optional.empty() : Project.find(services.directory());
+  }
+
+  /** The project whose manifest has this scenario as its system. */
+  public Optional<Project> describing(Path scenario, Services services) {
+    Path file = scenario.toAbsolutePath().normalize();
+    return Files.isRegularFile(file) && Files.exists(services.directory().resolve(Project.MANIFEST))
+        ? find(services).filter(each -> each.system().toAbsolutePath().normalize().equals(file))
+        : Optional.empty();
+  }
+
+  /** The option with a leading space, for printed commands; empty if it was not given. */
+  public String argument() {
+    return isIgnored ? " --no-project" : "";
   }
 
   /** Says which files of a project a command uses, if any. */
