@@ -165,6 +165,15 @@ class SystemPlannerTest {
         .contains("app-consumer-down-worker");
     assertThat(plan.replay("app-consumer-down-worker").duration())
         .isGreaterThan(Duration.ofMinutes(20));
+
+    // Any other failure of the consumer lets the queue age too.
+    SystemPlanner planner = plan.systemPlanner().orElseThrow();
+    assertThat(plan.aimedAt(rules.alerts().get(0)))
+        .extracting(PlannedFault::name)
+        .doesNotContain("host-disk-filling-worker");
+    assertThat(planner.pagingMillis("host-disk-filling-worker", false))
+        .isEqualTo(planner.pagingMillis("app-consumer-down-worker", false));
+    assertThat(planner.pagingMillis("app-outage-c", false)).isZero();
   }
 
   @Test

@@ -37,8 +37,12 @@ record TuneExport(Path directory) {
     }
   }
 
-  /** Each scenario of a plan, and under {@code faults} one for each fault on its own. */
-  void write(TuningPlan plan, Console console) {
+  /**
+   * Each scenario of a plan, and under {@code faults} one for each fault on its own.
+   *
+   * @param ownProfile the user's {@code --profile} option, which the scenarios do not contain
+   */
+  void write(TuningPlan plan, String ownProfile, Console console) {
     Path single = into(directory.resolve("faults")).directory();
     Path profile = directory.resolve("profile.yml");
     Optional<String> names = plan.adoption().profileText(Optional.empty());
@@ -51,7 +55,9 @@ record TuneExport(Path directory) {
       }
       String argument =
           DisplayText.quoted(file.toString())
-              + (names.isEmpty() ? "" : " --profile " + DisplayText.quoted(profile.toString()));
+              + (names.isEmpty()
+                  ? ownProfile
+                  : " --profile " + DisplayText.quoted(profile.toString()));
       console.err().println("plan written; use it with --per-entry --scenario " + argument);
     }
   }

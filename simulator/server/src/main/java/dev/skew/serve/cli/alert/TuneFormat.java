@@ -50,6 +50,10 @@ enum TuneFormat {
     TEXT.write(
         report, content, new Console(console.in(), out, console.err(), false, false, false, 0));
     new JunitResults(console.out())
-        .checks(report.file(), failures, skipped, text.toString(StandardCharsets.UTF_8));
+        .checks(
+            report.file().isEmpty() ? report.title() : report.file(),
+            failures,
+            skipped,
+            text.toString(StandardCharsets.UTF_8));
   }
 }

@@ -203,7 +203,7 @@ final class TuneScenarios {
       throw new BadInputException("--faults: " + e.getMessage());
     }
     if (directory != null) {
-      TuneExport.into(directory).write(plan, console);
+      TuneExport.into(directory).write(plan, profile.argument(), console);
     }
     return Optional.of(plan);
   }

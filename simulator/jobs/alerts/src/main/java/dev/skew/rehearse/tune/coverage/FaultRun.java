@@ -87,11 +87,14 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
     return alerts(ruleSet).stream().anyMatch(RaisedAlert::isPaging);
   }
 
-  /** Whether a rule that never fired was at or near its threshold when the fault ended. */
+  /**
+   * Whether a rule that never fired was at or near its threshold when the fault ended. All its
+   * candidate thresholds count, because the loosest may be exceeded without any fault.
+   */
   public boolean isPending(int ruleSet) {
     return outcome.results().get(ruleSet).rules().stream()
         .filter(rule -> rule.alarms().isEmpty())
-        .flatMap(rule -> rule.episodes().stream().limit(1).flatMap(List::stream))
+        .flatMap(rule -> rule.episodes().stream().flatMap(List::stream))
         .anyMatch(each -> each.fromMillis() >= startMillis() && each.untilMillis() >= endMillis());
   }
 

@@ -10,15 +10,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
+import dev.skew.rehearse.tune.coverage.Failure;
 import dev.skew.rehearse.tune.coverage.Harm;
+import dev.skew.rehearse.tune.report.Requirement.RequirementResult;
 import dev.skew.rehearse.tune.report.Requirement.Status;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class MapGateTest {
-  @SuppressWarnings("NullAway") // the gate reads only the map
   private static Status status(String requirement, CoverageMap map, boolean allowsUntested) {
+    return result(requirement, map, allowsUntested, false).status();
+  }
+
+  @SuppressWarnings("NullAway") // the gate reads only the map
+  private static RequirementResult result(
+      String requirement, CoverageMap map, boolean allowsUntested, boolean allowsAssumed) {
     Tuning tuning =
         new Tuning(
             "",
@@ -41,9 +49,8 @@ class MapGateTest {
             null,
             Optional.of(map),
             Optional.empty());
-    return new MapGate(tuning, allowsUntested, false)
-        .evaluate(Requirement.parse(requirement).get(0))
-        .status();
+    return new MapGate(tuning, allowsUntested, allowsAssumed)
+        .evaluate(Requirement.parse(requirement).get(0));
   }
 
   private static CoverageMap with(
@@ -85,5 +92,21 @@ class MapGateTest {
 
     assertThat(status("coverage>=100%", map, false)).isEqualTo(Status.NOT_TESTED);
     assertThat(status("coverage>=100%", map, true)).isEqualTo(Status.MET);
+  }
+
+  @Test
+  void aPageOnAnAssumedBindingCountsOnlyIfAllowed() {
+    Failure.Alert page =
+        new Failure.Alert("Down", Failure.Response.PAGES, 60_000, true, OptionalLong.empty(), true);
+    CoverageMap map =
+        map(
+            new Failure(
+                fault("a"), OUTAGE, 600_000, 1, 1, List.of(page), 0, List.of(), Optional.empty()));
+
+    RequirementResult strict = result("coverage>=100%", map, true, false);
+
+    assertThat(strict.status()).isEqualTo(Status.NOT_TESTED);
+    assertThat(strict.failure()).contains("down-a pages only on assumed bindings");
+    assertThat(result("coverage>=100%", map, false, true).status()).isEqualTo(Status.MET);
   }
 }
