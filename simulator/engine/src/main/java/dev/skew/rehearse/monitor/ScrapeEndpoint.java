@@ -4,6 +4,7 @@ import dev.skew.observe.binding.PossibleSignals;
 import dev.skew.observe.history.ScheduledMetrics;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
@@ -20,6 +21,11 @@ public interface ScrapeEndpoint extends Exporter {
 
   /** Writes the other series: those of short-lived objects, which have no past. */
   default void collectRecent(MetricSink sink) {}
+
+  /** The metrics whose samples the real exporter gives their own timestamps. */
+  default List<Metric> timestamped() {
+    return List.of();
+  }
 
   default ScheduledMetrics schedule() {
     return ScheduledMetrics.NONE;

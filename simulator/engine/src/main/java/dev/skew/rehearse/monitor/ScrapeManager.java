@@ -2,6 +2,7 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
@@ -13,9 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Drives a scraper and keeps its targets in sync with service discovery. */
 final class ScrapeManager implements Onlooker {
@@ -132,6 +135,15 @@ final class ScrapeManager implements Onlooker {
     }
     forEachListed(before, known, target -> scraper.remove(target.identity()));
     forEachListed(known, before, this::add);
+    scraper.setLingering(
+        new ScrapeQuirk.Linger().isIn(injections.get()) ? timestamped() : Set.of());
+  }
+
+  private Set<String> timestamped() {
+    return known.keySet().stream()
+        .flatMap(each -> each.endpoint().timestamped().stream())
+        .map(Metric::name)
+        .collect(Collectors.toSet());
   }
 
   private ScrapeTarget withLosses(Candidate candidate) {

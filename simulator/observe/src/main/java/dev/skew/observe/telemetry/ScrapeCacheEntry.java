@@ -31,6 +31,10 @@ final class ScrapeCacheEntry {
         && (bounds == otherBounds || Arrays.equals(bounds, otherBounds));
   }
 
+  String name() {
+    return metric.name();
+  }
+
   Key key() {
     return new Key(metric.name(), labels);
   }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ public final class Scraper {
           Comparator.comparingLong(TargetLoop::dueNanos).thenComparingLong(TargetLoop::sequence));
   private long added;
   private @Nullable Predicate<String> isRead;
+  private Set<String> lingering = Set.of(); // never iterated
 
   /**
    * Creates a scraper without targets.
@@ -54,6 +56,15 @@ public final class Scraper {
   }
 
   /**
+   * Sets the metrics whose series get no staleness marker when they leave a page. Prometheus treats
+   * samples with their own timestamps in this way, unless {@code track_timestamps_staleness} is
+   * set.
+   */
+  public void setLingering(Set<String> metrics) {
+    lingering = metrics;
+  }
+
+  /**
    * Starts scraping a target, at its own offset within the interval.
    *
    * @throws IllegalArgumentException if a target with the same labels exists
@@ -71,7 +82,8 @@ public final class Scraper {
       existing.end(startMillis + nowNanos / SimTime.MILLISECOND);
       due.remove(existing);
     }
-    TargetLoop loop = new TargetLoop(target, store, settings, added++, isRead);
+    TargetLoop loop =
+        new TargetLoop(target, store, settings, added++, isRead, name -> lingering.contains(name));
     loop.setDueNanos(firstAfter(nowNanos, loop.config()));
     loops.put(target.identity(), loop);
     due.add(loop);

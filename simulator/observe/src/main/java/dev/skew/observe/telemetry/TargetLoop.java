@@ -52,6 +52,9 @@ final class TargetLoop implements MetricSink {
   /** Which metrics are read; null for all. */
   private final @Nullable Predicate<String> isRead;
 
+  /** Which metrics get no staleness markers. */
+  private final Predicate<String> lingers;
+
   private final List<ScrapeCacheEntry> created = new ArrayList<>();
 
   private final Set<String> droppedMetrics = new TreeSet<>();
@@ -61,7 +64,9 @@ final class TargetLoop implements MetricSink {
       TimeSeriesStore store,
       ScrapeSettings settings,
       long sequence,
-      @Nullable Predicate<String> isRead) {
+      @Nullable Predicate<String> isRead,
+      Predicate<String> lingers) {
+    this.lingers = lingers;
     this.isRead = isRead;
     this.target = target;
     this.store = store;
@@ -171,13 +176,19 @@ final class TargetLoop implements MetricSink {
     if (positions.isEmpty() && current.size() == last.size()) {
       return;
     }
-    last.forEach(each -> each.add(store, atMillis, Samples.STALE));
+    last.forEach(this::markStale);
+  }
+
+  private void markStale(ScrapeCacheEntry entry) {
+    if (!lingers.test(entry.name())) {
+      entry.add(store, atMillis, Samples.STALE);
+    }
   }
 
   /** Marks the series of the last successful scrape as stale, once. */
   private void markAllStale() {
     if (!isStale) {
-      last.forEach(each -> each.add(store, atMillis, Samples.STALE));
+      last.forEach(this::markStale);
       isStale = true;
     }
   }

@@ -83,7 +83,7 @@ public final class HostSystem
             HostSettingActions.ALL,
             List.of(FileWrites.TYPE, Escalations.TYPE, DamageReports.TYPE),
             TimeFaults.ALL,
-            List.of(ScrapeFaults.DROP))
+            List.of(ScrapeFaults.DROP, ScrapeFaults.DUPLICATE, ScrapeFaults.LINGER))
         .flatMap(List::stream)
         .toList();
   }

@@ -2,6 +2,7 @@ package dev.skew.system.host;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.monitor.LostTelemetry;
+import dev.skew.rehearse.monitor.ScrapeQuirk;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Refusal;
@@ -10,7 +11,7 @@ import dev.skew.world.fault.spi.Flag;
 import java.util.List;
 import java.util.Optional;
 
-/** The fault that takes series away from the monitoring system. */
+/** The faults that take series away from the monitoring system, or duplicate them. */
 final class ScrapeFaults {
 
   private static final Flag<String> JOB =
@@ -32,6 +33,20 @@ final class ScrapeFaults {
           .validate(ScrapeFaults::validate)
           .naming(ScrapeFaults::placeOf)
           .drill(HostClasses.named("lost-telemetry"));
+
+  static final FaultType<ScrapeQuirk.Duplicate> DUPLICATE =
+      FaultType.of("scrape", "duplicate", ScrapeQuirk.Duplicate.class)
+          .withoutNodes()
+          .make(
+              "scrape a second kube-state-metrics, which exports the same objects",
+              args -> new ScrapeQuirk.Duplicate());
+
+  static final FaultType<ScrapeQuirk.Linger> LINGER =
+      FaultType.of("scrape", "linger", ScrapeQuirk.Linger.class)
+          .withoutNodes()
+          .make(
+              "keep ended series that have their own timestamps visible for five minutes",
+              args -> new ScrapeQuirk.Linger());
 
   private ScrapeFaults() {}
 

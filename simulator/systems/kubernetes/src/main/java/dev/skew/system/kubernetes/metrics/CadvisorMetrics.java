@@ -72,6 +72,11 @@ final class CadvisorMetrics implements ScrapeEndpoint {
   }
 
   @Override
+  public List<Metric> timestamped() {
+    return CgroupSeries.TIMESTAMPED;
+  }
+
+  @Override
   public List<Labels> failureSeries() {
     return List.of();
   }

@@ -12,6 +12,7 @@ import dev.skew.system.kubernetes.api.Resources;
 import dev.skew.system.kubernetes.node.Cgroup;
 import dev.skew.system.kubernetes.node.ContainerProcess;
 import dev.skew.system.kubernetes.node.PodWorker;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,10 @@ final class CgroupSeries {
           "Start time of the container in seconds since the epoch.");
   static final Metric LAST_SEEN =
       Metric.gauge("container_last_seen", "The time of the scrape on the clock of the node.");
+
+  /** cAdvisor gives timestamps to its measurements, but not to specifications and start times. */
+  static final List<Metric> TIMESTAMPED =
+      List.of(CPU, PERIODS, THROTTLED, WORKING_SET, USAGE, RSS, LAST_SEEN);
 
   private static final long PERIOD_MICROS = 100_000;
 
