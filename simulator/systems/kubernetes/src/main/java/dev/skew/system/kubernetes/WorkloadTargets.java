@@ -7,6 +7,7 @@ import dev.skew.system.kubernetes.api.CronJob;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
+import dev.skew.system.kubernetes.api.PodSpec;
 import dev.skew.system.kubernetes.api.Quota;
 import dev.skew.system.kubernetes.api.Resources;
 import dev.skew.system.kubernetes.api.Scalable;
@@ -50,6 +51,9 @@ record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
     for (Manifest each : settings.objects()) {
       if (each.key().equals(key) && each.preview() instanceof CronJob job) {
         values.put(IncidentTarget.PERIOD, Long.toString(longestPause(job.spec())));
+        if (isRetried(job.spec())) {
+          values.put("retries", Integer.toString(job.spec().job().backoffLimit()));
+        }
       }
     }
     String kind =
@@ -57,6 +61,13 @@ record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
             ? "cronjob"
             : isLocal && server.isPresent() ? "workload" : "pods";
     return new IncidentTarget(kind, key.name(), values);
+  }
+
+  /** Whether a new pod follows one that has failed. */
+  private static boolean isRetried(CronJob.Spec cron) {
+    return !cron.isSuspended()
+        && cron.job().backoffLimit() > 0
+        && cron.job().template().spec().restartPolicy().equals(PodSpec.NEVER);
   }
 
   /** In seconds, over one week. */

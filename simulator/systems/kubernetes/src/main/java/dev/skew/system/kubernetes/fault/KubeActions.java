@@ -151,11 +151,7 @@ public final class KubeActions {
   }
 
   private static <A extends KubeAction> FaultType<A> declare(FaultType<A> type) {
-    return type.validate(
-            (action, scope) ->
-                scope.isTopologyValid() && scope.withRole(KubernetesSettings.ROLE).isEmpty()
-                    ? Optional.of(Refusal.NO_NODES_OF_ROLE.with(KubernetesSettings.ROLE))
-                    : Optional.empty())
+    return type.validate((action, scope) -> KubeFaults.lacksCluster(scope))
         .preflight((action, nodes, choices) -> preflight(action, choices.scope()))
         .locatedAt(action -> action.object().name())
         .refuse(

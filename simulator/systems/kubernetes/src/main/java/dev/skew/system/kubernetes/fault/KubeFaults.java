@@ -9,7 +9,10 @@ import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.Quantity;
 import dev.skew.system.kubernetes.api.StatefulSet;
 import dev.skew.system.kubernetes.api.Templated;
+import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.system.kubernetes.cluster.KubernetesSettings;
+import dev.skew.system.kubernetes.node.ImageSpec;
+import dev.skew.system.kubernetes.node.Registry;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Refusal;
@@ -83,6 +86,40 @@ public final class KubeFaults {
     }
   }
 
+  /**
+   * The end of a container in one pod.
+   *
+   * @param after how long the container runs first, each time
+   */
+  public record Kill(ObjectKey object, Duration after, boolean isOom, boolean isOnce)
+      implements OnWorkload {
+    public Kill {
+      KubeAction.requireKind(object, Mistake.Scope.ANY.kinds().toArray(ObjectKind[]::new));
+    }
+  }
+
+  /** A new image in the registry, whose program only holds memory. */
+  public record Publish(String image, String memory) implements Fault {
+    public Publish {
+      if (!image.matches("[a-z0-9][-a-z0-9._]*:\\w[-\\w.]*")) {
+        throw new IllegalArgumentException(
+            "--image must be a program and a tag, such as agent:v1, got " + image);
+      }
+    }
+
+    @Override
+    public boolean isRemedy() {
+      return true;
+    }
+
+    void addTo(Registry registry) {
+      String[] parts = image.split(":", 2);
+      ImageSpec idle = ImageSpec.DEFAULT;
+      registry.publish(
+          parts[0], parts[1], idle.using(idle.milliCpu(), Quantity.parseUnits(memory), 0));
+    }
+  }
+
   public record Drain() implements Fault {
     @Override
     public boolean isRemedy() {
@@ -105,11 +142,19 @@ public final class KubeFaults {
   private static final Flag<Double> TO = Flag.probability("to", 1.0, "how full it gets");
   private static final Flag<Duration> OVER =
       Flag.duration("over", Duration.ofMinutes(5), "time until it is that full");
+  private static final Flag<Duration> AFTER =
+      Flag.duration("after", Duration.ofSeconds(30), "how long the container runs before a kill");
+  private static final Flag<Boolean> OOM = Flag.toggle("oom", "give the reason OOMKilled");
+  private static final Flag<Boolean> ONCE = Flag.toggle("once", "end after the first kill");
+  private static final Flag<String> IMAGE =
+      new Flag<>("image", "NAME:TAG", text -> text, text -> text, null, "such as agent:v1");
+  private static final Flag<String> MEMORY =
+      new Flag<>("memory", "QUANTITY", KubeFaults::quantity, text -> text, "16Mi", "what it holds");
 
   private KubeFaults() {}
 
   public static List<FaultType<?>> all() {
-    return List.of(mistake(), fill(), drain());
+    return List.of(mistake(), fill(), kill(), drain(), publish());
   }
 
   private static FaultType<Break> mistake() {
@@ -163,6 +208,40 @@ public final class KubeFaults {
         .cause(KubeClasses.named("full-volume"), FaultClass.DISK_FULL);
   }
 
+  private static FaultType<Kill> kill() {
+    return on("kill", Kill.class)
+        .with(AFTER, Kill::after)
+        .with(OOM, Kill::isOom)
+        .with(ONCE, Kill::isOnce)
+        .make(
+            "kill the container of one pod of a workload after each start",
+            args ->
+                new Kill(KubeActions.object(args), args.get(AFTER), args.get(OOM), args.get(ONCE)))
+        .validate((fault, scope) -> validate(fault, scope, workload -> Optional.empty()))
+        .apply(ContainerKilling::start)
+        .locatedAt(fault -> fault.object().name())
+        .drill(FaultClass.CRASH);
+  }
+
+  private static FaultType<Publish> publish() {
+    return FaultType.of("kube", "publish", Publish.class)
+        .withoutNodes()
+        .atOnce()
+        .with(IMAGE, Publish::image)
+        .with(MEMORY, Publish::memory)
+        .make(
+            "add the image of an idle program to the registry",
+            args -> new Publish(args.get(IMAGE), args.get(MEMORY)))
+        .validate((fault, scope) -> lacksCluster(scope))
+        .apply(active -> active.fault().addTo(active.get(KubernetesCluster.class).registry()));
+  }
+
+  static Optional<Reason> lacksCluster(FaultScope scope) {
+    return scope.isTopologyValid() && scope.withRole(KubernetesSettings.ROLE).isEmpty()
+        ? Optional.of(Refusal.NO_NODES_OF_ROLE.with(KubernetesSettings.ROLE))
+        : Optional.empty();
+  }
+
   private static FaultType<Drain> drain() {
     return FaultType.of("kube", "drain", Drain.class)
         .make(
@@ -205,12 +284,9 @@ public final class KubeFaults {
   /** Finds the workload among those of the scenario, and checks its manifest. */
   private static Optional<Reason> validate(
       OnWorkload fault, FaultScope scope, Function<ApiObject<?>, Optional<Reason>> check) {
-    if (scope.isTopologyValid() && scope.withRole(KubernetesSettings.ROLE).isEmpty()) {
-      return Optional.of(Refusal.NO_NODES_OF_ROLE.with(KubernetesSettings.ROLE));
-    }
     KubernetesSettings settings = scope.find(KubernetesSettings.class).orElse(null);
-    if (settings == null) {
-      return Optional.empty();
+    if (settings == null || lacksCluster(scope).isPresent()) {
+      return lacksCluster(scope);
     }
     ObjectKey key = fault.key(settings);
     List<ObjectKey> all = settings.workloads();

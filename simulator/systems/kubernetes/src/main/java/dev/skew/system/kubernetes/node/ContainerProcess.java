@@ -172,8 +172,12 @@ public final class ContainerProcess {
     return memoryBytes() + (isGuaranteed ? -nodeBytes : nodeBytes - spec.requests().memoryBytes());
   }
 
-  void killForMemory() {
+  public void killForMemory() {
     end("OOMKilled", SIGKILL);
+  }
+
+  public void kill() {
+    end("Error", SIGKILL);
   }
 
   /** Its machine has lost power, or has started again. */
