@@ -3,6 +3,7 @@ package dev.skew.rehearse.tune;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Feasibility;
@@ -162,10 +163,19 @@ public final class ApplicableFaults {
   private boolean isFeasible(String command) {
     String line = PlannedFault.lasting(command, PlanTiming.MIN_FAULT_MILLIS);
     try {
-      return !line.contains("${")
-          && Feasibility.refusals(FaultGrammar.parse(line), scope).isEmpty();
+      if (line.contains("${")) {
+        return false;
+      }
+      FaultScript script = FaultGrammar.parse(line);
+      return Feasibility.refusals(script, scope).isEmpty()
+          || (script.steps().size() > 1 && Feasibility.refusals(script, scopeOf(line)).isEmpty());
     } catch (FaultSyntaxException e) {
       return false;
     }
+  }
+
+  /** A command can refer to what another one in its line creates. */
+  private Names scopeOf(String line) {
+    return Names.of(system.withTimeline(List.of(RoutineScript.entry("line", 0, line))));
   }
 }
