@@ -62,6 +62,7 @@
   description: the disks of all nodes are full, and no pod is left running
   command: chaos node disk --fault full --nodes role:kubernetes
   hurtsUsers: true
+  exhausts: true
   buildUp: 2m
   aims: [{ metric: kube_pod_status_phase, selects: { phase: Running }, when: falls }]
 
@@ -85,6 +86,23 @@
       kubectl get pods
       kubectl rollout history ${object}
     repair: &undo kubectl rollout undo ${object}
+# The back-off reaches its maximum after the sixth restart.
+- name: one-pod-crash-loop
+  on: workload pods
+  at: web
+  description: the container of one pod crashes 30s after each start
+  command: chaos kube kill --object ${object}${namespace} --after 30s
+  smallest: true
+  buildUp: 8m
+  aims:
+    - { metric: kube_pod_container_status_restarts_total }
+    - { metric: kube_pod_container_status_waiting_reason, selects: { reason: CrashLoopBackOff } }
+- name: pod-oom-kill
+  on: workload pods
+  at: web
+  description: one container is killed once for its memory
+  command: chaos kube kill --object ${object}${namespace} --oom --once
+  aims: [{ metric: kube_pod_container_status_(last_)?terminated_reason, selects: { reason: OOMKilled } }]
 - name: pod-crashing-image
   on: workload pods
   at: web
@@ -116,9 +134,16 @@
   description: the first pod of a release fails its readiness probe, and the rollout passes its deadline
   command: chaos kube break --object ${object}${namespace} --with readiness-probe
   buildUp: 10m
+  aims: [{ metric: kube_deployment_status_condition, selects: { condition: Progressing } }]
+# A rule that selects the phase Unknown is about unhealthy pods of any kind.
+- name: pod-running-not-ready
+  on: workload pods
+  at: web
+  description: one pod is running, but fails its readiness probe
+  command: chaos kube break --object ${object}${namespace} --with readiness-probe
   aims:
-    - { metric: kube_deployment_status_condition, selects: { condition: Progressing } }
     - { metric: kube_pod_(container_)?status_ready }
+    - { metric: kube_pod_status_phase, selects: { phase: Unknown }, rejects: { phase: Running } }
 - name: pod-missing-key
   on: workload pods
   at: web
