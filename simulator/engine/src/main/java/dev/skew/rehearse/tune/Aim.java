@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param isFallback whether it applies only to rules at which nothing else is aimed
  * @param growsPerSecond how fast the fault moves the value; 0 if it does so at once
  * @param growsPerRequest the same, for each request that the plan sends
+ * @param unless matches the metrics that the rule must not read; empty for no condition
  */
 public record Aim(
     String metric,
@@ -28,7 +29,33 @@ public record Aim(
     Map<String, String> rejects,
     boolean isFallback,
     double growsPerSecond,
-    double growsPerRequest) {
+    double growsPerRequest,
+    String unless) {
+
+  public Aim(
+      String metric,
+      String signal,
+      String job,
+      Part part,
+      Optional<Trend> when,
+      Map<String, String> selects,
+      Map<String, String> rejects,
+      boolean isFallback,
+      double growsPerSecond,
+      double growsPerRequest) {
+    this(
+        metric,
+        signal,
+        job,
+        part,
+        when,
+        selects,
+        rejects,
+        isFallback,
+        growsPerSecond,
+        growsPerRequest,
+        "");
+  }
 
   /** What a selector reads of a histogram. Any other metric is a count. */
   public enum Part implements Keyword {

@@ -61,7 +61,7 @@ public final class FaultCatalog {
               + " smallest exhausts perWeek lasts standing spares logic errorsOnly systems")
           .split(" ", -1);
   private static final String[] AIM_KEYS =
-      "metric signal job part when selects rejects fallback growsPerSecond growsPerRequest"
+      "metric signal job part when selects rejects fallback growsPerSecond growsPerRequest unless"
           .split(" ", -1);
 
   private final YamlValue entry;
@@ -216,7 +216,8 @@ public final class FaultCatalog {
         labels(aim.at("rejects")),
         Boolean.parseBoolean(keys.get("fallback")),
         Double.parseDouble(keys.getOrDefault("growsPerSecond", "0")),
-        Double.parseDouble(keys.getOrDefault("growsPerRequest", "0")));
+        Double.parseDouble(keys.getOrDefault("growsPerRequest", "0")),
+        keys.getOrDefault("unless", ""));
   }
 
   private Map<String, String> labels(@Nullable YamlValue map) {

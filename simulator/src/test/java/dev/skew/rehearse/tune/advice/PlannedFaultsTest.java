@@ -73,6 +73,19 @@ class PlannedFaultsTest {
                 .toList());
   }
 
+  @Test
+  void aCrashLoopIsNotAimedAtARuleForOneCauseOfRestarts() throws BadFileException {
+    RuleSet rules =
+        rules(
+            List.of(
+                "increase(kube_pod_container_status_restarts_total[10m]) > 0 and ignoring (reason)"
+                    + " kube_pod_container_status_last_terminated_reason{reason=\"OOMKilled\"} == 1"));
+
+    assertThat(plan(rules).aimedAt(rules.alerts().get(0)))
+        .extracting(each -> each.name())
+        .containsExactly("pod-crash-loop", "pod-oom-kill");
+  }
+
   private static String withoutStatus(String fault) {
     return STATUS.matcher(fault).replaceFirst("-status");
   }

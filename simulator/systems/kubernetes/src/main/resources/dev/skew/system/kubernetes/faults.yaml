@@ -86,7 +86,7 @@
       kubectl get pods
       kubectl rollout history ${object}
     repair: &undo kubectl rollout undo ${object}
-# The back-off reaches its maximum after the sixth restart.
+# The back-off reaches its maximum after the sixth restart. A rule for one cause of exits need not fire.
 - name: one-pod-crash-loop
   on: workload pods
   at: web
@@ -95,8 +95,8 @@
   smallest: true
   buildUp: 8m
   aims:
-    - { metric: kube_pod_container_status_restarts_total }
-    - { metric: kube_pod_container_status_waiting_reason, selects: { reason: CrashLoopBackOff } }
+    - { metric: kube_pod_container_status_restarts_total, unless: &cause .*_terminated_(reason|exitcode) }
+    - { metric: kube_pod_container_status_waiting_reason, selects: { reason: CrashLoopBackOff }, unless: *cause }
 - name: pod-oom-kill
   on: workload pods
   at: web

@@ -195,7 +195,7 @@ final class Aiming {
   }
 
   /** Without a fault that grows steadily, any change can set off a prediction. */
-  private static boolean fits(Aim aim, Target target, boolean isFallback) {
+  private boolean fits(Aim aim, Target target, boolean isFallback) {
     Trend trend = target.trigger.trend();
     return aim.causes(isFallback && trend == Trend.PREDICTED ? Trend.DIFFERS : trend)
         && target.metric().matches(aim.metric())
@@ -206,7 +206,9 @@ final class Aiming {
         && (!target.isOfHealthChecks()
             || trend == Trend.ABSENT
             || aim.selects().containsKey("route"))
-        && (aim.rejects().isEmpty() || !target.selects(aim.rejects()));
+        && (aim.rejects().isEmpty() || !target.selects(aim.rejects()))
+        && (aim.unless().isEmpty()
+            || targets.stream().noneMatch(each -> each.metric().matches(aim.unless())));
   }
 
   /** Whether the alert fires below some request rate. */
