@@ -27,3 +27,13 @@
 - why: a container runs between two back-offs, which are up to 5m apart
   find: '(?<!_over_time\()\bkube_pod_container_status_(waiting|terminated)_reason(\{[^}]*\}|\b)(?![\[{])'
   replace: max_over_time($0[6m])
+- why: a rollout that makes progress is not stuck
+  find: \bkube_statefulset_status_(replicas\w*|\w+_revision)
+  guard: unless on (namespace, statefulset) changes(kube_statefulset_status_replicas_updated[5m]) > 0
+  delay: 5m
+- why: a deployment can be scaled to zero on purpose
+  find: '\bkube_deployment_status_replicas_(available|ready)(\{[^}]*\})?\)? (== 0|< 1)'
+  guard: unless on (namespace, deployment) kube_deployment_spec_replicas == 0
+- why: a quota of 0 forbids a resource
+  find: '\bkube_resourcequota\{[^}]*type="hard"[^}]*\}(?! > 0|\[)'
+  replace: ($0 > 0)
