@@ -24,6 +24,9 @@ class RepairTest {
       a / container_spec_memory_limit_bytes{pod="x"} > 0.9 => a / (container_spec_memory_limit_bytes{pod="x"} > 0) > 0.9
       a > 0.9 * container_spec_memory_limit_bytes => a > 0.9 * (container_spec_memory_limit_bytes > 0)
       kube_job_status_failed{namespace="x"} > 0 => kube_job_failed{condition="true", namespace="x"} > 0
+      sum(a) / sum(container_spec_memory_limit_bytes) > 1 => sum(a) / sum(container_spec_memory_limit_bytes > 0) > 1
+      kube_deployment_status_replicas_ready == 0 => kube_deployment_status_replicas_ready == 0 unless on (namespace, deployment) kube_deployment_spec_replicas == 0
+      a / kube_resourcequota{type="hard"} > 1 => a / (kube_resourcequota{type="hard"} > 0) > 1
       kube_job_status_failed > 0 => kube_job_failed{condition="true"} > 0
       kube_pod_container_status_waiting_reason{reason="X"} == 1 => max_over_time(kube_pod_container_status_waiting_reason{reason="X"}[6m]) == 1
       a == 1 or kube_node_spec_taint == 1 => (a == 1 or kube_node_spec_taint == 1) unless on (node) kube_node_spec_unschedulable == 1
@@ -37,7 +40,7 @@ class RepairTest {
       increase(a[5m]) / increase(b[5m]) > 0.1 => increase(a[5m]) / increase(b[5m]) > 0.1 and increase(b[5m]) > 100
       """)
   void eachKindOfRuleHasItsUsualCorrection(String written, String corrected) {
-    assertThat(versions(written, "5m")).containsExactly(format(corrected) + " for 5m");
+    assertThat(versions(written, "1m")).containsExactly(format(corrected) + " for 1m");
   }
 
   @ParameterizedTest

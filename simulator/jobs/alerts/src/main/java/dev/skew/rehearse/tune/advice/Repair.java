@@ -184,6 +184,21 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
             });
   }
 
+  /** Without the second pair of parentheses in {@code sum((x > 0))}. */
+  private static Expr plain(Expr tree) {
+    return ExprEdits.transform(
+        tree,
+        node ->
+            node instanceof Aggregate total && total.operand() instanceof Expr.Parens parens
+                ? new Aggregate(
+                    total.operator(),
+                    plain(parens.inner()),
+                    total.parameter(),
+                    total.grouping(),
+                    total.span())
+                : null);
+  }
+
   /** Empty if the text is invalid, or says the same as before. */
   private Optional<Repair> changed(String text, long moreMillis, String why) {
     try {
@@ -191,7 +206,7 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
           ? Optional.empty()
           : Optional.of(
               new Repair(
-                  ENGINE.parse(text),
+                  plain(ENGINE.parse(text)),
                   forMillis + moreMillis,
                   Stream.concat(reasons.stream(), Stream.of(why)).toList()));
     } catch (PromqlException e) {
