@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * Writes the binding of a guessed metric, with the labels and buckets that rules use.
  *
  * @param uses the selectors of all its series
+ * @param extraBounds buckets besides the default ones and those that rules select
  */
-record BindingDraft(MetricGuess guess, List<Selection> uses) {
+record BindingDraft(MetricGuess guess, List<Selection> uses, List<Double> extraBounds) {
   private static final Set<String> RATES = Set.of("rate", "irate", "increase");
   private static final Pattern FAILURE =
       Pattern.compile("(?i)(server_?)?err(or)?s?|fail(ed|ures?)?|exception");
@@ -132,7 +133,9 @@ record BindingDraft(MetricGuess guess, List<Selection> uses) {
   /** A bound that a rule selects is added to the default ones. */
   private void addBuckets(YamlFlow entry) {
     Set<Double> bounds = new TreeSet<>(guess.unit().defaultBuckets());
-    if (guess.form() == Binding.Form.HISTOGRAM && bounds.addAll(selectedBounds(uses))) {
+    List<Double> added =
+        Stream.concat(selectedBounds(uses).stream(), extraBounds.stream()).toList();
+    if (guess.form() == Binding.Form.HISTOGRAM && bounds.addAll(added)) {
       entry.list("buckets", bounds.stream().map(FloatText::plain).toList());
     }
   }

@@ -33,6 +33,9 @@ final class MetricChoice {
   /** The top of Micrometer's percentile histograms, whose timers have no buckets by default. */
   private static final List<Double> TIMER_BOUNDS = List.of(15.0, 30.0);
 
+  /** Added to a histogram whose buckets are unknown, so that they do not decide a verdict. */
+  private static final List<Double> NAMESAKE_BOUNDS = List.of(15.0, 30.0, 60.0, 120.0, 300.0);
+
   private final MonitoringProfile declared;
   private final KnownSeries known;
   private final Map<String, List<Selection>> unknown = new TreeMap<>();
@@ -83,7 +86,8 @@ final class MetricChoice {
                 .ifPresent(
                     guess ->
                         guesses.computeIfAbsent(guess, key -> new ArrayList<>()).addAll(uses)));
-    guesses.forEach((guess, uses) -> assume(new BindingDraft(guess, uses)));
+    guesses.forEach((guess, uses) -> assume(new BindingDraft(guess, uses, List.of())));
+    byMetric.keySet().forEach(metric -> assumeNamesake(metric, byMetric));
     this.mode = declared.source().isEmpty() && hasOldBounds(selections) ? Mode.V2 : declared.mode();
   }
 
@@ -176,6 +180,33 @@ final class MetricChoice {
       }
     }
     return fit;
+  }
+
+  /** A default histogram is the team's own if rules select it by a label such as {@code path}. */
+  private void assumeNamesake(String metric, Map<String, List<Selection>> byMetric) {
+    if (!metric.endsWith("_bucket")
+        || unknown.containsKey(metric)
+        || KnownSeries.isSkewsOwn(metric)) {
+      return;
+    }
+    Binding library = known.binding(metric).orElse(null);
+    MetricGuess guess = MetricGuess.ofNamesake(metric).orElse(null);
+    if (library == null || guess == null || guess.signal() != library.signal()) {
+      return;
+    }
+    List<Selection> uses =
+        library.sampleNames().stream()
+            .flatMap(each -> byMetric.getOrDefault(each, List.of()).stream())
+            .toList();
+    List<String> attributes =
+        uses.stream()
+            .flatMap(each -> each.labels().stream())
+            .filter(label -> guess.attributeOf(label).isPresent())
+            .toList();
+    // Beside a label of the library, another one is more likely a mistake.
+    if (!attributes.isEmpty() && attributes.stream().noneMatch(library.labels()::containsKey)) {
+      assume(new BindingDraft(guess, uses, NAMESAKE_BOUNDS));
+    }
   }
 
   private void assume(BindingDraft draft) {

@@ -53,8 +53,17 @@ public record MetricGuess(
     if (sample.length() > 200 || KnownSeries.hasExporterPrefix(sample)) {
       return Optional.empty();
     }
+    return firstOf(ROWS, sample);
+  }
+
+  /** The guess for a metric that is the team's own, although a library has one of its name. */
+  static Optional<MetricGuess> ofNamesake(String sample) {
+    return firstOf(ROWS.stream().filter(row -> !row.signal.equals(UNCLEAR)).toList(), sample);
+  }
+
+  private static Optional<MetricGuess> firstOf(List<Row> rows, String sample) {
     String family = SUFFIX.matcher(sample).replaceFirst("");
-    for (Row row : ROWS) {
+    for (Row row : rows) {
       boolean isHistogram = row.kind.equals("histogram");
       String name = isHistogram ? family : sample;
       if (row.name.matcher(name).matches() && !(isHistogram && family.equals(sample))) {
