@@ -5,17 +5,19 @@ import dev.skew.observe.promql.Durations;
 /**
  * The schedule of restarts in a crash loop: one at once, then with a delay that doubles up to a
  * maximum. A process that runs for twice the maximum starts over.
+ *
+ * @param runMillis how long the process runs before each crash
  */
-record BackOff(long firstMillis, long maxMillis) {
+record BackOff(long firstMillis, long maxMillis, long runMillis) {
 
   /** What {@code increase} can add to the true count by extrapolating a burst. */
   private static final int EXTRAPOLATION = 2;
 
-  static BackOff of(KnownMetric restarts) {
-    return new BackOff(restarts.millis("backoff"), restarts.millis("backoff-max"));
+  static BackOff of(KnownMetric restarts, long runMillis) {
+    return new BackOff(restarts.millis("backoff"), restarts.millis("backoff-max"), runMillis);
   }
 
-  /** The time from the first restart to the one with an index, if every start fails at once. */
+  /** The time from the first restart to the one with an index. */
   long millisUntil(long index) {
     long millis = 0;
     long done = 0;
@@ -23,12 +25,12 @@ record BackOff(long firstMillis, long maxMillis) {
       millis += delay;
       done++;
     }
-    return millis + (index - done) * maxMillis;
+    return millis + (index - done) * maxMillis + index * runMillis;
   }
 
   /** The most restarts that one crash loop has in a window. */
   long inLoop(long windowMillis) {
-    long count = Math.max(1, windowMillis / maxMillis);
+    long count = Math.max(1, windowMillis / (maxMillis + runMillis));
     while (millisUntil(count) <= windowMillis) {
       count++;
     }
@@ -61,7 +63,7 @@ record BackOff(long firstMillis, long maxMillis) {
    * @return {@link Long#MAX_VALUE} if it does so for good, and 0 if it never does
    */
   long heldMillis(long count, long windowMillis) {
-    if (count * maxMillis < windowMillis) {
+    if (count * (maxMillis + runMillis) < windowMillis) {
       return Long.MAX_VALUE;
     }
     long oldest = 0;

@@ -3,18 +3,27 @@ package dev.skew.observe.lint;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
+import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Call;
 import dev.skew.observe.promql.Expr.MatrixSelector;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Finds alerts on restarts that a crash loop does not satisfy for long enough. */
 final class BackOffCheck implements RuleLint.Check {
 
   /** The functions that count the restarts in a window. */
   static final List<String> COUNTING = List.of("rate", "increase", "changes");
+
+  /** The time that a process needs to start and to fail. */
+  private static final long USUAL_RUN_MILLIS = 15_000;
+
+  private static final Pattern ABOUT_MANY =
+      Pattern.compile(
+          "(?i).*((many|multiple|several).?(pods|containers)|mass|storm|widespread|cluster.?wide).*");
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
@@ -39,8 +48,9 @@ final class BackOffCheck implements RuleLint.Check {
         ExprTrees.walk(alert.expression(), Aggregate.class)
             .filter(each -> ExprEdits.contains(each, call))
             .toList();
-    // The loops of several replicas, or a longer window around this one, can fill the gaps.
-    if (!aggregates.stream().allMatch(each -> ExprTrees.keeps(each, owner))
+    boolean isShared = !aggregates.stream().allMatch(each -> ExprTrees.keeps(each, owner));
+    // A longer window around this one can fill the gaps.
+    if ((isShared && !isForAnyOne(alert, call, aggregates))
         || ExprTrees.walk(alert.expression(), Expr.Subquery.class)
             .anyMatch(each -> ExprEdits.contains(each, call))) {
       return;
@@ -52,7 +62,7 @@ final class BackOffCheck implements RuleLint.Check {
             .<Expr>map(each -> each)
             .findFirst()
             .orElse(call);
-    BackOff backOff = BackOff.of(known);
+    BackOff backOff = BackOff.of(known, 0);
     long millis = window.rangeMillis();
     long needed =
         restartsNeeded(
@@ -61,29 +71,55 @@ final class BackOffCheck implements RuleLint.Check {
             perRestart(call, millis, findings),
             backOff.inLoop(millis) + 1,
             findings);
-    long heldMillis = needed == 0 ? Long.MAX_VALUE : backOff.heldMillis(needed, millis);
-    if (heldMillis > alert.forMillis()) {
+    BackOff loop = isShared ? BackOff.of(known, USUAL_RUN_MILLIS) : backOff;
+    long heldMillis = needed == 0 ? Long.MAX_VALUE : loop.heldMillis(needed, millis);
+    // A sum that one loop never reaches is meant for many.
+    if (heldMillis > alert.forMillis() || (isShared && heldMillis == 0)) {
       return;
     }
-    String reason =
-        heldMillis == 0
-            ? "the default back-off limits a crash loop to %d restarts in %s"
-                .formatted(backOff.inLoop(millis), Durations.format(millis))
-            : "restarts back off to one every %s, so the condition holds for about %s, and for is %s"
-                .formatted(
-                    Durations.format(backOff.maxMillis()),
-                    Durations.format(heldMillis),
-                    Durations.format(alert.forMillis()));
-    findings.add(
-        "back-off",
-        Effect.MISSES,
-        call,
-        "misses a container that crashes at every start: " + reason,
+    String reason = reason(backOff, millis, heldMillis, alert.forMillis());
+    String suggestion =
         needed == 1 && isAnyRestart(alert.expression(), counted, findings)
             ? findings.replacing(
                 window, new MatrixSelector(window.vector(), 2 * backOff.maxMillis(), window.span()))
             : "require fewer restarts than one per %s of the window"
-                .formatted(Durations.format(backOff.maxMillis())));
+                .formatted(Durations.format(backOff.maxMillis()));
+    String problem =
+        isShared
+            ? "one crash-looping %s does not satisfy this rule if each start lasts %s: %s"
+                .formatted(owner, Durations.format(USUAL_RUN_MILLIS), reason)
+            : "misses a container that crashes at every start: " + reason;
+    if (isShared
+        && needed > 1
+        && window.vector().matchers().isEmpty()
+        && LabelSet.of(counted).isEmpty()) {
+      findings.note("back-off", call, problem, suggestion); // the total of a whole cluster
+    } else {
+      findings.add("back-off", Effect.MISSES, call, problem, suggestion);
+    }
+  }
+
+  private static String reason(
+      BackOff backOff, long windowMillis, long heldMillis, long forMillis) {
+    return heldMillis == 0
+        ? "the default back-off limits a crash loop to %d restarts in %s"
+            .formatted(backOff.inLoop(windowMillis), Durations.format(windowMillis))
+        : "restarts back off to one every %s, so the condition holds for about %s, and for is %s"
+            .formatted(
+                Durations.format(backOff.maxMillis()),
+                Durations.format(heldMillis),
+                Durations.format(forMillis));
+  }
+
+  /** Whether a rule that combines replicas shows no sign of being about many of them. */
+  private static boolean isForAnyOne(Rule.Alerting alert, Call call, List<Aggregate> aggregates) {
+    return !ABOUT_MANY.matcher(alert.name()).matches()
+        && aggregates.size() == 1
+        && List.of(AggregateOperator.SUM, AggregateOperator.MAX)
+            .contains(aggregates.get(0).operator())
+        && ExprTrees.stripParens(aggregates.get(0).operand()).equals(call)
+        && ExprTrees.walk(alert.expression(), Expr.Binary.class)
+            .noneMatch(each -> ExprTrees.isDivision(each) && each.right().readsSeries());
   }
 
   /** What one restart adds to the result of the function, with extrapolation. */

@@ -13,13 +13,18 @@ import dev.skew.observe.promql.Expr.Unary;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.ValueType;
+import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Helpers for inspecting PromQL syntax trees. */
 public final class ExprTrees {
+
+  private static final List<String> KEEPING_UNIT =
+      List.of("avg_over_time", "min_over_time", "max_over_time", "last_over_time", "round");
 
   private ExprTrees() {}
 
@@ -98,6 +103,40 @@ public final class ExprTrees {
             && (aggregate.operator() == AggregateOperator.COUNT
                 || aggregate.operator() == AggregateOperator.COUNT_VALUES
                 || aggregate.operator() == AggregateOperator.GROUP));
+  }
+
+  /** The operands of the outermost {@code or}, or else the expression. */
+  static List<Expr> alternatives(Expr expression) {
+    Expr bare = stripParens(expression);
+    return bare instanceof Binary binary && binary.operator() == BinaryOperator.OR
+        ? binary.children().stream().flatMap(each -> alternatives(each).stream()).toList()
+        : List.of(bare);
+  }
+
+  /** The operand whose values an expression picks, adds up or rounds, in the same unit. */
+  static Optional<Expr> valueSource(Expr expression) {
+    if (expression instanceof Aggregate aggregate) {
+      return switch (aggregate.operator()) {
+        case SUM, AVG, MIN, MAX, TOPK, BOTTOMK -> Optional.of(aggregate.operand());
+        default -> Optional.empty();
+      };
+    }
+    return expression instanceof MatrixSelector
+            || expression instanceof Expr.Subquery
+            || isCall(expression, KEEPING_UNIT)
+        ? Optional.of(expression.children().get(0))
+        : Optional.empty();
+  }
+
+  /** The labels by which an expression selects or groups. */
+  static Stream<String> labelsUsed(Expr expression) {
+    return Stream.concat(
+        walk(expression, VectorSelector.class)
+            .flatMap(each -> each.matchers().stream())
+            .map(LabelMatcher::name),
+        walk(expression, Aggregate.class)
+            .filter(each -> !each.grouping().isWithout())
+            .flatMap(each -> each.grouping().labels().stream()));
   }
 
   /** An expression without its multiplications by scalars. */

@@ -41,6 +41,21 @@ final class FindingCollector {
     return context.ranges().of(reader).isEmpty();
   }
 
+  /** Whether the reader would never return a series if a part had these values. */
+  boolean cannotFire(Expr part, Range values) {
+    return context.ranges().assuming(reader, part, values).isEmpty();
+  }
+
+  /** What a comparison that is always true, or never, does to the reader. */
+  Effect effectOf(Expr comparison, boolean isAlwaysTrue) {
+    if (isAlwaysTrue) {
+      return ExprTrees.alternatives(reader).contains(comparison)
+          ? Effect.ALWAYS_FIRES
+          : Effect.NONE;
+    }
+    return cannotFire(comparison, Range.EMPTY) ? Effect.CANNOT_FIRE : Effect.NONE;
+  }
+
   /** The text of the whole expression after a change to one part of it. */
   String replacing(Expr part, Expr replacement) {
     return PromqlEngine.format(ExprEdits.replace(expression, part, replacement));

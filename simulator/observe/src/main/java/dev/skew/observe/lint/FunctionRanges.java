@@ -128,7 +128,7 @@ record FunctionRanges(LintContext context, RangeAnalysis ranges) {
           .because(metric + " grows by at most 1 per second");
     }
     if (known.has("backoff") && BackOffCheck.COUNTING.contains(name)) {
-      BackOff backOff = BackOff.of(known);
+      BackOff backOff = BackOff.of(known, 0);
       return range
           .to(0, backOff.maxIncrease(matrix.rangeMillis()) / (name.equals("rate") ? seconds : 1))
           .because(backOff.limit(matrix.rangeMillis()));

@@ -33,8 +33,8 @@ record KnownMetric(
   /**
    * A label of the exporter.
    *
-   * @param usual the values of a default installation; empty if any value can occur
-   * @param possible those and the values of other platforms and versions
+   * @param usual the values of a default installation; empty if they are not known
+   * @param possible those and the values of other platforms and versions; empty if any can occur
    * @param impossible values that cannot occur, for a label without a closed set
    * @param text the usual values as they were written
    */
@@ -52,6 +52,10 @@ record KnownMetric(
   /** The value of a trait; empty if the metric lacks it. */
   String text(String trait) {
     return traits.getOrDefault(trait, "");
+  }
+
+  List<String> list(String trait) {
+    return has(trait) ? List.of(text(trait).split(",")) : List.of();
   }
 
   double number(String trait, double otherwise) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,7 +31,7 @@ final class KnownMetrics {
   KnownMetrics(List<Binding> bindings) {
     for (Binding binding : bindings) {
       for (String name : binding.sampleNames()) {
-        KnownMetric known = BUILT_IN.getOrDefault(name, KnownMetric.UNKNOWN);
+        KnownMetric known = builtIn(name).has("removed") ? KnownMetric.UNKNOWN : builtIn(name);
         if (binding.form() != Binding.Form.GAUGE) {
           known = known.as(KnownMetric.Type.COUNTER);
         } else if (binding.flag() != Binding.Flag.NONE) {
@@ -42,13 +43,31 @@ final class KnownMetrics {
           top = Math.max(top, declared.getOrDefault(name, KnownMetric.UNKNOWN).number("top", top));
           known = known.with("top", String.valueOf(top));
         }
-        declared.put(name, known);
+        declared.put(name, known.with("declared", ""));
       }
     }
   }
 
   KnownMetric of(String metric) {
-    return declared.getOrDefault(metric, BUILT_IN.getOrDefault(metric, KnownMetric.UNKNOWN));
+    return declared.getOrDefault(metric, builtIn(metric));
+  }
+
+  static KnownMetric builtIn(String metric) {
+    return BUILT_IN.getOrDefault(metric, KnownMetric.UNKNOWN);
+  }
+
+  /** Whether a current version of a known exporter has the metric. */
+  static boolean isReal(String metric) {
+    return BUILT_IN.containsKey(metric) && !builtIn(metric).has("removed");
+  }
+
+  /** The exporter of which all metrics that start with the same words are known, if any. */
+  static Optional<String> ownerOf(String metric) {
+    return IntStream.range(0, metric.length())
+        .filter(at -> metric.charAt(at) == '_')
+        .mapToObj(at -> builtIn(metric.substring(0, at) + "_*").text("complete"))
+        .filter(each -> !each.isEmpty())
+        .findFirst();
   }
 
   private static Map<String, KnownMetric> readAll() {
@@ -72,8 +91,25 @@ final class KnownMetrics {
       List<String> words = List.of(parts[0].strip().split(" +"));
       check(words.size() > 1, "a known metric needs a type, got %s", entry);
       KnownMetric metric = metric(words, parts.length > 1 ? parts[1].strip() : "");
-      names(words.get(0)).forEach(name -> into.put(name, metric));
+      for (String name : names(words.get(0))) {
+        if (!words.get(1).equals("real") || !into.containsKey(name)) {
+          into.put(name, withChoice(metric, name, words.get(0)));
+        }
+      }
     }
+  }
+
+  /** Replaces {@code *} in the traits by the text that the braces of a pattern stand for. */
+  private static KnownMetric withChoice(KnownMetric metric, String name, String pattern) {
+    KnownMetric result = metric;
+    for (String trait : metric.traits().keySet()) {
+      if (metric.text(trait).contains("*")) {
+        int suffixLength = pattern.length() - pattern.lastIndexOf('}') - 1;
+        String choice = name.substring(pattern.indexOf('{'), name.length() - suffixLength);
+        result = result.with(trait, metric.text(trait).replace("*", choice));
+      }
+    }
+    return result;
   }
 
   private static KnownMetric metric(List<String> words, String remark) {
@@ -82,21 +118,26 @@ final class KnownMetrics {
     for (String word : words.subList(2, words.size())) {
       if (word.startsWith("+")) {
         String[] trait = word.substring(1).split(":", 2);
-        traits.put(trait[0], trait.length > 1 ? trait[1] : "");
+        traits.put(trait[0], trait.length > 1 ? trait[1].replace(':', ' ') : "");
       } else {
         String[] label = word.split("=", 2);
         labels.put(
             label[0].replaceAll("[?!]", ""), label(label[0], label.length > 1 ? label[1] : ""));
       }
     }
-    return new KnownMetric(
-        KnownMetric.Type.valueOf(words.get(1).toUpperCase(Locale.ROOT)), labels, traits, remark);
+    String type = words.get(1).toUpperCase(Locale.ROOT);
+    if (type.equals("REAL") || type.equals("GONE")) {
+      traits.put("open", "");
+      type = "UNKNOWN";
+    }
+    return new KnownMetric(KnownMetric.Type.valueOf(type), labels, traits, remark);
   }
 
   private static Label label(String name, String values) {
     boolean isOptional = name.contains("?");
     if (name.endsWith("!")) {
-      return new Label(isOptional, List.of(), Set.of(), new TreeSet<>(values(values)), "");
+      String[] parts = (values + ";").split(";", -1);
+      return new Label(isOptional, values(parts[1]), Set.of(), new TreeSet<>(values(parts[0])), "");
     }
     String usual = values.split(";", 2)[0];
     return new Label(

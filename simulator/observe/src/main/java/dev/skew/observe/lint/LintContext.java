@@ -15,6 +15,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -32,6 +33,11 @@ public final class LintContext {
   private static final Pattern COUNTER_NAME =
       Pattern.compile(".*_(total|seconds_(count|sum)|bucket)");
 
+  /** Labels that service discovery or a collector adds to the metrics of any library. */
+  private static final Pattern OF_DEPLOYMENT =
+      Pattern.compile(
+          "app|application|team|(app|exported|k8s|kubernetes|otel|service)_.*|__name__");
+
   private final long scrapeMillis;
   private final List<RuleGroup> groups;
   private final List<Labels> series;
@@ -44,6 +50,7 @@ public final class LintContext {
   private final Map<String, List<Labels>> seriesByMetric = new HashMap<>();
   private final Set<String> targetLabels = new HashSet<>();
   private final Set<String> labelsInUse = new HashSet<>();
+  private final Map<String, Set<String>> labelsByMetric = new HashMap<>();
   private final Set<String> rated = new HashSet<>();
   private final Map<String, Double> largestBound = new HashMap<>();
   private final IdentityHashMap<Rule, RuleGroup> groupOf = new IdentityHashMap<>();
@@ -87,6 +94,12 @@ public final class LintContext {
   }
 
   private void add(Expr expression) {
+    VectorSelector source =
+        ExprTrees.selected(expression instanceof Expr.Aggregate all ? all.operand() : expression);
+    if (source != null && source.metric().endsWith("_bucket")) {
+      ExprTrees.labelsUsed(expression)
+          .forEach(labelsByMetric.computeIfAbsent(source.metric(), key -> new TreeSet<>())::add);
+    }
     if (expression instanceof VectorSelector selector) {
       for (LabelMatcher each : selector.matchers()) {
         labelsInUse.add(each.name());
@@ -141,6 +154,22 @@ public final class LintContext {
   /** The facts about a metric; none if rules also write it. */
   KnownMetric known(String metric) {
     return recordingRules.count(metric) > 0 ? KnownMetric.UNKNOWN : knownMetrics.of(metric);
+  }
+
+  /** Whether the metric is that of a known exporter. */
+  boolean isKnown(String metric) {
+    return recordingRules.count(metric) == 0 && KnownMetrics.isReal(metric);
+  }
+
+  /** The removal of a label from a known metric, unless the team's configuration restores it. */
+  KnownMetric removedLabel(String metric, String label) {
+    KnownMetric removal = KnownMetrics.builtIn(metric.split("_", 2)[0] + "_*:" + label);
+    return removal.has("removed")
+            && isKnown(metric)
+            && !isTargetLabel(label)
+            && seriesOf(metric).stream().noneMatch(each -> each.has(label))
+        ? removal
+        : KnownMetric.UNKNOWN;
   }
 
   /** The series of a metric under the user's profile. */
@@ -201,7 +230,20 @@ public final class LintContext {
     }
     double top = known(selector.metric()).number("top", Range.INFINITY);
     // A rule that selects a larger bucket shows that the team has configured its own.
-    return largestBound.getOrDefault(selector.metric(), 0.0) > top ? Range.INFINITY : top;
+    return largestBound.getOrDefault(selector.metric(), 0.0) > top || isForeign(selector.metric())
+        ? Range.INFINITY
+        : top;
+  }
+
+  /** A label that neither the library nor a target has shows that a team defines the histogram. */
+  private boolean isForeign(String histogram) {
+    KnownMetric known = known(histogram);
+    return known.has("open")
+        && !known.has("declared")
+        && labelsByMetric.getOrDefault(histogram, Set.of()).stream()
+            .filter(each -> !each.equals("le") && !known.labels().containsKey(each))
+            .filter(each -> !TargetLabelCheck.COMMON_TARGET_LABELS.contains(each))
+            .anyMatch(each -> !isTargetLabel(each) && !OF_DEPLOYMENT.matcher(each).matches());
   }
 
   /** Whether the selected series are recorded only while a condition holds. */

@@ -20,18 +20,29 @@ public interface MetricFacts extends Plugin {
    * continued on indented lines: names with shell braces, a type, labels and traits, and after
    * {@code --} a remark for users. The type is {@code counter}, {@code gauge}, {@code flag} (0 or
    * 1), {@code count} (used both as a gauge and as a counter) or {@code unknown}. Only the last has
-   * negative values.
+   * negative values. {@code real} says only that the metric exists, and {@code gone} that it once
+   * did.
    *
    * <ul>
    *   <li>{@code label}, or {@code label?} if some series lack it
    *   <li>{@code label=a|b|100..599;c}: all its values; those after the semicolon are unusual
-   *   <li>{@code label!=a|b}: values that it never has
+   *   <li>{@code label!=a|b;c|d}: values that it never has, and some that it has
    *   <li>{@code +open}: it may have other labels
    *   <li>{@code +min:N +max:N}, {@code +top:N}: its range, or its largest finite bucket
    *   <li>{@code +within:METRIC}: it never exceeds that metric
    *   <li>{@code +time}: it grows by at most 1 per second
    *   <li>{@code +shares:LABEL}: so does its sum over a label
-   *   <li>{@code +past}: it is a time in the past
+   *   <li>{@code +past}, {@code +future}, {@code +clock}: it is a Unix time in seconds that has
+   *       passed, that lies ahead while all is well, or that may be either
+   *   <li>{@code +peak:METRIC}: it is the highest value of that metric so far
+   *   <li>{@code +states:LABEL}: it has a series for each value of a label, of which one is 1
+   *   <li>{@code +zero:METRIC,... +per:LABEL,...}: it is a limit on those metrics for what one of
+   *       the labels identifies, and 0 in the case that the remark names
+   *   <li>{@code +removed:EXPORTER:VERSION +new:SELECTOR}: its removal and its replacement, in
+   *       which {@code *} stands for the braces of the name. A remark says how that differs. The
+   *       name {@code PREFIX_*:LABEL} stands for a label.
+   *   <li>{@code +unsure}: many installations differ, so a limit or a removal is only worth a note
+   *   <li>{@code +complete:EXPORTER}: all its metrics with the name {@code PREFIX_*} are listed
    *   <li>{@code +sparse}: its series exist only while something is the case
    *   <li>{@code +backoff:T +backoff-max:T +per:LABEL}: it counts restarts whose delay doubles
    * </ul>

@@ -80,7 +80,8 @@ final class RangeAnalysis {
   }
 
   private Range select(VectorSelector selector) {
-    if (SelectorCheck.flaw(selector, context).isPresent()) {
+    if (SelectorCheck.flaw(selector, context).isPresent()
+        || RemovedCheck.isDead(selector, context)) {
       return Range.EMPTY;
     }
     String metric = selector.metric();

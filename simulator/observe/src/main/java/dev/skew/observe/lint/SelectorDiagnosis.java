@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class SelectorDiagnosis {
 
   private static final int MAX_VALUES_SHOWN = 6;
+  private static final String NOT_SIMULATED = " is real, but not simulated here";
 
   private SelectorDiagnosis() {}
 
@@ -31,12 +32,27 @@ final class SelectorDiagnosis {
     // Distinct metrics have similar names, so only a very close one is suggested.
     Optional<String> typo =
         Suggestions.closest(name, known.stream().filter(other -> isTypo(name, other)).toList());
+    String absent =
+        name.contains(":") ? "no rule records this metric" : "no target exports this metric";
     String detail =
-        (name.contains(":") ? "no rule records this metric" : "no target exports this metric")
-            + hint(Labels.of(Labels.NAME, name))
-                .or(() -> typo.map(other -> "; did you mean " + other + "?"))
-                .orElse("");
+        hint(Labels.of(Labels.NAME, name))
+            .map(hint -> absent + hint)
+            .or(() -> inRealExporter(name))
+            .orElseGet(
+                () ->
+                    absent
+                        + KnownMetrics.ownerOf(name)
+                            .map(owner -> ", and the real " + owner + " has none of this name")
+                            .orElse("")
+                        + typo.map(other -> "; did you mean " + other + "?").orElse(""));
     return new Gap(Gap.Cause.UNKNOWN_METRIC, selector, detail);
+  }
+
+  private static Optional<String> inRealExporter(String metric) {
+    KnownMetric known = KnownMetrics.builtIn(metric);
+    return known.has("removed")
+        ? Optional.of(known.text("removed") + " removed this metric; " + RemovedCheck.advice(known))
+        : Optional.of("this metric" + NOT_SIMULATED).filter(any -> KnownMetrics.isReal(metric));
   }
 
   private static Optional<String> hint(VectorSelector selector, List<Gap.Mismatch> mismatches) {
@@ -78,7 +94,9 @@ final class SelectorDiagnosis {
       }
     }
     String detail =
-        mismatches.stream().map(SelectorDiagnosis::describe).collect(Collectors.joining("; "))
+        mismatches.stream()
+                .map(each -> describe(each, KnownMetrics.builtIn(selector.metric())))
+                .collect(Collectors.joining("; "))
             + hint(selector, mismatches).orElse("");
     return new Gap(Gap.Cause.LABEL_MISMATCH, selector, List.of(), mismatches, detail);
   }
@@ -114,16 +132,27 @@ final class SelectorDiagnosis {
                     .findFirst());
   }
 
-  private static String describe(Gap.Mismatch mismatch) {
+  private static String describe(Gap.Mismatch mismatch, KnownMetric known) {
     String label = mismatch.matcher().name();
     List<String> values = mismatch.values();
+    KnownMetric.Label real = known.labels().get(label);
     if (values.isEmpty()) {
-      return "the metric has no label " + label;
+      return real == null || real.isOptional()
+          ? "the metric has no label " + label
+          : "the label " + label + NOT_SIMULATED;
+    }
+    if (real != null
+        && Stream.concat(real.usual().stream(), real.possible().stream())
+            .anyMatch(mismatch.matcher()::matches)) {
+      return mismatch.matcher() + NOT_SIMULATED;
     }
     if (values.size() == 1 || nearest(mismatch.matcher(), values).isPresent()) {
       return "nearest: " + LabelMatcher.equal(label, values.get(0));
     }
-    return label
+    if (real != null && !real.possible().isEmpty()) {
+      return label + " is one of " + real.text();
+    }
+    return (real == null || real.usual().isEmpty() ? label : "the simulated " + label)
         + " is one of "
         + values.stream().limit(MAX_VALUES_SHOWN).collect(Collectors.joining(", "))
         + (values.size() > MAX_VALUES_SHOWN ? ", ..." : "");

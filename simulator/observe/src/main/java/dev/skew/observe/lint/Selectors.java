@@ -1,9 +1,11 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.telemetry.LabelMatcher;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Reasons about label matchers without knowing the series. */
 final class Selectors {
@@ -78,6 +80,19 @@ final class Selectors {
       }
     }
     return Outcome.ANY;
+  }
+
+  /** Whether the matchers accept a status of an HTTP class, such as 5 for 5xx, and no success. */
+  static boolean selectsClass(List<LabelMatcher> matchers, int digit) {
+    List<String> values =
+        new ArrayList<>(
+            List.of(digit + "xx", digit + "XX", digit == 4 ? "CLIENT_ERROR" : "SERVER_ERROR"));
+    IntStream.range(0, 100).forEach(each -> values.add(String.valueOf(100 * digit + each)));
+    return matchers.stream()
+        .map(LabelMatcher::name)
+        .filter(STATUS_LABEL.asMatchPredicate())
+        .filter(name -> STATUSES.stream().noneMatch(each -> accepts(matchers, name, each.get(0))))
+        .anyMatch(name -> values.stream().anyMatch(each -> accepts(matchers, name, each)));
   }
 
   static boolean selectsFailures(List<LabelMatcher> matchers) {
