@@ -115,7 +115,7 @@ final class RemovedCheck implements RuleLint.Check {
     if (!isRenamed(old, context)) {
       return old;
     }
-    String[] parts = context.known(old.metric()).text("new").split("[{=\"}]+");
+    String[] parts = context.known(old.metric()).text("new").split("[{=\"}]+", -1);
     List<LabelMatcher> matchers = new ArrayList<>(old.matchers());
     if (parts.length > 1) {
       matchers.add(LabelMatcher.equal(parts[1], parts[2]));

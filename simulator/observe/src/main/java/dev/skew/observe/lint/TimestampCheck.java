@@ -111,7 +111,9 @@ final class TimestampCheck implements RuleLint.Check {
                       age,
                       each.name() + " lies in the future, so the difference is negative",
                       findings.replacing(
-                          age, ExprEdits.binary(age.right(), age.operator(), age.left()))));
+                          age,
+                          ExprEdits.binary(
+                              /* left= */ age.right(), age.operator(), /* right= */ age.left()))));
     }
   }
 
