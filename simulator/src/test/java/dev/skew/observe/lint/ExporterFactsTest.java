@@ -60,6 +60,8 @@ class ExporterFactsTest {
           kube_pod_status_ready == 0 | always-true ALWAYS_FIRES | select one value of condition
           x > 1 and on (pod) kube_pod_status_ready < 1 | always-true NONE | select one value of condition
           prober_probe_total{result='failed'} > 5 | counter-without-rate NOISY | increase(prober_probe_total{result='failed'}[5m]) > 5
+          label_replace(prober_probe_total > 5, 'a', 'b', 'c', '') > 9 | counter-without-rate NOISY | label_replace(increase(prober_probe_total[5m]) > 5, 'a', 'b', 'c', '') > 9
+          label_replace(prober_probe_total, 'a', 'b', 'c', '') > 9 | counter-without-rate NOISY | label_replace(increase(prober_probe_total[5m]), 'a', 'b', 'c', '') > 9
           """)
   void reportsTheProblemWithASuggestion(String expression, String expected, String suggestion) {
     List<Finding> findings = Linted.of(expanded(expression));

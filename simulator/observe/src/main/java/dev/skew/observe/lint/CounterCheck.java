@@ -13,6 +13,7 @@ import dev.skew.observe.promql.Expr.MatrixSelector;
 import dev.skew.observe.promql.Expr.Subquery;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds counters used without a rate, and rates of gauges or of sums. */
@@ -20,6 +21,7 @@ final class CounterCheck implements RuleLint.Check {
 
   static final List<String> RATES = List.of("rate", "irate", "increase");
 
+  private static final List<String> RELABELING = List.of("label_replace", "label_join");
   private static final long SUGGESTED_WINDOW_MILLIS = 5 * 60_000;
   private static final Pattern GAUGE_NAME =
       Pattern.compile(".*_(ratio|percent|celsius|volts|info|pending|active|in_flight)");
@@ -93,9 +95,17 @@ final class CounterCheck implements RuleLint.Check {
       }
       return;
     }
-    Comparison.filtering(condition)
-        .filter(each -> !ExprTrees.isVector(each.threshold()))
-        .ifPresent(each -> checkComparison(each, isSole, findings));
+    Expr bare = ExprTrees.stripParens(condition);
+    if (ExprTrees.isCall(bare, RELABELING)) {
+      checkCondition(bare.children().get(0), isSole, findings);
+    }
+    Optional<Comparison> filter =
+        Comparison.filtering(condition).filter(each -> !ExprTrees.isVector(each.threshold()));
+    filter.ifPresent(each -> checkComparison(each, isSole, findings));
+    filter
+        .map(Comparison::operand)
+        .filter(each -> ExprTrees.isCall(ExprTrees.stripParens(each), RELABELING))
+        .ifPresent(each -> checkCondition(each, isSole, findings));
   }
 
   private static void checkComparison(
@@ -172,7 +182,7 @@ final class CounterCheck implements RuleLint.Check {
     return ExprTrees.walk(expression)
         .noneMatch(
             each ->
-                each instanceof Call
+                (each instanceof Call && !ExprTrees.isCall(each, RELABELING))
                     || ExprTrees.ignoresValues(each)
                     || (each instanceof VectorSelector selector
                         && selector.shift().offsetMillis() != 0)

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Finds alerts that are named after one thing and read only its opposite. */
 final class NameCheck implements RuleLint.Check {
 
-  private static final String NAME = "name-contradicts-selector";
+  private static final String CHECK = "name-contradicts-selector";
 
   /** A row of {@code topics.txt}. */
   private record Topic(String kind, String name, Pattern words) {
@@ -65,9 +65,9 @@ final class NameCheck implements RuleLint.Check {
               selectors.stream().allMatch(each -> findings.context().isKnown(each.metric()));
           String suggestion = "read %s, or correct the name and the summary".formatted(said.name());
           if ((isStatus || isKnown) && !read.isIn(name) && !read.isIn(summary)) {
-            findings.add(NAME, Effect.NONE, alert.expression(), reason, suggestion);
+            findings.add(CHECK, Effect.NONE, alert.expression(), reason, suggestion);
           } else {
-            findings.note(NAME, alert.expression(), reason, suggestion);
+            findings.note(CHECK, alert.expression(), reason, suggestion);
           }
           return;
         }

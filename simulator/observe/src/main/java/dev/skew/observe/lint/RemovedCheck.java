@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Finds metrics and labels that current versions of an exporter no longer have. */
 final class RemovedCheck implements RuleLint.Check {
 
-  private static final String NAME = "removed-metric";
+  private static final String CHECK = "removed-metric";
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
@@ -67,9 +67,9 @@ final class RemovedCheck implements RuleLint.Check {
       FindingCollector findings) {
     String reason = known.text("removed") + " removed " + subject;
     if (known.has("unsure")) {
-      findings.note(NAME, where, reason, suggestion);
+      findings.note(CHECK, where, reason, suggestion);
     } else {
-      findings.add(where, new Flaw(NAME, reason, suggestion));
+      findings.add(where, new Flaw(CHECK, reason, suggestion));
     }
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds Unix times that are compared with a duration, or with a time in another unit. */
 final class TimestampCheck implements RuleLint.Check {
 
-  private static final String NAME = "timestamp-as-age";
+  private static final String CHECK = "timestamp-as-age";
 
   /** A number between these is a duration: neither a test for presence, nor a date. */
   private static final Range DURATIONS = Range.of(2, 10 * 365 * 86_400, "");
@@ -88,9 +88,9 @@ final class TimestampCheck implements RuleLint.Check {
                 comparison.isAbove() ? "always" : "never");
     if (stamp.isProved()) {
       findings.add(
-          NAME, findings.effectOf(binary, comparison.isAbove()), binary, reason, suggestion);
+          CHECK, findings.effectOf(binary, comparison.isAbove()), binary, reason, suggestion);
     } else {
-      findings.note(NAME, binary, reason, suggestion);
+      findings.note(CHECK, binary, reason, suggestion);
     }
   }
 
@@ -106,7 +106,7 @@ final class TimestampCheck implements RuleLint.Check {
           .ifPresent(
               each ->
                   findings.add(
-                      NAME,
+                      CHECK,
                       findings.effectOf(binary, true),
                       age,
                       each.name() + " lies in the future, so the difference is negative",
@@ -139,7 +139,7 @@ final class TimestampCheck implements RuleLint.Check {
                 binary, difference.alwaysPasses(binary.operator(), Range.exactly(0)))
             : findings.cannotFire(binary, difference) ? Effect.CANNOT_FIRE : Effect.NONE;
     findings.add(
-        NAME,
+        CHECK,
         effect,
         binary,
         "%s is in milliseconds, and %s in seconds"

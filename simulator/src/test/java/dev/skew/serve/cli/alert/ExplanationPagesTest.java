@@ -34,9 +34,10 @@ class ExplanationPagesTest {
   private static final String RUNS =
       "--faults host-down,host-memory-very-high,host-oom-loop --routine off,rolling-restart=1";
 
-  /** The first argument of a call that reports a finding. */
+  /** The first argument of a call that reports a finding, or a constant for it. */
   private static final Pattern REPORTED =
-      Pattern.compile("(?:new Flaw|new Finding|findings\\.(?:add|note))\\(\\s*\"([a-z0-9-]+)\",");
+      Pattern.compile(
+          "(?:(?:new Flaw|new Finding|findings\\.(?:add|note))\\(\\s*|String CHECK = )\"([a-z0-9-]+)\"");
 
   private final TuneFixture skew;
 
