@@ -34,7 +34,7 @@ public sealed interface ServiceInput {
    */
   record Queried(long id, String error, boolean connectionFailed) implements ServiceInput {}
 
-  /** An action on the data of a cache or a message queue. Other components ignore it. */
+  /** A one-time action on a component. Those of other kinds ignore it. */
   sealed interface Intervention extends ServiceInput {}
 
   /** An intervention without parameters. */
@@ -52,6 +52,13 @@ public sealed interface ServiceInput {
    * @param partition negative for all
    */
   record SkipFailing(int partition) implements Intervention {}
+
+  /**
+   * Fails the next request, message or run of a handler, or the next probe of a prober.
+   *
+   * @param handler the name of an endpoint or a job; empty if the service has no endpoints
+   */
+  record FailOnce(String handler) implements Intervention {}
 
   /** The control plane has pushed another configuration. */
   record Configured(ServiceGraph graph) implements ServiceInput {}

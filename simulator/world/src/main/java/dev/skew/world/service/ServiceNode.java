@@ -206,6 +206,7 @@ public final class ServiceNode {
       configure(configured.graph());
     } else if (input instanceof ServiceInput.Intervention action) {
       behavior.intervene(action);
+      workbench.intervene(action);
     } else if (input instanceof ServiceInput.Started) {
       start();
     } else {

@@ -2,12 +2,18 @@ package dev.skew.world.service;
 
 import dev.skew.kernel.Counts;
 import dev.skew.world.network.Latency;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntConsumer;
 
 /** An instance's own work, on which faults, defects and background errors act. */
 final class Workbench {
   private final ServiceContext context;
   private final double backgroundErrorShare;
+
+  /** A handler for each single failure that is still to come. */
+  private final List<String> failing = new ArrayList<>(0);
+
   private long leakedBytes;
 
   Workbench(ServiceContext context, double backgroundErrorShare) {
@@ -17,6 +23,12 @@ final class Workbench {
 
   long leakedBytes() {
     return leakedBytes;
+  }
+
+  void intervene(ServiceInput.Intervention action) {
+    if (action instanceof ServiceInput.FailOnce once) {
+      failing.add(once.handler());
+    }
   }
 
   void onConfigured() {
@@ -59,6 +71,10 @@ final class Workbench {
               : Result.failure(trouble.failCode()));
     }
     int thrown = context.draw(count - injected, errorShare(job));
+    // External load has no caller, and no request statistic would show its failure.
+    if (injected + thrown < count && (job.caller != null || job.isInternal())) {
+      thrown += failing.remove(job.handler) ? 1 : 0;
+    }
     if (thrown > 0) {
       job.exception = "handler";
       context.record(

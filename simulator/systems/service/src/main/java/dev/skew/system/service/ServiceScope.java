@@ -5,6 +5,7 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.world.application.Component;
+import dev.skew.world.application.Endpoint;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Step;
 import dev.skew.world.fault.FaultScope;
@@ -15,6 +16,7 @@ import dev.skew.world.service.ServiceGraph;
 import dev.skew.world.service.ServiceSettings;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +100,12 @@ record ServiceScope(ServiceGraph graph) {
   /** The endpoints and jobs of a service, or the paths of an ingress. */
   List<String> handlers(String service) {
     return List.copyOf(calleesByHandler(service).keySet());
+  }
+
+  /** The endpoint with the largest share, if the service declares any. */
+  Optional<Endpoint> busiestEndpoint(String service) {
+    return graph.application().endpointsOf(service).stream()
+        .max(Comparator.comparingDouble(Endpoint::share));
   }
 
   /** The dependencies that a handler calls; those of the whole service if it is empty. */

@@ -160,7 +160,12 @@ public final class ServiceSystem
 
   @Override
   public List<FaultType<?>> faults() {
-    return Stream.of(ServiceFaults.ALL, RolloutFaults.ALL, SettingFaults.ALL, ComponentFaults.ALL)
+    return Stream.of(
+            ServiceFaults.ALL,
+            RolloutFaults.ALL,
+            SettingFaults.ALL,
+            ComponentFaults.ALL,
+            List.<FaultType<?>>of(SingleFailure.TYPE))
         .flatMap(List::stream)
         .toList();
   }

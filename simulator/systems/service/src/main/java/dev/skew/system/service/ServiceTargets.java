@@ -15,7 +15,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -182,8 +181,8 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
 
   /** That of its busiest endpoint. */
   private Latency workOf(String service) {
-    return services.graph().application().endpointsOf(service).stream()
-        .max(Comparator.comparingDouble(Endpoint::share))
+    return services
+        .busiestEndpoint(service)
         .flatMap(Endpoint::work)
         .orElseGet(
             () ->

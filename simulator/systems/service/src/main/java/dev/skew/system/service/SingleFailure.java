@@ -1,0 +1,88 @@
+package dev.skew.system.service;
+
+import static dev.skew.system.service.ServiceFaults.SERVICE;
+
+import dev.skew.kernel.Reason;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.application.Endpoint;
+import dev.skew.world.application.Kind;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultType;
+import dev.skew.world.fault.spi.Flag;
+import dev.skew.world.service.ServiceInput;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * {@code chaos service fail-once}. Repetitions hit the same instance and endpoint, and so count in
+ * the same series.
+ *
+ * @param endpoint empty for the busiest
+ */
+record SingleFailure(String service, String endpoint) implements Fault {
+
+  private static final Flag<String> ENDPOINT =
+      new Flag<>(
+          "endpoint",
+          "NAME",
+          ServiceFlags::text,
+          ServiceFlags::quoted,
+          "",
+          "endpoint or job, such as 'POST /orders' (default: the busiest endpoint)");
+
+  static final FaultType<SingleFailure> TYPE =
+      FaultType.of("service", "fail-once", SingleFailure.class)
+          .withoutNodes()
+          .atOnce()
+          .with(SERVICE, SingleFailure::service)
+          .with(ENDPOINT, SingleFailure::endpoint)
+          .make(
+              "fail the next request, job run or probe of a service's first instance",
+              args -> new SingleFailure(args.get(SERVICE), args.get(ENDPOINT)))
+          .validate((failure, scope) -> ServiceScope.validate(scope, failure::check))
+          .locatedAt(SingleFailure::service)
+          .refuse(SingleFailure::refuseInEarlierModel)
+          .apply(SingleFailure::apply);
+
+  private Optional<Reason> check(ServiceScope services) {
+    List<String> handlers = services.handlers(service);
+    return services
+        .checkKind(
+            service,
+            kind -> kind instanceof Kind.Plain || kind instanceof Kind.Prober,
+            "an application service or a prober")
+        .or(() -> services.checkService(service))
+        .or(
+            () ->
+                handlers.isEmpty() && !endpoint.isEmpty()
+                    ? Optional.of(ServiceRefusal.SERVICE_HAS_NO_HANDLERS.with(service))
+                    : Refusal.ifUnknown("endpoint", endpoint, handlers));
+  }
+
+  private static Optional<Reason> refuseInEarlierModel(ActiveFault<SingleFailure> active) {
+    return ModelFeature.SINGLE_FAILURES.isIn(active.get(Cluster.class).scenario().model())
+        ? Optional.empty()
+        : Optional.of(ServiceRefusal.NEEDS_MODEL.with(4));
+  }
+
+  private static void apply(ActiveFault<SingleFailure> active) {
+    SingleFailure failure = active.fault();
+    ServiceDeployment services = active.get(ServiceDeployment.class);
+    String handler =
+        failure.endpoint.isEmpty()
+            ? new ServiceScope(services.configured())
+                .busiestEndpoint(failure.service)
+                .map(Endpoint::name)
+                .orElse("")
+            : failure.endpoint;
+    for (NodeId node : services.instancesOf(failure.service).stream().limit(1).toList()) {
+      services
+          .software(node)
+          .intervene(new ServiceInput.FailOnce(handler), active.get(Cluster.class).isUp(node));
+    }
+  }
+}
