@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param growsPerSecond how fast the fault moves the value; 0 if it does so at once
  * @param growsPerRequest the same, for each request that the plan sends
  * @param unless matches the metrics that the rule must not read; empty for no condition
+ * @param form how the rule must use the series; the key {@code as}
  */
 public record Aim(
     String metric,
@@ -30,7 +31,8 @@ public record Aim(
     boolean isFallback,
     double growsPerSecond,
     double growsPerRequest,
-    String unless) {
+    String unless,
+    Form form) {
 
   public Aim(
       String metric,
@@ -54,7 +56,17 @@ public record Aim(
         isFallback,
         growsPerSecond,
         growsPerRequest,
-        "");
+        "",
+        Form.ANY);
+  }
+
+  /** How a rule uses a series. */
+  public enum Form implements Keyword {
+    ANY,
+    /** It divides it by other series of its signal, as errors by all requests. */
+    SHARE,
+    /** It compares it with 0, so a single event should fire it. */
+    NONZERO
   }
 
   /** What a selector reads of a histogram. Any other metric is a count. */

@@ -61,7 +61,7 @@ public final class FaultCatalog {
               + " smallest exhausts perWeek lasts standing spares logic errorsOnly systems")
           .split(" ", -1);
   private static final String[] AIM_KEYS =
-      "metric signal job part when selects rejects fallback growsPerSecond growsPerRequest unless"
+      "metric signal job part when selects rejects fallback growsPerSecond growsPerRequest unless as"
           .split(" ", -1);
 
   private final YamlValue entry;
@@ -154,7 +154,7 @@ public final class FaultCatalog {
         text("name"),
         text("description"),
         text("command"),
-        every.isEmpty() && !isSet("once"),
+        every.isEmpty() && !isSet("once") && !values.containsKey("perWeek"),
         every,
         text(values.containsKey("family") ? "family" : "name"),
         size,
@@ -206,7 +206,7 @@ public final class FaultCatalog {
   private Aim aim(YamlValue aim) {
     Map<String, String> keys = scalars(aim.fields(AIM_KEYS));
     return new Aim(
-        keys.getOrDefault("metric", ".*"),
+        expand(keys.getOrDefault("metric", ".*")),
         keys.getOrDefault("signal", ".*"),
         expand(keys.getOrDefault("job", ".*")),
         Aim.Part.valueOf(keys.getOrDefault("part", "any").toUpperCase(Locale.ROOT)),
@@ -217,7 +217,8 @@ public final class FaultCatalog {
         Boolean.parseBoolean(keys.get("fallback")),
         Double.parseDouble(keys.getOrDefault("growsPerSecond", "0")),
         Double.parseDouble(keys.getOrDefault("growsPerRequest", "0")),
-        keys.getOrDefault("unless", ""));
+        keys.getOrDefault("unless", ""),
+        Aim.Form.valueOf(keys.getOrDefault("as", "any").toUpperCase(Locale.ROOT)));
   }
 
   private Map<String, String> labels(@Nullable YamlValue map) {

@@ -6,14 +6,18 @@ import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
+import dev.skew.rehearse.scenario.Workload;
 import dev.skew.world.host.HostSpec;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -34,6 +38,12 @@ public final class Targets {
   /** The kind, and the component, of faults that hit no component in particular. */
   public static final String SYSTEM = "system";
 
+  /** The requests per second of a quiet period: six in five minutes. */
+  private static final double QUIET_RATE = 0.02;
+
+  /** A system that never gets fewer requests per second has no such period. */
+  private static final double BUSY_RATE = 1;
+
   private Targets() {}
 
   public static List<IncidentTarget> of(Scenario scenario) {
@@ -41,6 +51,7 @@ public final class Targets {
     List<IncidentTarget> all = new ArrayList<>();
     Plugins.of(TuningSupport.class).forEach(each -> all.addAll(each.incidentTargets(scope)));
     Map<String, String> shared = new TreeMap<>();
+    quietFactor(scenario).ifPresent(factor -> shared.put("quiet", factor));
     Map<String, Map<String, String>> machines = new TreeMap<>();
     for (SystemSchema system : SystemSchema.all()) {
       for (List<String> group : groups(scenario, system)) {
@@ -62,6 +73,21 @@ public final class Targets {
         .map(each -> each.over(machines.getOrDefault(each.place(), Map.of())))
         .map(each -> each.over(losses.getOrDefault(each.place(), Map.of())).over(shared))
         .toList();
+  }
+
+  /** The factor that lowers the traffic to a quiet period, unless the workloads rule one out. */
+  private static Optional<String> quietFactor(Scenario scenario) {
+    double atStart = 0;
+    double lowest = 0;
+    for (Workload each : scenario.workloads()) {
+      if (!(each.arrival() instanceof Workload.Arrival.Open open)) {
+        return Optional.empty();
+      }
+      atStart += open.perSecond() * open.dailyFactor(scenario.start().toEpochMilli());
+      lowest += open.perSecond() * open.daily().map(Workload.Daily::trough).orElse(1.0);
+    }
+    BigDecimal factor = new BigDecimal(Math.min(1, QUIET_RATE / atStart), new MathContext(2));
+    return lowest < BUSY_RATE ? Optional.of(factor.toPlainString()) : Optional.empty();
   }
 
   /** The names of the machines of a system that are in service, with one list for each service. */
@@ -127,6 +153,9 @@ public final class Targets {
     values.put("cores", Integer.toString(host.cores()));
     values.put("memory", Long.toString(host.memoryBytes() >> 20));
     values.put("disk", Long.toString(host.diskBytes() >> 30));
+    if (host.memoryBytes() <= host.diskBytes() / 2) {
+      values.put("cacheable", Long.toString(host.memoryBytes() >> 20)); // a file that fills memory
+    }
     if (group.size() > 1) {
       values.put("second", group.get(1));
       values.put("others", String.join(",", group.subList(1, group.size())));

@@ -7,9 +7,7 @@ import dev.skew.world.meter.SignalSink;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Requests URLs at intervals, and reports the result of the last request to each. */
 final class Prober implements Behavior {
@@ -20,9 +18,6 @@ final class Prober implements Behavior {
   private final Kind.Prober settings;
   private final StepRunner steps;
   private final Map<String, Reading> readings = new TreeMap<>();
-
-  /** The URLs whose next probe fails. */
-  private final Set<String> failing = new TreeSet<>();
 
   /**
    * @param expiryNanos that of the certificate, if the probe got a response over TLS
@@ -46,20 +41,9 @@ final class Prober implements Behavior {
     done.accept(count, new Result(Status.INVALID, 404, ""));
   }
 
-  @Override
-  public void intervene(ServiceInput.Intervention action) {
-    if (action instanceof ServiceInput.FailOnce) {
-      settings.probes().forEach(probe -> failing.add(probe.url()));
-    }
-  }
-
   private void send(Kind.Probe probe) {
     context.after(probe.interval().toNanos(), () -> send(probe));
     Job job = Job.internal("", "key-0", context.nowNanos());
-    if (failing.remove(probe.url())) {
-      record(probe, job, Result.UNREACHABLE);
-      return;
-    }
     Envelope envelope = new Envelope(Envelope.Purpose.PROBE, "GET " + probe.path(), 1);
     steps
         .dependency(probe.to())

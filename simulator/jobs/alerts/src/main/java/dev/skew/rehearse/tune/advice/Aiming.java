@@ -202,6 +202,7 @@ final class Aiming {
         && target.signal().matches(aim.signal())
         && target.reading.job().matches(aim.job())
         && (aim.part() == Aim.Part.ANY || aim.part() == target.part())
+        && hasForm(target, aim.form())
         && target.selects(aim.selects())
         && (!target.isOfHealthChecks()
             || trend == Trend.ABSENT
@@ -209,6 +210,20 @@ final class Aiming {
         && (aim.rejects().isEmpty() || !target.selects(aim.rejects()))
         && (aim.unless().isEmpty()
             || targets.stream().noneMatch(each -> each.metric().matches(aim.unless())));
+  }
+
+  /** A quotient of the same series, as with an offset, is a change and no share. */
+  private boolean hasForm(Target target, Aim.Form form) {
+    return switch (form) {
+      case ANY -> true;
+      case NONZERO -> target.trigger.limit() == 0;
+      case SHARE ->
+          Double.isNaN(target.trigger.limit())
+              && targets.stream()
+                  .filter(each -> each.trigger.trend() == Trend.NONE)
+                  .filter(each -> each.signal().equals(target.signal()))
+                  .anyMatch(each -> !each.reading.series().equals(target.reading.series()));
+    };
   }
 
   /** Whether the alert fires below some request rate. */
