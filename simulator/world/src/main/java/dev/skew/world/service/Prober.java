@@ -14,10 +14,15 @@ final class Prober implements Behavior {
   /** The first probes wait for the other processes of a run to start. */
   private static final long FIRST_NANOS = 2 * SimTime.SECOND;
 
+  private static final Reading FAILED = new Reading(Result.UNREACHABLE, 0, OptionalLong.empty());
+
   private final ServiceContext context;
   private final Kind.Prober settings;
   private final StepRunner steps;
   private final Map<String, Reading> readings = new TreeMap<>();
+
+  /** Until then it reports {@link #FAILED}. The probes go on, so the run does not change. */
+  private long failsUntilNanos;
 
   /**
    * @param expiryNanos that of the certificate, if the probe got a response over TLS
@@ -41,6 +46,13 @@ final class Prober implements Behavior {
     done.accept(count, new Result(Status.INVALID, 404, ""));
   }
 
+  @Override
+  public void intervene(ServiceInput.Intervention action) {
+    if (action instanceof ServiceInput.FailProbe failure) {
+      failsUntilNanos = context.nowNanos() + failure.nanos();
+    }
+  }
+
   private void send(Kind.Probe probe) {
     context.after(probe.interval().toNanos(), () -> send(probe));
     Job job = Job.internal("", "key-0", context.nowNanos());
@@ -62,7 +74,8 @@ final class Prober implements Behavior {
   @Override
   public void collect(SignalSink sink) {
     readings.forEach(
-        (url, reading) -> {
+        (url, last) -> {
+          Reading reading = context.nowNanos() < failsUntilNanos ? FAILED : last;
           List<String> target = List.of(url);
           Result result = reading.result();
           int code = result.isResponse() ? result.code() : 0;

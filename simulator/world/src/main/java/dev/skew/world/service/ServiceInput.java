@@ -54,11 +54,17 @@ public sealed interface ServiceInput {
   record SkipFailing(int partition) implements Intervention {}
 
   /**
-   * Fails the next request, message or run of a handler, or the next probe of a prober.
+   * Fails the next request, message or run of a handler.
    *
    * @param handler the name of an endpoint or a job; empty if the service has no endpoints
    */
   record FailOnce(String handler) implements Intervention {}
+
+  /**
+   * Makes a prober report failures for a while. A real prober sends one probe for each scrape, so
+   * one scrape interval stands for one probe.
+   */
+  record FailProbe(long nanos) implements Intervention {}
 
   /** The control plane has pushed another configuration. */
   record Configured(ServiceGraph graph) implements ServiceInput {}

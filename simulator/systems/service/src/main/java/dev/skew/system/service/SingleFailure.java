@@ -4,16 +4,18 @@ import static dev.skew.system.service.ServiceFaults.SERVICE;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.application.Endpoint;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.ActiveFault;
+import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.service.ServiceInput;
-import dev.skew.world.topology.NodeId;
+import dev.skew.world.service.ServiceInput.Intervention;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +48,8 @@ record SingleFailure(String service, String endpoint) implements Fault {
           .validate((failure, scope) -> ServiceScope.validate(scope, failure::check))
           .locatedAt(SingleFailure::service)
           .refuse(SingleFailure::refuseInEarlierModel)
-          .apply(SingleFailure::apply);
+          .apply(SingleFailure::apply)
+          .drill(FaultClass.FAILING_SERVICE);
 
   private Optional<Reason> check(ServiceScope services) {
     List<String> handlers = services.handlers(service);
@@ -70,19 +73,22 @@ record SingleFailure(String service, String endpoint) implements Fault {
   }
 
   private static void apply(ActiveFault<SingleFailure> active) {
-    SingleFailure failure = active.fault();
+    Cluster cluster = active.get(Cluster.class);
     ServiceDeployment services = active.get(ServiceDeployment.class);
-    String handler =
-        failure.endpoint.isEmpty()
-            ? new ServiceScope(services.configured())
-                .busiestEndpoint(failure.service)
-                .map(Endpoint::name)
-                .orElse("")
-            : failure.endpoint;
-    for (NodeId node : services.instancesOf(failure.service).stream().limit(1).toList()) {
-      services
-          .software(node)
-          .intervene(new ServiceInput.FailOnce(handler), active.get(Cluster.class).isUp(node));
+    Intervention action = active.fault().action(new ServiceScope(services.configured()), cluster);
+    services.instancesOf(active.fault().service).stream()
+        .findFirst()
+        .ifPresent(node -> services.software(node).intervene(action, cluster.isUp(node)));
+  }
+
+  private Intervention action(ServiceScope services, Cluster cluster) {
+    if (services.kindOf(service) instanceof Kind.Prober) {
+      return new ServiceInput.FailProbe(
+          cluster.scenario().monitoring().job(ScrapeJob.BLACKBOX).intervalNanos());
     }
+    return new ServiceInput.FailOnce(
+        endpoint.isEmpty()
+            ? services.busiestEndpoint(service).map(Endpoint::name).orElse("")
+            : endpoint);
   }
 }

@@ -63,14 +63,14 @@ class SingleFailureTest {
   }
 
   @Test
-  void oneProbeFailsAndNoRequest() {
+  void aProbeFailsForOneScrapeInterval() {
     try (ApplicationRun run = run()) {
       run.perform(FAIL + "outside");
 
-      assertThat(run.advanceTo(5).value("outside", Signal.PROBE_SUCCESS)).isEqualTo(1);
-      assertThat(run.advanceTo(7).value("outside", Signal.PROBE_SUCCESS)).isZero();
+      assertThat(run.advanceTo(4).value("outside", Signal.PROBE_SUCCESS)).isZero();
+      assertThat(run.advanceTo(17).value("outside", Signal.PROBE_SUCCESS)).isZero();
       assertThat(run.value("outside", Signal.PROBE_STATUS)).isZero();
-      assertThat(run.advanceTo(11).value("outside", Signal.PROBE_SUCCESS)).isEqualTo(1);
+      assertThat(run.advanceTo(19).value("outside", Signal.PROBE_SUCCESS)).isEqualTo(1);
       assertThat(run.value("web", Signal.REQUEST_DURATION, "500")).isZero();
     }
   }
