@@ -4,6 +4,7 @@
   at: api-gw
   description: one host is down
   command: chaos node crash --nodes ${first}
+  smallest: true
   aims: [{ metric: up|scrape_.* }]
   incident:
     on: single
@@ -67,12 +68,21 @@
     - { name: host-memory-very-high, what: 93% of the, limit: "${0.9094*memory}MiB" }
     - { name: host-memory-exhausted, what: almost all, limit: "${0.96436*memory}MiB" }
   aims: [{ metric: node_memory_(?!Swap|MemTotal).*|node_pressure_memory_.*|node_vmstat_pgmajfault }]
-- name: host-oom-loop
+- family: host-oom-loop
   on: host
   at: api-gw
-  description: one server leaks memory and is killed about every minute
-  command: chaos host memory-leak --process server --rate 1GiB/s --nodes ${first}
-  aims: [{ metric: node_vmstat_oom_kill|node_systemd_service_restart_total|process_(start_time|resident_memory).* }]
+  sizes:
+    # The leak fills the memory within 10s, and ends before the unit has restarted the server.
+    - name: host-oom-kill
+      description: one server runs out of memory and is killed once
+      command: chaos host memory-leak --process server --rate ${0.1*memory}MiB/s --nodes ${first} --duration 12s
+      once: true
+      moves: node_vmstat_oom_kill
+    - name: host-oom-loop
+      description: one server leaks memory and is killed about every minute
+      command: chaos host memory-leak --process server --rate 1GiB/s --nodes ${first}
+      moves: node_vmstat_oom_kill|node_systemd_service_restart_total|process_(start_time|resident_memory).*
+  aims: [{ metric: "${moves}" }]
 - name: host-unit-failed
   on: host single
   at: api-gw
@@ -95,7 +105,7 @@
   sizes:
     - { name: host-disk-high, what: 86% of the, limit: "${0.77*disk}GiB" }
     - { name: host-disk-very-high, what: 96% of the, limit: "${0.87*disk}GiB" }
-    - { name: host-disk-filling, what: the, limit: 0B }
+    - { name: host-disk-filling, what: the, limit: 0B, exhausts: true }
   aims: [{ metric: &space node_filesystem_(avail|free)_bytes }]
 - name: host-disk-growing
   on: host
@@ -114,7 +124,7 @@
   buildUp: 4m
   sizes:
     - { name: host-inodes-high, what: 86% of, limit: "${55500*disk}" }
-    - { name: host-inodes-exhausted, what: up, limit: 0 }
+    - { name: host-inodes-exhausted, what: up, limit: 0, exhausts: true }
   aims:
     - { metric: node_filesystem_files_free }
     - { metric: node_filesystem_files_free, when: predicted }
@@ -142,7 +152,7 @@
   buildUp: 4m
   sizes:
     - { name: host-files-high, what: 85% of, limit: 890000 }
-    - { name: host-files-exhausted, what: up, limit: 0 }
+    - { name: host-files-exhausted, what: up, limit: 0, exhausts: true }
   aims: [{ metric: node_filefd_allocated }]
 - name: host-conntrack-full
   on: host

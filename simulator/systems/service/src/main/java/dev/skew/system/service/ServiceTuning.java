@@ -16,6 +16,7 @@ import dev.skew.world.fault.Mitigation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How {@code skew tune} exercises services. */
 interface ServiceTuning extends TuningSupport {
@@ -34,7 +35,11 @@ interface ServiceTuning extends TuningSupport {
 
   @Override
   default List<CatalogEvent> routines() {
-    return FaultCatalog.events(ServiceTuning.class, "application-routine.yaml", "application");
+    return Stream.concat(
+            FaultCatalog.events(ServiceTuning.class, "routine.yaml", "services").stream(),
+            FaultCatalog.events(ServiceTuning.class, "application-routine.yaml", "application")
+                .stream())
+        .toList();
   }
 
   /**

@@ -36,6 +36,23 @@
     story: A release of ${service} failed all requests for ${endpoint}. Its other endpoints were healthy.
     check: *history
     repair: *undo
+# The series of a first error starts at 1, so rate() and increase() miss it unless it was exported as 0.
+- name: app-one-error
+  on: service
+  at: web
+  needs: requests
+  description: a single request fails, the first since the instance started
+  command: chaos service fail-once --service ${service}
+  once: true
+  aims: [{ signal: *requests, part: count, selects: { status: 500 }, rejects: { status: 200 }, when: rises, as: nonzero }]
+# With the two instances of the built-in plan, this would lie between app-errors and app-outage.
+- name: app-instance-errors
+  on: service
+  needs: requests second
+  description: one instance fails all requests, and passes its health checks
+  command: chaos service release --service ${service} --version ${version} --fail 100% --canary 1
+  hurtsUsers: true
+  aims: [{ signal: *requests, part: count, selects: { status: 500 }, rejects: { status: 200 }, when: rises, as: share }]
 - family: app-status-${status}
   on: service
   at: web
@@ -451,6 +468,15 @@
     - { signal: job_runs, selects: { result: failure }, rejects: { result: success } }
     - { signal: job_runs, selects: { result: success }, rejects: { result: failure }, when: falls }
     - { signal: job_last_success, growsPerSecond: 1 }
+- name: app-job-failed-once
+  on: job
+  at: web
+  risk: the job does no work
+  description: a single run of the job ${job} fails
+  command: chaos service fail-once --service ${service} --endpoint ${job}
+  once: true
+  buildUp: 4m
+  aims: [{ signal: job_runs, selects: { result: failure }, rejects: { result: success }, when: rises, as: nonzero }]
 - name: app-job-hanging
   on: job
   at: web
