@@ -50,7 +50,7 @@ class PlannedEventsTest {
         """
         fires  | 15m | sum by (instance) (avg without (cpu) (rate(CPU{mode!="idle"}[2m]))) > 0.9
         fires  | 15m | 1 - avg by (instance) (rate(CPU{mode="idle"}[2m])) > 0.9
-        silent | 0m  | 1 - avg by (instance) (rate(CPU{mode="idle"}[2m])) - avg by (instance) (rate(CPU{mode="iowait"}[2m])) > 0.1
+        silent | 3m  | 1 - avg by (instance) (rate(CPU{mode="idle"}[2m])) - avg by (instance) (rate(CPU{mode="iowait"}[2m])) > 0.1
         spared | 0m  | sum(rate(CPU{mode="iowait"}[2m])) / sum(rate(CPU[2m])) > 0.1
         spared | 0m  | node_load1 / on (instance) count by (instance) (CPU{mode="idle"}) > 0.5
         """);

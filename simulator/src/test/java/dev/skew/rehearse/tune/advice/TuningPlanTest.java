@@ -67,7 +67,7 @@ class TuningPlanTest {
         "up == 0; host-down host-reboot-loop; host-vanished",
         "rate(node_network_receive_bytes_total[5m]) > 1e9; ''; host-down",
         "rate(nginx_ingress_controller_requests{status=~\"4..\"}[5m]) > 0; app-some-404 app-all-404; app-outage",
-        "rate(nginx_ingress_controller_requests{status=~\"[45]..\"}[5m]) > 0 and on () sum(rate(nginx_ingress_controller_requests[5m])) > 1; app-few-errors app-errors app-outage; app-traffic-stopped",
+        "rate(nginx_ingress_controller_requests{status=~\"[45]..\"}[5m]) > 0 and on () sum(rate(nginx_ingress_controller_requests[5m])) > 1; app-few-errors app-errors app-outage app-one-error; app-traffic-stopped",
         "sum(rate(nginx_ingress_controller_requests[5m])) == 0; app-traffic-stopped; app-outage",
         "kube_job_status_failed > 0; job-failing; deployment-down job-suspended",
         "kube_node_info unless on () count(up{job=\"kubelet\"} == 1); node-not-ready kubelet-vanished; deployment-down"

@@ -4,7 +4,6 @@
   at: api-gw
   description: one host is down
   command: chaos node crash --nodes ${first}
-  smallest: true
   aims: [{ metric: up|scrape_.* }]
   incident:
     on: single
