@@ -60,7 +60,7 @@
   description: a single probe fails
   command: chaos service fail-once --service ${service}
   perWeek: 7
-  lasts: 1m
+  lasts: 15s
   aims: [{ signal: probe_success|probe_status|probe_tls }]
 # A percentile stays high for the length of its window, but after so short a spike no longer.
 - name: latency-spike

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
  * Plans the runs of a scenario that each contain one routine event.
@@ -33,6 +32,7 @@ public record RoutineRuns(
 
   private static final Duration MAX_WARM_UP = Duration.ofHours(6);
   private static final int SEEDS_PER_OCCURRENCE = 16;
+  private static final int MAX_PHASES = 4;
 
   /** Longer than any run. */
   private static final Duration STANDING = Duration.ofHours(24);
@@ -91,14 +91,32 @@ public record RoutineRuns(
     String command =
         PlannedFault.lasting(
             event.fault().command(), source.isStanding() ? STANDING.toMillis() : source.millis());
-    List<TimelineEntry> timeline =
-        shifted(List.of(RoutineScript.entry(source.name(), 0, command)), start);
+    List<TimelineEntry> timeline = List.of(RoutineScript.entry(source.name(), 0, command));
     Duration length =
         Duration.ofMillis(
             source.millis() + event.fault().use().map(FaultUse::buildUpMillis).orElse(0L));
-    return LongStream.range(0, Math.max(1, (last - first + 1) / SEEDS_PER_OCCURRENCE))
-        .mapToObj(i -> own.trial(first + i, true, planned, timeline, length))
-        .toList();
+    List<TuningTrial> trials = new ArrayList<>();
+    for (long i = 0; i < Math.max(1, (last - first + 1) / SEEDS_PER_OCCURRENCE); i++) {
+      for (int phase = 0; phase < own.phases(source); phase++) {
+        Duration at = start.plusMillis(phase * source.millis());
+        trials.add(own.trial(first + i, true, planned, shifted(timeline, at), length));
+      }
+    }
+    return trials;
+  }
+
+  /**
+   * A short event can fall between two evaluations of a rule that has no range and no {@code for}.
+   * It then runs at this many consecutive times.
+   */
+  private long phases(CatalogEvent event) {
+    long gap =
+        rules.stream()
+            .filter(each -> each.windowMillis() == 0 && each.rule().forMillis() == 0)
+            .mapToLong(each -> each.group().intervalMillis())
+            .max()
+            .orElse(0);
+    return event.isStanding() ? 1 : Math.max(1, Math.min(MAX_PHASES, gap / event.millis()));
   }
 
   /** The run continues until the event has left the rules' windows. */
