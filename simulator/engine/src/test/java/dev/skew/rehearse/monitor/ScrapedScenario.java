@@ -18,7 +18,11 @@ public record ScrapedScenario(Monitoring monitoring) {
   }
 
   public static ScrapedScenario of(Scenario scenario, List<RuleGroup> rules) {
-    RunRequest request = RunRequest.of(scenario, 1);
+    return of(scenario, rules, 1);
+  }
+
+  public static ScrapedScenario of(Scenario scenario, List<RuleGroup> rules, long seed) {
+    RunRequest request = RunRequest.of(scenario, seed);
     Monitoring monitoring = new Monitoring(request, rules);
     new Simulation().run(request, monitoring);
     return new ScrapedScenario(monitoring);

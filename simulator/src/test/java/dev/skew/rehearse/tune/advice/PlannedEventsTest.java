@@ -17,8 +17,11 @@ import dev.skew.rehearse.tune.PlanTiming;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.Plans;
+import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.AimedEvent;
+import dev.skew.rehearse.tune.trial.RoutineRuns;
+import dev.skew.testkit.Soak;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,8 +65,8 @@ class PlannedEventsTest {
         "hosts",
         "cpu-burst",
         """
-        fires  | 0m | irate(CPU{mode="user"}[1m]) > 0.9
-        silent | 2m | irate(CPU{mode="user"}[1m]) > 0.9
+        fires  | 0m | rate(CPU{mode="user"}[2m]) > 0.4
+        silent | 0m | rate(CPU{mode="user"}[2m]) > 0.7
         """);
   }
 
@@ -146,6 +149,32 @@ class PlannedEventsTest {
         """);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0m, 1m, 0 15 30 45", "0m, 15s, 0", "1m, 1m, 0"})
+  void aFailedProbeRunsAtEveryTimeBetweenTwoEvaluations(String wait, String every, String starts)
+      throws BadFileException {
+    RuleSet rules =
+        read(
+            "groups: [{name: g, interval: %s, rules: [{alert: A, for: %s, expr: probe_success == 0}]}]"
+                .formatted(every, wait));
+    TuningPlan plan = plan(rules);
+    Candidates rule = Candidates.of(rules.alerts().get(0), rules.groups().get(0), 0, false);
+
+    assertThat(
+            new RoutineRuns(plan.experiments().get(0), Map.of(), List.of(rule))
+                .trials(aimed(plan, rules, "application", "failed-probe"), 2, 2))
+        .map(
+            each ->
+                each.scenario()
+                    .timeline()
+                    .get(0)
+                    .window()
+                    .from()
+                    .minusMillis(each.event().orElseThrow().fromMillis()))
+        .map(each -> Long.toString(each.toSeconds()))
+        .containsExactly(starts.split(" ", -1));
+  }
+
   @Test
   void aLatencySpikeIsShorterThanAWindow() throws BadFileException {
     String rows =
@@ -216,26 +245,36 @@ class PlannedEventsTest {
       text.append(
           "  - {alert: A%d, for: %s, expr: '%s'}\n".formatted(i, rows.get(i)[1], expression));
     }
-    RuleSet rules =
-        RuleSet.of(
-            RuleFile.read("r.yml", text.toString(), RuleFile.Dialect.DEFAULT), Routing.usual());
-    AimedEvent aimed =
-        TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT, false)
-            .eventsFor(List.of(rules))
-            .stream()
-            .filter(each -> each.scenario().equals(plan) && each.source().name().equals(event))
-            .findFirst()
-            .orElseThrow();
-    List<String> fired = fired(aimed, rules);
+    RuleSet rules = read(text.toString());
+    AimedEvent aimed = aimed(plan(rules), rules, plan, event);
 
-    assertThat(rules.alerts())
-        .map(
-            each ->
-                !aimed.holds(each) ? "spared" : fired.contains(each.name()) ? "fires" : "silent")
-        .isEqualTo(rows.stream().map(row -> row[0]).toList());
+    for (int seed = 1; seed <= (Soak.ENABLED ? 8 : 1); seed++) {
+      List<String> fired = fired(aimed, rules, seed);
+      assertThat(rules.alerts())
+          .as("%s, seed %d", plan, seed)
+          .map(
+              each ->
+                  !aimed.holds(each) ? "spared" : fired.contains(each.name()) ? "fires" : "silent")
+          .isEqualTo(rows.stream().map(row -> row[0]).toList());
+    }
   }
 
-  private static List<String> fired(AimedEvent event, RuleSet rules) {
+  private static RuleSet read(String text) throws BadFileException {
+    return RuleSet.of(RuleFile.read("r.yml", text, RuleFile.Dialect.DEFAULT), Routing.usual());
+  }
+
+  private static TuningPlan plan(RuleSet rules) {
+    return TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT, false);
+  }
+
+  private static AimedEvent aimed(TuningPlan plan, RuleSet rules, String system, String event) {
+    return plan.eventsFor(List.of(rules)).stream()
+        .filter(each -> each.scenario().equals(system) && each.source().name().equals(event))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<String> fired(AimedEvent event, RuleSet rules, int seed) {
     PlannedSystem system =
         Plans.ALL.stream()
             .filter(each -> each.label().equals(event.scenario()))
@@ -251,7 +290,7 @@ class PlannedEventsTest {
                 timing,
                 Map.of(event.fault(), millis))
             .read();
-    return ScrapedScenario.of(scenario, rules.groups()).monitoring().episodes().stream()
+    return ScrapedScenario.of(scenario, rules.groups(), seed).monitoring().episodes().stream()
         .filter(each -> each.firedAtMillis().isPresent())
         .map(each -> each.alertName())
         .toList();

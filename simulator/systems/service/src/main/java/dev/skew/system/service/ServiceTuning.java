@@ -36,9 +36,9 @@ interface ServiceTuning extends TuningSupport {
   @Override
   default List<CatalogEvent> routines() {
     return Stream.concat(
-            FaultCatalog.events(ServiceTuning.class, "routine.yaml", "services").stream(),
             FaultCatalog.events(ServiceTuning.class, "application-routine.yaml", "application")
-                .stream())
+                .stream(),
+            FaultCatalog.events(ServiceTuning.class, "routine.yaml", "services").stream())
         .toList();
   }
 

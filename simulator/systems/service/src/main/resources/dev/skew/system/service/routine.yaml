@@ -32,9 +32,9 @@
 - name: latency-spike
   systems: built-in
   on: service
-  at: api-gw
-  description: requests take 3s for 10s
-  command: chaos service slow --service ${service} --factor ${3000/work} --duration ${duration}
+  at: database
+  description: requests take 2s for 10s # within the timeout of its callers
+  command: chaos service slow --service ${service} --factor ${2000/work} --duration ${duration}
   perWeek: 7
   lasts: 10s
   aims:
