@@ -98,7 +98,7 @@ class PlannedEventsTest {
   void lowTrafficFiresOnlyUnguardedShares() throws BadFileException {
     check(
         "application",
-        "low-traffic",
+        "quiet-hour",
         """
         fires  | 2m  | sum(rate(REQUESTS{status=~"5.."}[5m])) / sum(rate(REQUESTS[5m])) > 0.05
         fires  | 2m  | sum(rate(REQUESTS{status!~"5.."}[5m])) / sum(rate(REQUESTS[5m])) < 0.95
@@ -111,7 +111,7 @@ class PlannedEventsTest {
         """);
     check(
         "services",
-        "low-traffic",
+        "quiet-hour",
         """
         fires  | 2m | sum(rate(SERVED_count{FAILED}[5m])) / sum(rate(SERVED_count[5m])) > 0.02
         silent | 0m | sum(rate(SERVED_count{FAILED}[5m])) / sum(rate(SERVED_count[5m])) > 0.02 and sum(increase(SERVED_count{FAILED}[5m])) > 3
@@ -200,8 +200,7 @@ class PlannedEventsTest {
           """)
   void onlyAQuietSystemHasLowTraffic(String arrival, @Nullable String factor) {
     List<String> commands =
-        commands(
-            "low-traffic", "workloads: [{ name: u, target: services, %s }]".formatted(arrival));
+        commands("quiet-hour", "workloads: [{ name: u, target: services, %s }]".formatted(arrival));
 
     assertThat(commands).hasSize(factor == null ? 0 : 1).allMatch(each -> each.contains(factor));
   }

@@ -2,7 +2,7 @@
 
 # The first error creates its series, and so is in no rate. The other two come once a window of 5m has only the low
 # traffic. Longer windows keep their normal traffic, and no share over 5m stays high for 10m.
-- name: low-traffic
+- name: quiet-hour
   on: service
   at: web
   needs: requests
@@ -44,7 +44,7 @@
   logic: true
   aims: [*successes, { signal: *requests, part: duration, when: falls, as: share }]
   spares: *aboutTraffic
-# In the built-in system, low-traffic begins with this.
+# In the built-in system, quiet-hour begins with this.
 - name: first-error
   systems: own
   on: service

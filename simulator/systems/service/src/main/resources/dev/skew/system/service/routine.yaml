@@ -1,5 +1,5 @@
 # The events of application-routine.yaml on plan.yaml. FaultCatalog describes the format.
-- name: low-traffic
+- name: quiet-hour
   systems: built-in
   on: service
   at: api-gw
