@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -113,12 +114,13 @@ class FaultCatalogTest {
 
   private static String row(CatalogEvent event) {
     PlannedFault fault =
-        Plans.ALL.stream()
-            .filter(each -> each.label().equals(event.plan()))
-            .findFirst()
-            .orElseThrow()
-            .events()
-            .get(event);
+        Objects.requireNonNull(
+            Plans.ALL.stream()
+                .filter(each -> each.label().equals(event.plan()))
+                .findFirst()
+                .orElseThrow()
+                .events()
+                .get(event));
     return "| `%s` | %s | %s | %s | %s |\n"
         .formatted(
             event.name(),
