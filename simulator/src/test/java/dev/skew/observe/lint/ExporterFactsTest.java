@@ -109,13 +109,13 @@ class ExporterFactsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          ServerErrors5xx | `` | sum(rate(r{code=~'4..'}[5m])) / sum(rate(r[5m])) > 0.1 | NONE
-          High4XXRate | `` | rate(r{status='503'}[5m]) > 1 | NONE
-          Errors | Many responses are 5xx | rate(r{code='4xx'}[5m]) > 1 | NONE
+          ServerErrors5xx | `` | sum(rate(r{code=~'4..'}[5m])) / sum(rate(r[5m])) > 0.1 | MISSES
+          High4XXRate | `` | rate(r{status='503'}[5m]) > 1 | MISSES
+          Errors | Many responses are 5xx | rate(r{code='4xx'}[5m]) > 1 | MISSES
           Many4xx | Many responses are 5xx | rate(r{code='4xx'}[5m]) > 1 | note
-          CPUPressure | `` | rate(node_pressure_memory_waiting_seconds_total[5m]) > 0.5 | NONE
-          DiskReadRate | `` | rate(node_disk_written_bytes_total[5m]) > 9 | NONE
-          ReceiveErrors | `` | rate(node_network_transmit_errs_total[5m]) > 9 | NONE
+          CPUPressure | `` | rate(node_pressure_memory_waiting_seconds_total[5m]) > 0.5 | MISSES
+          DiskReadRate | `` | rate(node_disk_written_bytes_total[5m]) > 9 | MISSES
+          ReceiveErrors | `` | rate(node_network_transmit_errs_total[5m]) > 9 | MISSES
           HighCpu | `` | shop_heap_bytes > 9 | note
           Many5xx | `` | rate(r{code=~'[45]..'}[5m]) > 1 | ``
           Many5xx | `` | sum(rate(r{code=~'5..'}[5m])) > sum(rate(r{code=~'4..'}[5m])) | ``

@@ -39,6 +39,7 @@ class AlertBugsTest {
   private static final String OF_CLUSTERS =
       "no-limit pinned-autoscaler job-retry duplicate-series timestamp-as-age";
   private static final String OF_CRASH_LOOPS = "crash-loop-resets one-pod-crash-loop";
+  private static final String OF_APPLICATIONS = "low-traffic name-contradicts-selector";
   private static final String OF_HOSTS = "single-event reserved-blocks";
 
   private static final String CLUSTERS =
@@ -62,6 +63,7 @@ class AlertBugsTest {
   private static final String APPLICATIONS =
       """
       BrokenErrorShare          | noisy             | quiet-hour                    | [5m])) > 100 / 300
+      BrokenServerErrors5xx     | missed            | the name says 5xx             | -
       """;
 
   @TestFactory
@@ -85,7 +87,13 @@ class AlertBugsTest {
 
   @TestFactory
   Stream<DynamicTest> aQuietHour() {
-    return verdicts("low-traffic", "app-errors", CATALOG_EVENTS, APPLICATIONS);
+    return verdicts(OF_APPLICATIONS, "app-errors,app-some-404", CATALOG_EVENTS, APPLICATIONS);
+  }
+
+  @TestFactory
+  @Tag("soak")
+  Stream<DynamicTest> aHistogramWithItsOwnBuckets() {
+    return verdicts("own-buckets", "app-stalled", "off", "");
   }
 
   @TestFactory
@@ -98,7 +106,7 @@ class AlertBugsTest {
   @Tag("soak")
   Stream<DynamicTest> allFaultsAndEventsGiveTheSameVerdicts() {
     return verdicts(
-        String.join(" ", OF_CLUSTERS, OF_CRASH_LOOPS, OF_HOSTS, "low-traffic"),
+        String.join(" ", OF_CLUSTERS, OF_CRASH_LOOPS, OF_HOSTS, OF_APPLICATIONS),
         "",
         "pause=7",
         CLUSTERS + CRASH_LOOPS + HOSTS + APPLICATIONS);

@@ -65,7 +65,7 @@ final class NameCheck implements RuleLint.Check {
               selectors.stream().allMatch(each -> findings.context().isKnown(each.metric()));
           String suggestion = "read %s, or correct the name and the summary".formatted(said.name());
           if ((isStatus || isKnown) && !read.isIn(name) && !read.isIn(summary)) {
-            findings.add(CHECK, Effect.NONE, alert.expression(), reason, suggestion);
+            findings.add(CHECK, Effect.MISSES, alert.expression(), reason, suggestion);
           } else {
             findings.note(CHECK, alert.expression(), reason, suggestion);
           }

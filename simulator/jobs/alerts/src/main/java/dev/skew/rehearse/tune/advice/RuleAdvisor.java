@@ -226,7 +226,10 @@ final class RuleAdvisor {
             .noneMatch(each -> each.event().equals(Noise.HISTORY) && each.firings() > 0);
   }
 
-  /** A rule may give up a fault only to a quiet rule that is at least as urgent. */
+  /**
+   * A rule may give up a fault only to a quiet rule that is at least as urgent or, on a built-in
+   * system, if it is not aimed at it.
+   */
   private boolean keepsDetection(Setting setting, List<RuleAdvisor> others) {
     List<FiringPeriod> incidents = runs.incidentAlarms(candidates.current());
     List<FiringPeriod> kept = runs.incidentAlarms(setting);
@@ -247,6 +250,7 @@ final class RuleAdvisor {
             .toList();
     return score.detections().keySet().stream()
         .filter(score::usuallyDetects)
+        .filter(fault -> facts.isOnOwnSystem() || facts.isAimed(fault))
         .allMatch(
             fault ->
                 Stream.concat(Stream.of(after), substitutes.stream())

@@ -164,10 +164,16 @@ final class FaultJudge {
                     .map(this::reversal));
   }
 
-  /** Whether it detects a small fault of a family, but not the largest. */
+  /**
+   * Whether it detects a small fault of a family, but not the largest. Requests that are slow
+   * enough fail instead, which is not for a limit on latency to detect.
+   */
   private boolean isReversed(List<FaultRuns> family) {
     FaultRuns largest = family.get(family.size() - 1);
+    boolean limitsLatency =
+        shape.unit() == Unit.LATENCY && shape.threshold().filter(Threshold::isUpper).isPresent();
     return !shape.isBand()
+        && !limitsLatency
         && !mayHeal(largest)
         && family.stream().anyMatch(this::detects)
         && !(largest.everFires() && isSustained(largest))
