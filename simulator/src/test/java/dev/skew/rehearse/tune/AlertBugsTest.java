@@ -47,7 +47,7 @@ class AlertBugsTest {
       BrokenMemoryNearLimit     | always-fires      | a container has no limits     | > 0) > 0.85
       BrokenAutoscalerAtCeiling | always-fires      | pinned-autoscaler             | spec_min_replicas
       BrokenBatchFailed         | noisy             | succeeds on its second        | kube_job_failed{condition="true"}
-      BrokenMemoryOfLimit       | fails-to-evaluate | found duplicate series        | max by (namespace, pod, container) (container_memory
+      BrokenMemoryOfLimit       | fails-to-evaluate | (container-restart)           | max by (namespace, pod, container) (container_memory
       BrokenBackupOverdue       | always-fires      | Unix time                     | -
       """;
   private static final String CRASH_LOOPS =

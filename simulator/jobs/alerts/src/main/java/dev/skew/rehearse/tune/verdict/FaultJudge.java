@@ -81,7 +81,7 @@ final class FaultJudge {
     return families().stream()
         .flatMap(List::stream)
         .filter(each -> facts.isPlanned() && !detects(each))
-        .filter(each -> each.everFires() || !each.isCutShort() || each.keepsResetting())
+        .filter(each -> each.everFires() || !each.isCutShort() || keepsResetting(each))
         .toList();
   }
 
@@ -97,7 +97,7 @@ final class FaultJudge {
             .filter(
                 each ->
                     shape.testsState()
-                        && each.keepsResetting()
+                        && keepsResetting(each)
                         && planned(each).flatMap(PlannedFault::every).isEmpty())
             .findFirst()
             .map(
@@ -132,6 +132,12 @@ final class FaultJudge {
                                     + String.join(", ", each.detectedFaults())))
                     .orElse(Verdict.of(Kind.MISSED, reason))
                     .ofLogic(true));
+  }
+
+  /** The smallest fault has reached its final rhythm once it has built up. */
+  private boolean keepsResetting(FaultRuns fault) {
+    return fault.keepsResetting()
+        || has(fault, use -> use.isSmallest() && fault.resetsAfter(use.buildUpMillis()));
   }
 
   private boolean has(FaultRuns fault, Predicate<FaultUse> trait) {

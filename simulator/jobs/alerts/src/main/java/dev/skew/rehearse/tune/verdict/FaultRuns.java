@@ -155,6 +155,19 @@ record FaultRuns(
                 });
   }
 
+  /** Whether the condition turned false in every run, although the fault had lasted this long. */
+  boolean resetsAfter(long millis) {
+    return !everFires()
+        && runs.stream()
+            .allMatch(
+                run ->
+                    episodes(run)
+                        .anyMatch(
+                            each ->
+                                each.untilMillis() > start(run) + millis
+                                    && each.untilMillis() < end(run)));
+  }
+
   /**
    * The harm before the first notification, as the median length of an outage in which as many
    * requests fail.
