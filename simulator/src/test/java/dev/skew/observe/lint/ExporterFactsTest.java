@@ -111,7 +111,11 @@ class ExporterFactsTest {
           """
           ServerErrors5xx | `` | sum(rate(r{code=~'4..'}[5m])) / sum(rate(r[5m])) > 0.1 | MISSES
           High4XXRate | `` | rate(r{status='503'}[5m]) > 1 | MISSES
-          Errors | Many responses are 5xx | rate(r{code='4xx'}[5m]) > 1 | MISSES
+          Errors | Many responses are 5xx | rate(r{code='4xx'}[5m]) > 1 | note
+          Errors | Server errors, 4xx excluded | rate(r{code='5xx'}[5m]) > 1 | ``
+          Non4xxErrors | `` | rate(r{code='5xx'}[5m]) > 1 | ``
+          SharedMemoryFull | `` | node_filesystem_avail_bytes < 9 | note
+          DiskCacheThrashing | `` | node_memory_Dirty_bytes > 9 | note
           Many4xx | Many responses are 5xx | rate(r{code='4xx'}[5m]) > 1 | note
           CPUPressure | `` | rate(node_pressure_memory_waiting_seconds_total[5m]) > 0.5 | MISSES
           DiskReadRate | `` | rate(node_disk_written_bytes_total[5m]) > 9 | MISSES

@@ -38,7 +38,7 @@ class AlertBugsTest {
 
   private static final String OF_CLUSTERS =
       "no-limit pinned-autoscaler job-retry duplicate-series timestamp-as-age";
-  private static final String OF_CRASH_LOOPS = "crash-loop-resets one-pod-crash-loop";
+  private static final String OF_CRASH_LOOPS = "crash-loop-resets one-pod-crash-loop restart-storm";
   private static final String OF_APPLICATIONS = "low-traffic name-contradicts-selector";
   private static final String OF_HOSTS = "single-event reserved-blocks";
 
@@ -77,7 +77,8 @@ class AlertBugsTest {
 
   @TestFactory
   Stream<DynamicTest> crashLoops() {
-    return verdicts(OF_CRASH_LOOPS, "one-pod-crash-loop,pod-crashing-image", "off", CRASH_LOOPS);
+    return verdicts(
+        OF_CRASH_LOOPS, "one-pod-crash-loop,pod-crashing-image,pod-crash-loop", "off", CRASH_LOOPS);
   }
 
   @TestFactory

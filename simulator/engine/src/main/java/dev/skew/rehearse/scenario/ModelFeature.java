@@ -72,8 +72,6 @@ public enum ModelFeature {
   RUNTIME_DETAILS(Model.V4),
   /** Hosts and their first processes started before the run, and history keeps their ages. */
   AGED_HOSTS(Model.V4),
-  /** {@code chaos service fail-once} fails a single request, job run or probe. */
-  SINGLE_FAILURES(Model.V4),
   /** A seed can select the incidents that a catalog marks as {@code added}. */
   ADDED_INCIDENTS(Model.V4),
   /** A search takes the faults of applications, workloads and data stores from the catalogs. */

@@ -111,9 +111,13 @@ final class BackOffCheck implements RuleLint.Check {
                 Durations.format(forMillis));
   }
 
+  static boolean isAboutMany(Rule.Alerting alert) {
+    return ABOUT_MANY.matcher(alert.name()).matches();
+  }
+
   /** Whether a rule that combines replicas shows no sign of being about many of them. */
   private static boolean isForAnyOne(Rule.Alerting alert, Call call, List<Aggregate> aggregates) {
-    return !ABOUT_MANY.matcher(alert.name()).matches()
+    return !isAboutMany(alert)
         && aggregates.size() == 1
         && List.of(AggregateOperator.SUM, AggregateOperator.MAX)
             .contains(aggregates.get(0).operator())

@@ -11,12 +11,16 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.template.AlertTemplate;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Finds alerts that are named after one thing and read only its opposite. */
 final class NameCheck implements RuleLint.Check {
 
   private static final String CHECK = "name-contradicts-selector";
+
+  private static final Pattern NEGATION =
+      Pattern.compile("\\b(non|not|no|exclud\\w+|except|without|other)\\b");
 
   /** A row of {@code topics.txt}. */
   private record Topic(String kind, String name, Pattern words) {
@@ -47,7 +51,8 @@ final class NameCheck implements RuleLint.Check {
     for (Topic said : TOPICS) {
       boolean isStatus = said.kind().equals("status");
       // A summary is prose, in which only a status class is unambiguous.
-      if (!said.isIn(name) && !(isStatus && said.isIn(summary))) {
+      if ((!said.isIn(name) && !(isStatus && said.isIn(summary)))
+          || (isStatus && NEGATION.matcher(said.isIn(name) ? name : summary).find())) {
         continue;
       }
       for (Topic read : TOPICS) {
@@ -64,7 +69,13 @@ final class NameCheck implements RuleLint.Check {
           boolean isKnown =
               selectors.stream().allMatch(each -> findings.context().isKnown(each.metric()));
           String suggestion = "read %s, or correct the name and the summary".formatted(said.name());
-          if ((isStatus || isKnown) && !read.isIn(name) && !read.isIn(summary)) {
+          // Memory can be a file system, and holds the cache of disks.
+          boolean overlap = Set.of(said.name(), read.name()).equals(Set.of("memory", "I/O"));
+          if ((isStatus || isKnown)
+              && said.isIn(name)
+              && !overlap
+              && !read.isIn(name)
+              && !read.isIn(summary)) {
             findings.add(CHECK, Effect.MISSES, alert.expression(), reason, suggestion);
           } else {
             findings.note(CHECK, alert.expression(), reason, suggestion);

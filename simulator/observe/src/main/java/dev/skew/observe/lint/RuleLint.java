@@ -81,6 +81,13 @@ public final class RuleLint {
     return found;
   }
 
+  /**
+   * Whether the name of an alert says that it is for many objects at once, as in a restart storm.
+   */
+  public static boolean isAboutMany(Rule.Alerting alert) {
+    return BackOffCheck.isAboutMany(alert);
+  }
+
   /** Only the aggregations that a target label keeps from combining targets. */
   public static List<Finding> splitAggregations(List<RuleGroup> groups, LintContext context) {
     return findings(List.of(new SplitAggregationCheck()), groups, context);

@@ -41,13 +41,9 @@ final class TuneRecommendations {
     if (hidden > 0) {
       section.addParagraph("Use --details for " + Sentences.count(hidden, "more change") + ".");
     }
-    Tuning.Seeds seeds = tuning.seeds();
+
     if (!edits.isEmpty()) {
-      section.addParagraph(
-          "Selected on %s and validated on %s; --write applies them:"
-              .formatted(
-                  range(seeds.first(), seeds.lastSelection()),
-                  range(seeds.lastSelection() + 1, seeds.last())));
+      section.addParagraph(evidence(tuning) + "; --write applies them:");
     } else if (fixes.isEmpty()
         && tuning.map().stream().allMatch(map -> map.gaps().isEmpty())
         && tuning.rules().stream().anyMatch(each -> each.verdict().kind().isConclusive())) {
@@ -65,6 +61,26 @@ final class TuneRecommendations {
                           tuning.additions().stream().map(each -> each.rule().name()).toList())));
     }
     return section;
+  }
+
+  /** A correction of logic is not fitted to the runs, so all of them confirm it. */
+  private static String evidence(Tuning tuning) {
+    Tuning.Seeds seeds = tuning.seeds();
+    List<RuleTuning> changed =
+        tuning.rules().stream().filter(each -> each.advice().isPresent()).toList();
+    long settings = changed.stream().filter(each -> each.sweep().best().isPresent()).count();
+    String halves =
+        "on %s and validated on %s"
+            .formatted(
+                range(seeds.first(), seeds.lastSelection()),
+                range(seeds.lastSelection() + 1, seeds.last()));
+    if (settings == changed.size()) {
+      return "Selected " + halves;
+    }
+    String all = "Corrections hold on " + range(seeds.first(), seeds.last());
+    return settings == 0 && tuning.additions().isEmpty()
+        ? all
+        : all + ", and the other changes were selected " + halves;
   }
 
   private static String range(long first, long last) {

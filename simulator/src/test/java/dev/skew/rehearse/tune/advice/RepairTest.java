@@ -25,11 +25,12 @@ class RepairTest {
       a > 0.9 * container_spec_memory_limit_bytes => a > 0.9 * (container_spec_memory_limit_bytes > 0)
       kube_job_status_failed{namespace="x"} > 0 => kube_job_failed{condition="true", namespace="x"} > 0
       sum(a) / sum(container_spec_memory_limit_bytes) > 1 => sum(a) / sum(container_spec_memory_limit_bytes > 0) > 1
-      kube_deployment_status_replicas_ready == 0 => kube_deployment_status_replicas_ready == 0 unless on (namespace, deployment) kube_deployment_spec_replicas == 0
+      kube_deployment_status_replicas_ready == 0 => kube_deployment_status_replicas_ready == 0 unless on (cluster, namespace, deployment) kube_deployment_spec_replicas == 0
       a / kube_resourcequota{type="hard"} > 1 => a / (kube_resourcequota{type="hard"} > 0) > 1
+      max by (node) (kube_node_spec_taint{cluster="a"}) > 0 => max by (node) (kube_node_spec_taint{cluster="a"}) > 0 unless on (node) kube_node_spec_unschedulable{cluster="a"} == 1
       kube_job_status_failed > 0 => kube_job_failed{condition="true"} > 0
       kube_pod_container_status_waiting_reason{reason="X"} == 1 => max_over_time(kube_pod_container_status_waiting_reason{reason="X"}[6m]) == 1
-      a == 1 or kube_node_spec_taint == 1 => (a == 1 or kube_node_spec_taint == 1) unless on (node) kube_node_spec_unschedulable == 1
+      a == 1 or kube_node_spec_taint == 1 => (a == 1 or kube_node_spec_taint == 1) unless on (cluster, node) kube_node_spec_unschedulable == 1
       node_filesystem_free_bytes < 5 => node_filesystem_avail_bytes < 5
       avg(rate(node_cpu_seconds_total{mode="idle"}[2m])) < 0.1 => avg(sum without (mode) (rate(node_cpu_seconds_total{mode=~"idle|iowait"}[2m]))) < 0.1
       sum(rate(node_cpu_seconds_total{mode!="idle"}[2m])) > 3 => sum(rate(node_cpu_seconds_total{mode!~"idle|iowait"}[2m])) > 3
@@ -53,6 +54,7 @@ class RepairTest {
       max_over_time(kube_pod_container_status_waiting_reason{reason="X"}[5m]) == 1
       max by (pod) (a) / on (pod) sum by (pod) (b) > 1
       a and on (pod) b
+      a / on (pod) group_left () kube_pod_container_resource_limits > 1
       a / b > 0.9
       """)
   void aRuleWithoutSuchAFormHasNone(String written) {
@@ -63,7 +65,7 @@ class RepairTest {
   void correctionsAreCombinedAfterEachWasTriedAlone() {
     assertThat(
             Repair.of(
-                alert("a / on (pod) container_spec_memory_limit_bytes > 1", "5m"),
+                alert("a / on (container) container_spec_memory_limit_bytes > 1", "5m"),
                 Set.of(Blame.ERRORS)))
         .extracting(each -> each.reasons().size())
         .containsExactly(1, 1, 2);

@@ -18,7 +18,7 @@ enum ServiceRefusal implements ReasonCode {
   CANARY_OF_PODS(
       "{0} runs as a workload, whose strategy decides which instances get a change; remove --canary"),
   NO_SUCH_PARTITION("the partitions of {0} are numbered from 0 to {1}"),
-  NEEDS_MODEL("requires model {0}; change the model of the scenario"),
+
   INVALID_SETTING_VALUE("invalid value for {0}: {1}");
 
   private final String template;

@@ -3,7 +3,6 @@ package dev.skew.system.service;
 import static dev.skew.system.service.ServiceFaults.SERVICE;
 
 import dev.skew.kernel.Reason;
-import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.application.Endpoint;
@@ -47,7 +46,6 @@ record SingleFailure(String service, String endpoint) implements Fault {
               args -> new SingleFailure(args.get(SERVICE), args.get(ENDPOINT)))
           .validate((failure, scope) -> ServiceScope.validate(scope, failure::check))
           .locatedAt(SingleFailure::service)
-          .refuse(SingleFailure::refuseInEarlierModel)
           .apply(SingleFailure::apply)
           .drill(FaultClass.FAILING_SERVICE);
 
@@ -64,12 +62,6 @@ record SingleFailure(String service, String endpoint) implements Fault {
                 handlers.isEmpty() && !endpoint.isEmpty()
                     ? Optional.of(ServiceRefusal.SERVICE_HAS_NO_HANDLERS.with(service))
                     : Refusal.ifUnknown("endpoint", endpoint, handlers));
-  }
-
-  private static Optional<Reason> refuseInEarlierModel(ActiveFault<SingleFailure> active) {
-    return ModelFeature.SINGLE_FAILURES.isIn(active.get(Cluster.class).scenario().model())
-        ? Optional.empty()
-        : Optional.of(ServiceRefusal.NEEDS_MODEL.with(4));
   }
 
   private static void apply(ActiveFault<SingleFailure> active) {

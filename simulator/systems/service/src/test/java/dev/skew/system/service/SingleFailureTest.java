@@ -87,13 +87,4 @@ class SingleFailureTest {
 
     assertThatThrownBy(() -> run("{ rate: 10/s }", timeline)).hasMessageContaining(message);
   }
-
-  @Test
-  void earlierModelsRefuseIt() {
-    try (ApplicationRun run = run("{ rate: 10/s }", "model: 3\n")) {
-      run.perform(FAIL + "web").advanceTo(10);
-
-      assertThat(run.value("web", Signal.REQUEST_DURATION, "500")).isZero();
-    }
-  }
 }

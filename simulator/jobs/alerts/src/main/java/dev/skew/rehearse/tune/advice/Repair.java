@@ -14,6 +14,7 @@ import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.tune.CatalogEvent.Blame;
 import dev.skew.rehearse.tune.Rewrite;
 import dev.skew.rehearse.tune.TuningSupport;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 record Repair(Expr expression, long forMillis, List<String> reasons) {
 
   private static final int MAX_VERSIONS = 8;
+  private static final String CLUSTER = "cluster";
 
   /** The fewest events in a window of which a share means anything. */
   private static final int MIN_EVENTS = 100;
@@ -93,7 +95,53 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
         .applyTo(PromqlEngine.format(expression))
         .filter(text -> !reasons.contains(rewrite.why()) && forMillis >= rewrite.delayMillis())
         .flatMap(
-            text -> changed(guarded(text, rewrite.guard()), -rewrite.delayMillis(), rewrite.why()));
+            text ->
+                changed(
+                    guarded(text, inSameCluster(rewrite.guard())),
+                    -rewrite.delayMillis(),
+                    rewrite.why()));
+  }
+
+  /** One Prometheus can hold several clusters, whose objects have the same names. */
+  private String inSameCluster(String guard) {
+    if (guard.isEmpty()) {
+      return guard;
+    }
+    List<LabelMatcher> pinned =
+        ExpressionTraits.selectors(expression)
+            .flatMap(each -> each.matchers().stream())
+            .filter(each -> each.name().equals(CLUSTER))
+            .limit(1)
+            .toList();
+    Binary parsed = (Binary) ENGINE.parse("x " + guard);
+    Expr condition =
+        ExprEdits.replaceSelectors(
+            parsed.right(),
+            each ->
+                new Expr.VectorSelector(
+                    each.metric(),
+                    Stream.concat(pinned.stream(), each.matchers().stream()).toList(),
+                    each.shift(),
+                    each.span()));
+    String labels = String.join(", ", parsed.matching().labels());
+    String text =
+        "%s on (%s) %s"
+            .formatted(parsed.operator().symbol(), labels, PromqlEngine.format(condition));
+    return ExprTrees.walk(expression).anyMatch(Repair::dropsCluster)
+        ? text
+        : text.replace("on (", "on (" + CLUSTER + ", ");
+  }
+
+  private static boolean dropsCluster(Expr node) {
+    if (node instanceof Aggregate total) {
+      return total.parameter() == null
+          && total.grouping().labels().contains(CLUSTER) == total.grouping().isWithout();
+    }
+    return node instanceof Binary match
+        && !match.operator().isSet()
+        && match.matching().isOn()
+        && match.matching().many() == Matching.Many.NONE
+        && !match.matching().labels().contains(CLUSTER);
   }
 
   private String guarded(String text, String guard) {
@@ -153,9 +201,21 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
 
   private static Expr unique(Expr side, List<String> labels) {
     Expr bare = side instanceof Expr.Parens parens ? parens.inner() : side;
-    return bare instanceof Aggregate total
+    boolean isUnique =
+        bare instanceof Aggregate total
             && !total.grouping().isWithout()
-            && labels.containsAll(total.grouping().labels())
+            && labels.containsAll(total.grouping().labels());
+    // The containers of one pod are different things, and their maximum would hide that.
+    boolean mixesContainers =
+        !labels.contains("container")
+            && ExpressionTraits.selectors(bare)
+                .anyMatch(
+                    each ->
+                        each.metric().contains("container_")
+                            && each.matchers().stream()
+                                .noneMatch(
+                                    matcher -> matcher.toString().startsWith("container=\"")));
+    return isUnique || mixesContainers
         ? side
         : new Aggregate(
             AggregateOperator.MAX, bare, null, new Expr.Grouping(labels, false), side.span());

@@ -7,6 +7,7 @@ import dev.skew.rehearse.tune.advice.Tuning.Advice;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.AimedEvent;
+import dev.skew.rehearse.tune.trial.FiringPeriod;
 import dev.skew.rehearse.tune.trial.RuleEvaluator;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.verdict.AlertFacts;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -87,7 +89,11 @@ final class Repairs {
     Verdict before = rules.verdicts().get(index);
     RuleRuns original = rules.runs().get(index);
     AlertFacts facts = rules.facts().get(index);
-    if (!before.kind().isProblem() || facts.proof().isPresent()) {
+    // A match that never works needs other labels, which only its author knows.
+    boolean neverEvaluates =
+        original.outcomes().stream()
+            .anyMatch(each -> each.isIdle() && original.in(each).failure().isPresent());
+    if (!before.kind().isProblem() || facts.proof().isPresent() || neverEvaluates) {
       return Optional.empty();
     }
     Optional<Advice> partial = Optional.empty();
@@ -96,7 +102,8 @@ final class Repairs {
         Verdict after = Judge.of(version, facts, shapes.get(version.index()));
         boolean keepsAll =
             !after.detected().isEmpty()
-                && after.detectedFaults().containsAll(before.detectedFaults());
+                && after.detectedFaults().containsAll(before.detectedFaults())
+                && keepsHistory(original, version);
         if (keepsAll && after.kind() == Verdict.Kind.DETECTS) {
           return Optional.of(advice(original, version, after));
         }
@@ -112,9 +119,35 @@ final class Repairs {
     return partial;
   }
 
+  /** Whether history tests the version if it tests the rule, and it fires in the same incidents. */
+  private static boolean keepsHistory(RuleRuns original, RuleRuns version) {
+    List<FiringPeriod> kept = version.incidentAlarms(version.candidates().current());
+    return original.outcomes().stream()
+            .filter(each -> each.trial().isEmpty() && original.in(each).isEvaluated())
+            .allMatch(each -> version.in(each).isEvaluated())
+        && original.incidentAlarms(original.candidates().current()).stream()
+            .allMatch(each -> kept.stream().anyMatch(other -> each.isFiringAt(other.fromMillis())));
+  }
+
+  /** The names of the labels that the alerts of a rule had. */
+  private static Set<String> labelsOf(RuleRuns rule) {
+    return rule.outcomes().stream()
+        .flatMap(each -> each.results().get(rule.setIndex()).alerts().stream())
+        .filter(each -> each.rule() == rule.index())
+        .flatMap(each -> each.labels().toMap().keySet().stream())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
   private Advice advice(RuleRuns original, RuleRuns version, Verdict after) {
     Repair repair = Objects.requireNonNull(versions.get(version.rule())).repair;
     List<String> remarks = new ArrayList<>(repair.reasons());
+    Set<String> lost = labelsOf(original);
+    lost.removeAll(labelsOf(version));
+    if (!lost.isEmpty()) {
+      remarks.add(
+          "its alerts no longer have these labels; check annotations and routes: "
+              + String.join(", ", lost));
+    }
     if (after.kind().isProblem()) {
       remarks.add("it still " + after.reason());
     }

@@ -206,10 +206,7 @@ public final class TuningPlan {
             .findFirst());
   }
 
-  /**
-   * The routine events of the catalogs that some rules are held to. An object more or less says
-   * nothing about a limit that depends on the size of the system.
-   */
+  /** The routine events of the catalogs that some rules are held to. */
   List<AimedEvent> eventsFor(List<RuleSet> ruleSets) {
     Map<AimedEvent, List<Rule.Alerting>> held = new LinkedHashMap<>();
     for (RuleSet rules : ruleSets) {
@@ -217,15 +214,22 @@ public final class TuningPlan {
       for (int i = 0; i < shapes.size(); i++) {
         Rule.Alerting rule = rules.alerts().get(i);
         for (AimedEvent each : planner.eventsFor(rule)) {
-          boolean addsObjects =
-              each.source().isStanding() && each.source().blame() != CatalogEvent.Blame.ERRORS;
-          if (!addsObjects || !shapes.get(i).dependsOnSize()) {
+          if (!isMatterOfSize(each.source(), shapes.get(i))) {
             held.computeIfAbsent(each, key -> new ArrayList<>()).add(rule);
           }
         }
       }
     }
     return held.entrySet().stream().map(each -> each.getKey().with(each.getValue())).toList();
+  }
+
+  /**
+   * An object more or less says nothing about a limit on all objects of a system of another size.
+   */
+  private boolean isMatterOfSize(CatalogEvent event, RuleShape rule) {
+    return event.blame() == CatalogEvent.Blame.LOGIC
+        && ((event.isStanding() && rule.dependsOnSize())
+            || (rule.countsObjects() && (event.isStanding() || !hasSystem())));
   }
 
   Stream<PlannedFault> faults() {

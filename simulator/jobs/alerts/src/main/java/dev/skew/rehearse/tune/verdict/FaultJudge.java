@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.verdict;
 
 import static dev.skew.rehearse.tune.verdict.SilenceDiagnosis.number;
 
+import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.tune.FaultUse;
 import dev.skew.rehearse.tune.PlannedFault;
@@ -113,6 +114,7 @@ final class FaultJudge {
                 each ->
                     found.isPresent()
                         && !shape.countsObjects()
+                        && !RuleLint.isAboutMany(rule.rule())
                         && !shape.isBand()
                         && !each.usuallyFires()
                         && has(each, FaultUse::isSmallest))

@@ -122,7 +122,7 @@ public final class RuleShape {
   }
 
   /** Whether it asks how many objects are in some state, so that one is meant to be too few. */
-  boolean countsObjects() {
+  public boolean countsObjects() {
     return !testsState()
         && isPooled()
         && (!calls(measured, CHANGES)
