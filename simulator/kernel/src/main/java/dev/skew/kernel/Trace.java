@@ -2,6 +2,7 @@ package dev.skew.kernel;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +108,7 @@ public final class Trace {
 
   /** The hash as sixteen hexadecimal digits. */
   public String hash() {
-    return String.format("%016x", hashValue());
+    return HexFormat.of().toHexDigits(hashValue());
   }
 
   /** Listens to the events of one type. */

@@ -1,7 +1,5 @@
 package dev.skew.world.replica;
 
-import java.util.Locale;
-
 /**
  * A position in a binary log.
  *
@@ -14,6 +12,7 @@ public record LogPosition(int file, long offset) {
 
   /** Such as {@code binlog.000007}; empty if the position is unknown. */
   public String fileName() {
-    return file == 0 ? "" : String.format(Locale.ROOT, "binlog.%06d", file);
+    String number = Integer.toString(file); // a formatter is too slow for every second of a run
+    return file == 0 ? "" : "binlog." + "0".repeat(Math.max(0, 6 - number.length())) + number;
   }
 }

@@ -6,7 +6,9 @@ import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.node.WalDisk;
 import dev.skew.world.replica.MysqlNode;
+import dev.skew.world.replica.ServerVariable;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ public final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> 
   private final ConfigFile options;
   private @Nullable MysqlNode current;
   private LongSupplier availableBytes = () -> Long.MAX_VALUE;
+  private String parsedText = "";
+  private Map<ServerVariable, Long> parsed = Map.of();
   private long lastDurable;
   private long leakIntervalNanos;
 
@@ -72,9 +76,11 @@ public final class MysqlSoftware implements ServerSoftware, WalDisk.Image<Long> 
 
   /** Whether the server would be read-only if it started now. */
   public boolean restartsReadOnly() {
-    return node()
-        .view(nowNanos.getAsLong())
-        .restartsReadOnly(OptionFile.variables(options.text(), config.version()));
+    if (!options.text().equals(parsedText)) { // recovery checks ask every second
+      parsedText = options.text();
+      parsed = OptionFile.variables(parsedText, config.version());
+    }
+    return node().view(nowNanos.getAsLong()).restartsReadOnly(parsed);
   }
 
   /** Stops the binary log once it has used the free bytes of its filesystem. */
