@@ -8,7 +8,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSource;
-import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.ScrapedTarget;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,6 +47,11 @@ public final class RuleView {
     return groups;
   }
 
+  /** Equal for views that give the series of a run the same names. */
+  public String names() {
+    return naming.toString();
+  }
+
   /** The same names and recording rules for other versions of its alerts. */
   public RuleView with(Function<Rule.Alerting, List<Rule.Alerting>> versions) {
     return new RuleView(
@@ -73,7 +78,7 @@ public final class RuleView {
   }
 
   /** Of the series of a run, those that its rules may read, under its names. */
-  public List<Labels> labels(List<Labels> series, Monitoring run) {
+  public List<Labels> labels(List<Labels> series, ScrapedTarget.Index run) {
     return naming.steps().isEmpty()
         ? series
         : series.stream()
@@ -83,7 +88,7 @@ public final class RuleView {
   }
 
   /** The scraped series of a run under its names. Not thread-safe. */
-  public SeriesSource source(SeriesSource scraped, Monitoring run) {
+  public SeriesSource source(SeriesSource scraped, ScrapedTarget.Index run) {
     if (naming.steps().isEmpty()) {
       return scraped;
     }
@@ -103,7 +108,7 @@ public final class RuleView {
     };
   }
 
-  private Labels named(Labels series, Monitoring run) {
+  private Labels named(Labels series, ScrapedTarget.Index run) {
     return run.targetOf(series).map(target -> naming.apply(series, target)).orElse(series);
   }
 

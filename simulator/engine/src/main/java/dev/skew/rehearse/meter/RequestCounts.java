@@ -37,14 +37,18 @@ public final class RequestCounts {
 
   /** Adds a request that was sent at this time. */
   public void add(long atMillis, boolean hasFailed, boolean isSlow) {
+    add(atMillis, new Count(1, hasFailed ? 1 : 0, !hasFailed && isSlow ? 1 : 0));
+  }
+
+  /** Adds requests that were sent at this time. */
+  public void add(long atMillis, Count count) {
     int index = 3 * Math.toIntExact(atMillis / periodMillis);
     if (index >= counts.length) {
       counts = Arrays.copyOf(counts, 2 * index + 3);
     }
-    counts[index]++;
-    if (hasFailed || isSlow) {
-      counts[index + (hasFailed ? 1 : 2)]++;
-    }
+    counts[index] += (int) count.total;
+    counts[index + 1] += (int) count.failed;
+    counts[index + 2] += (int) count.slow;
   }
 
   /** Both times are rounded down to a period, and the end is excluded. */

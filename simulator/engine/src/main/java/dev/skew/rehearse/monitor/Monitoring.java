@@ -51,6 +51,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The offsets of scrapes and rule evaluations within their intervals derive from the run's seed,
  * and affect how soon an alert fires.
  */
-public final class Monitoring implements RunListener {
+public final class Monitoring implements RunListener, ScrapedTarget.Index {
 
   private final RunDates dates;
   private final ScrapeSettings scrapes;
@@ -107,7 +108,7 @@ public final class Monitoring implements RunListener {
     this.groups = selection.apply(adapted);
     this.requestedGroups = this.groups.equals(adapted) ? List.copyOf(groups) : this.groups;
     this.dates = new RunDates(request.scenario().start().toEpochMilli());
-    Seed seed = new Seed(request.seed()).fork("monitoring", "phases");
+    Seed seed = phaseSeed(request);
     this.scrapes = profile().scrapeSettings().withOffsetSeed(seed.value());
     this.scraper = new Scraper(store, scrapes, dates.startMillis());
     this.manager = new ScrapeManager(scraper);
@@ -120,6 +121,10 @@ public final class Monitoring implements RunListener {
                 engine, history.scraped(), store::offer, Phases.spread(seed), Server.NAMELESS),
             store::setHistory);
     this.rules = new RuleEngine(this.groups, setup, dates.startMillis());
+  }
+
+  static Seed phaseSeed(RunRequest request) {
+    return new Seed(request.seed()).fork("monitoring", "phases");
   }
 
   private boolean needsAdapting(List<RuleGroup> requested) {
@@ -145,7 +150,12 @@ public final class Monitoring implements RunListener {
     return manager.listed();
   }
 
-  /** The target that a series was scraped from. */
+  /** Also the targets that are gone, in no particular order. */
+  List<ScrapedTarget> allTargets() {
+    return manager.allTargets();
+  }
+
+  @Override
   public Optional<ScrapedTarget> targetOf(Labels series) {
     return manager.targetOf(series);
   }
@@ -218,6 +228,10 @@ public final class Monitoring implements RunListener {
 
   /** Also keeps history for the metrics with these names. */
   public void restrictTo(List<RuleGroup> others, List<String> metrics) {
+    restrictTo(others, metrics::contains);
+  }
+
+  void restrictTo(List<RuleGroup> others, Predicate<String> metrics) {
     List<Expr> queries = new ArrayList<>();
     for (Expectation each : scenario.expect()) {
       if (each.probe() instanceof Expectation.Probe.OfMetric metric) {
@@ -226,7 +240,7 @@ public final class Monitoring implements RunListener {
     }
     scraper.restrictTo(
         new MetricDemand(Stream.concat(groups.stream(), others.stream()).toList(), queries)
-            .or(metrics::contains));
+            .or(metrics));
   }
 
   static PromqlEngine newEngine() {

@@ -36,7 +36,7 @@ final class ScrapeManager implements Onlooker {
   private Supplier<List<Injection>> injections = List::of;
   private List<LostTelemetry> lost = List.of();
 
-  /** Also those that are gone, whose series remain. Never iterated. */
+  /** Also those that are gone, whose series remain. */
   private final Map<Labels, ScrapedTarget> targets = new HashMap<>();
 
   private boolean isDynamic;
@@ -85,6 +85,11 @@ final class ScrapeManager implements Onlooker {
 
   Optional<ScrapedTarget> targetOf(Labels series) {
     return Optional.ofNullable(targets.get(ScrapedTarget.keyOf(series)));
+  }
+
+  /** In no particular order. */
+  List<ScrapedTarget> allTargets() {
+    return List.copyOf(targets.values());
   }
 
   List<Candidate> listed() {

@@ -28,7 +28,7 @@ public interface Phases {
    * Stored sandboxes depend on that key, and on those of the built-in files of the first release.
    * Later built-in files have names that users choose too.
    */
-  private static String fileKey(RuleGroup group) {
+  static String fileKey(RuleGroup group) {
     String name = group.file().substring(group.file().lastIndexOf('/') + 1);
     for (RulePack pack :
         List.of(RulePack.TRUTH_HEALTH, RulePack.ASYNC_HEALTH, RulePack.AS_PRINTED)) {

@@ -6,17 +6,17 @@ import dev.skew.observe.telemetry.Series;
 import java.util.function.LongToDoubleFunction;
 
 /** The samples of a series at regular times before the run, computed on demand. */
-final class RegularPast extends PastSamples implements Series {
+public final class RegularPast extends PastSamples implements Series {
 
   /** The times of a target's scrapes, or of a rule's evaluations. */
-  record Times(long firstMillis, long intervalMillis, int count) {}
+  public record Times(long firstMillis, long intervalMillis, int count) {}
 
   private final Labels labels;
   private final Times times;
   private final LongToDoubleFunction values;
   private final boolean neverFalls;
 
-  RegularPast(Labels labels, Times times, LongToDoubleFunction values, boolean neverFalls) {
+  public RegularPast(Labels labels, Times times, LongToDoubleFunction values, boolean neverFalls) {
     this.labels = labels;
     this.times = times;
     this.values = values;

@@ -40,6 +40,9 @@ public final class Labels implements Comparable<Labels> {
       throw new IllegalArgumentException(
           "label %s has no value".formatted(namesAndValues[namesAndValues.length - 1]));
     }
+    if (isCanonical(namesAndValues)) {
+      return new Labels(namesAndValues.clone());
+    }
     Map<String, String> sorted = new TreeMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       if (sorted.put(namesAndValues[i], namesAndValues[i + 1]) != null) {
@@ -47,6 +50,15 @@ public final class Labels implements Comparable<Labels> {
       }
     }
     return of(sorted);
+  }
+
+  private static boolean isCanonical(String[] pairs) {
+    for (int i = 0; i < pairs.length; i += 2) {
+      if (pairs[i + 1].isEmpty() || (i > 0 && pairs[i - 2].compareTo(pairs[i]) >= 0)) {
+        return false;
+      }
+    }
+    return pairs.length > 0;
   }
 
   /** Creates labels from a map of names to values. */

@@ -1,0 +1,154 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.history.RegularPast;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
+import dev.skew.observe.telemetry.Series;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A series of a finished run, in a form that can be stored. History is too long to compute in full,
+ * so only those of its values are kept that queries have read.
+ */
+final class KeptSeries implements Series {
+
+  /** The state of the history of all series of a run. */
+  static final class PastValues {
+    private static final int MAX = 500_000;
+
+    private int count;
+
+    /** Whether a value was read that is not kept. */
+    boolean hasGap;
+  }
+
+  private final Labels labels;
+  private final RegularPast.Times times;
+  private final RegularPast past;
+  private final PastValues all;
+  private final Map<Long, Double> pastValues = new HashMap<>(); // sorted for iteration
+  private final byte[] packed;
+
+  /** Computes the values of history; null if the series was read from bytes. */
+  private @Nullable Samples original;
+
+  private @Nullable Samples unpacked;
+
+  private KeptSeries(
+      Labels labels, RegularPast.Times times, boolean neverFalls, byte[] packed, PastValues all) {
+    this.labels = labels;
+    this.times = times;
+    this.past = new RegularPast(labels, times, this::pastValue, neverFalls);
+    this.packed = packed;
+    this.all = all;
+  }
+
+  static KeptSeries of(Series series, PastValues all) {
+    Samples samples = new Samples(128);
+    series.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
+    int count = samples.pastSize();
+    long first = count > 0 ? samples.millisAt(0) : 0;
+    RegularPast.Times times =
+        new RegularPast.Times(first, count > 1 ? samples.millisAt(1) - first : 1, count);
+    KeptSeries kept =
+        new KeptSeries(series.labels(), times, samples.risingSize() > 0, pack(samples), all);
+    kept.original = count > 0 ? samples : null;
+    return kept;
+  }
+
+  static KeptSeries read(Labels labels, Packed.In in, PastValues all) {
+    RegularPast.Times times = new RegularPast.Times(in.number(), in.number(), in.count());
+    KeptSeries kept = new KeptSeries(labels, times, in.flag(), in.bytes(), all);
+    for (int left = in.count(); left > 0; left--) {
+      kept.pastValues.put(in.number(), Double.longBitsToDouble(in.number()));
+    }
+    return kept;
+  }
+
+  /** Writes everything but the labels. */
+  void write(Packed.Out out) {
+    out.number(times.firstMillis()).number(times.intervalMillis()).number(times.count());
+    out.flag(past.neverFalls()).bytes(packed);
+    out.list(
+        new TreeMap<>(pastValues).entrySet(),
+        each -> out.number(each.getKey()).number(Double.doubleToRawLongBits(each.getValue())));
+  }
+
+  /** A sample that repeats the interval and value of the one before it takes two bytes. */
+  private static byte[] pack(Samples samples) {
+    Packed.Out out = new Packed.Out().number(samples.size() - samples.pastSize());
+    long millis = 0;
+    long interval = 0;
+    long bits = 0;
+    for (int i = samples.pastSize(); i < samples.size(); i++) {
+      long nextInterval = samples.millisAt(i) - millis;
+      long nextBits = Double.doubleToRawLongBits(samples.valueAt(i));
+      out.number(nextInterval ^ interval).number(Long.reverseBytes(nextBits ^ bits));
+      millis += nextInterval;
+      interval = nextInterval;
+      bits = nextBits;
+    }
+    return out.toBytes();
+  }
+
+  private Samples samples() {
+    if (unpacked == null) {
+      Packed.In in = new Packed.In(packed);
+      int count = in.count();
+      unpacked = new Samples(count);
+      long millis = 0;
+      long interval = 0;
+      long bits = 0;
+      for (int i = 0; i < count; i++) {
+        interval ^= in.number();
+        millis += interval;
+        bits ^= Long.reverseBytes(in.number());
+        unpacked.add(millis, Double.longBitsToDouble(bits));
+      }
+    }
+    return unpacked;
+  }
+
+  private double pastValue(long atMillis) {
+    Double known = pastValues.get(atMillis);
+    if (known != null) {
+      return known;
+    }
+    double value = original == null ? 0 : original.valueAt(past.countUpTo(atMillis) - 1);
+    all.hasGap |= original == null || ++all.count > PastValues.MAX;
+    if (!all.hasGap) {
+      pastValues.put(atMillis, value);
+    }
+    return value;
+  }
+
+  boolean overlaps(long fromMillis, long toMillis) {
+    Samples run = samples();
+    if (run.isEmpty() && past.size() == 0) {
+      return false;
+    }
+    long first = past.size() > 0 ? past.millisAt(0) : run.millisAt(0);
+    long last = run.isEmpty() ? past.millisAt(past.size() - 1) : run.millisAt(run.size() - 1);
+    return first <= toMillis && last >= fromMillis;
+  }
+
+  @Override
+  public Labels labels() {
+    return labels;
+  }
+
+  @Override
+  public void read(long fromMillis, long toMillis, Samples into) {
+    if (past.size() > 0) {
+      past.read(fromMillis, toMillis, into);
+    }
+    Samples run = samples();
+    int end = run.countUpTo(toMillis);
+    for (int i = fromMillis == Long.MIN_VALUE ? 0 : run.countUpTo(fromMillis - 1); i < end; i++) {
+      into.add(run.millisAt(i), run.valueAt(i));
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.telemetry.Labels;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** A compact encoding without versions or checks, for data that the same build reads again. */
+public final class Packed {
+  private Packed() {}
+
+  /** Writes numbers with a variable length, and a repeated text as its index. */
+  public static final class Out {
+    private final Map<String, Integer> texts = new HashMap<>(); // never iterated
+    private byte[] bytes = new byte[64];
+    private int length;
+
+    public Out number(long value) {
+      if (length + 10 > bytes.length) {
+        bytes = Arrays.copyOf(bytes, 2 * bytes.length);
+      }
+      long rest = value;
+      for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+        bytes[length++] = (byte) (rest | 0x80);
+      }
+      bytes[length++] = (byte) rest;
+      return this;
+    }
+
+    public Out text(String text) {
+      Integer known = texts.putIfAbsent(text, texts.size());
+      if (known != null) {
+        return number(known);
+      }
+      number(texts.size() - 1L).number(text.length());
+      for (int i = 0; i < text.length(); i++) {
+        number(text.charAt(i));
+      }
+      return this;
+    }
+
+    public <T> Out list(Collection<T> items, Consumer<T> item) {
+      number(items.size());
+      items.forEach(item);
+      return this;
+    }
+
+    Out flag(boolean value) {
+      return number(value ? 1 : 0);
+    }
+
+    Out labels(Labels labels) {
+      number(labels.size());
+      labels.forEach((name, value) -> text(name).text(value));
+      return this;
+    }
+
+    void bytes(byte[] more) {
+      number(more.length);
+      if (length + more.length > bytes.length) {
+        bytes = Arrays.copyOf(bytes, 2 * (length + more.length));
+      }
+      System.arraycopy(more, 0, bytes, length, more.length);
+      length += more.length;
+    }
+
+    public byte[] toBytes() {
+      return Arrays.copyOf(bytes, length);
+    }
+  }
+
+  /** Reads values in the order in which they were written. */
+  public static final class In {
+    private final List<String> texts = new ArrayList<>();
+    private final byte[] bytes;
+    private int position;
+
+    public In(byte[] bytes) {
+      this.bytes = bytes;
+    }
+
+    public long number() {
+      long value = 0;
+      for (int shift = 0; ; shift += 7) {
+        byte next = bytes[position++];
+        value |= (long) (next & 0x7f) << shift;
+        if (next >= 0) {
+          return value;
+        }
+      }
+    }
+
+    int count() {
+      return (int) number();
+    }
+
+    public String text() {
+      int index = count();
+      if (index == texts.size()) {
+        char[] text = new char[count()];
+        for (int i = 0; i < text.length; i++) {
+          text[i] = (char) number();
+        }
+        texts.add(new String(text));
+      }
+      return texts.get(index);
+    }
+
+    public <T> List<T> list(Supplier<T> item) {
+      List<T> items = new ArrayList<>();
+      for (int left = count(); left > 0; left--) {
+        items.add(item.get());
+      }
+      return items;
+    }
+
+    boolean flag() {
+      return number() != 0;
+    }
+
+    Labels labels() {
+      String[] pairs = new String[2 * count()];
+      Arrays.setAll(pairs, i -> text());
+      return Labels.of(pairs);
+    }
+
+    byte[] bytes() {
+      int size = count();
+      position += size;
+      return Arrays.copyOfRange(bytes, position - size, position);
+    }
+  }
+}

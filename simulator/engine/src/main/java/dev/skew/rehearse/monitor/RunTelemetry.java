@@ -1,0 +1,199 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.alert.Phases;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleOutputOverlay;
+import dev.skew.observe.alert.RuleSetup;
+import dev.skew.observe.history.RecordedHistory;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.PromqlOptions;
+import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Series;
+import dev.skew.observe.telemetry.SeriesSelection;
+import dev.skew.observe.telemetry.SeriesSource;
+import dev.skew.observe.template.TemplateFacts.Server;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.simulation.RunRequest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a finished run offers to rules, in a form that can be stored. Rules read a new run in this
+ * form too, so storing it changes no result. Not thread-safe.
+ */
+public final class RunTelemetry implements ScrapedTarget.Index {
+  private final RunRequest request;
+  private final Map<String, Boolean> demand;
+  private final long historyMillis;
+  private final List<Labels> series = new ArrayList<>();
+  private final Map<String, Map<Labels, KeptSeries>> byName = new TreeMap<>();
+  private final Map<Labels, ScrapedTarget> targets = new TreeMap<>();
+  private final KeptSeries.PastValues pastValues = new KeptSeries.PastValues();
+
+  private RunTelemetry(RunRequest request, Map<String, Boolean> demand, long historyMillis) {
+    this.request = request;
+    this.demand = demand;
+    this.historyMillis = historyMillis;
+  }
+
+  /** Restricts a monitoring system without rules to the metrics in demand, before its run. */
+  public static final class Recorder {
+    private final RunRequest request;
+    private final Monitoring monitoring;
+    private final Map<String, Boolean> answers = new TreeMap<>();
+    private final Predicate<String> isRead;
+
+    public Recorder(RunRequest request, Monitoring monitoring, Predicate<String> demand) {
+      this.request = request;
+      this.monitoring = monitoring;
+      this.isRead = name -> answers.computeIfAbsent(name, demand::test);
+      monitoring.restrictTo(List.of(), isRead);
+    }
+
+    /** Call it after the run. */
+    public RunTelemetry finish() {
+      RunTelemetry run = new RunTelemetry(request, answers, monitoring.historyLength().toMillis());
+      for (Series each : monitoring.series().select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)) {
+        run.series.add(each.labels());
+        if (isRead.test(each.labels().metric())) {
+          run.add(KeptSeries.of(each, run.pastValues));
+        }
+      }
+      run.series.addAll(monitoring.failureSeries());
+      monitoring.allTargets().forEach(run::add);
+      return run;
+    }
+  }
+
+  /**
+   * Empty if the demand differs in a metric of the run. Even a smaller one can change the list of
+   * series, because exporters skip what nothing reads.
+   */
+  public static Optional<RunTelemetry> read(
+      Packed.In in, RunRequest request, Predicate<String> demand) {
+    Map<String, Boolean> answers = new TreeMap<>();
+    in.list(() -> Map.entry(in.text(), in.flag()))
+        .forEach(each -> answers.put(each.getKey(), each.getValue()));
+    if (answers.entrySet().stream()
+        .anyMatch(each -> demand.test(each.getKey()) != each.getValue())) {
+      return Optional.empty();
+    }
+    RunTelemetry run = new RunTelemetry(request, answers, in.number());
+    for (int left = in.count(); left > 0; left--) {
+      Labels labels = in.labels();
+      run.series.add(labels);
+      if (in.flag()) {
+        run.add(KeptSeries.read(labels, in, run.pastValues));
+      }
+    }
+    in.list(() -> readTarget(in)).forEach(run::add);
+    return Optional.of(run);
+  }
+
+  /** Call it after the queries, which determine the values of history that it holds. */
+  public void write(Packed.Out out) {
+    out.list(demand.entrySet(), each -> out.text(each.getKey()).flag(each.getValue()));
+    out.number(historyMillis);
+    Map<Labels, KeptSeries> left = new HashMap<>(); // never iterated
+    byName.values().forEach(left::putAll);
+    out.list(
+        series,
+        labels -> {
+          KeptSeries kept = left.remove(labels);
+          out.labels(labels).flag(kept != null);
+          if (kept != null) {
+            kept.write(out);
+          }
+        });
+    out.list(targets.values(), each -> write(each, out));
+  }
+
+  private static void write(ScrapedTarget scraped, Packed.Out out) {
+    DiscoveredTarget target = scraped.discovered();
+    DiscoveredTarget.Pod pod = target.pod();
+    out.text(target.job().label()).text(target.node()).text(target.role()).text(target.region());
+    out.number(target.port()).text(target.service());
+    out.text(target.probe().url()).text(target.probe().prober());
+    out.text(pod.namespace()).text(pod.name()).text(pod.container()).labels(pod.metadata());
+    out.labels(scraped.labels());
+  }
+
+  private static ScrapedTarget readTarget(Packed.In in) {
+    return new ScrapedTarget(
+        new DiscoveredTarget(
+            ScrapeJob.named(in.text()),
+            in.text(),
+            in.text(),
+            in.text(),
+            in.count(),
+            in.text(),
+            new DiscoveredTarget.Probe(in.text(), in.text()),
+            new DiscoveredTarget.Pod(in.text(), in.text(), in.text(), in.labels())),
+        in.labels());
+  }
+
+  private void add(KeptSeries kept) {
+    byName
+        .computeIfAbsent(kept.labels().metric(), name -> new LinkedHashMap<>())
+        .put(kept.labels(), kept);
+  }
+
+  private void add(ScrapedTarget target) {
+    targets.put(ScrapedTarget.keyOf(target.labels()), target);
+  }
+
+  /**
+   * Whether it holds all values of history that queries have read. If not, their results on a
+   * stored run are wrong, and a new run is too large to store.
+   */
+  public boolean isComplete() {
+    return !pastValues.hasGap;
+  }
+
+  /** The scraped series, and those that the targets export only during a failure. */
+  public List<Labels> series() {
+    return series;
+  }
+
+  @Override
+  public Optional<ScrapedTarget> targetOf(Labels labels) {
+    return Optional.ofNullable(targets.get(ScrapedTarget.keyOf(labels)));
+  }
+
+  /** As {@link Monitoring#hindsight(List)}, on a view of the scraped series. */
+  public RuleSetup hindsight(List<RuleGroup> groups, UnaryOperator<SeriesSource> view) {
+    RuleOutputOverlay overlay = new RuleOutputOverlay(view.apply(this::select));
+    PromqlOptions options = request.scenario().monitoring().promqlOptions();
+    PromqlEngine engine = new PromqlEngine(options);
+    Phases phases = Phases.spread(Monitoring.phaseSeed(request));
+    if (historyMillis == 0) {
+      return new RuleSetup(engine, overlay, overlay, phases, Server.NAMELESS);
+    }
+    long start = request.scenario().start().toEpochMilli();
+    RecordedHistory past =
+        new RecordedHistory(
+            groups,
+            overlay,
+            new RecordedHistory.Settings(options, phases, start - historyMillis, start));
+    return new RuleSetup(
+        engine, past.forRules(), past.continuedIn(overlay), phases, Server.NAMELESS);
+  }
+
+  private List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
+    return SeriesSelection.of(byName, matchers).stream()
+        .filter(each -> each.overlaps(fromMillis, toMillis))
+        .<Series>map(each -> each)
+        .sorted(Comparator.comparing(Series::labels))
+        .toList();
+  }
+}
