@@ -2,10 +2,10 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
-import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.rule.Lookback;
 import dev.skew.rehearse.tune.trial.Experiment;
+import dev.skew.rehearse.tune.trial.TrialRunner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,10 +55,11 @@ record AddedHistory(List<Experiment> experiments, List<String> notes) {
   }
 
   /** The notes, and any doubts about the history of a seed. */
-  List<String> notesWithWarnings(long seed) {
+  List<String> notesWithWarnings(long seed, TrialRunner runner) {
     List<String> all = new ArrayList<>(notes);
     for (Experiment each : experiments) {
-      Calibration.warningsOf(each.idle(seed, false).request())
+      runner
+          .historyWarnings(each.idle(seed, false))
           .forEach(warning -> all.add(each.scenario().name() + ": " + warning));
     }
     return all;

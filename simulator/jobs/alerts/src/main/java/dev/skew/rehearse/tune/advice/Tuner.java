@@ -20,6 +20,7 @@ import dev.skew.rehearse.tune.trial.RoutineRates;
 import dev.skew.rehearse.tune.trial.RoutineRuns;
 import dev.skew.rehearse.tune.trial.RuleEvaluator;
 import dev.skew.rehearse.tune.trial.RuleRuns;
+import dev.skew.rehearse.tune.trial.RunCache;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
 import dev.skew.rehearse.tune.trial.TrialRunner;
 import dev.skew.rehearse.tune.trial.TuningTrial;
@@ -149,7 +150,7 @@ public final class Tuner {
    *
    * @throws IllegalArgumentException if there is nothing to tune or a limit is exceeded
    */
-  public Tuner(SimulationRunner simulation, Setup setup) {
+  public Tuner(SimulationRunner simulation, Setup setup, RunCache cache) {
     this.setup = setup;
     validate();
     this.filled = AddedHistory.to(setup);
@@ -171,7 +172,7 @@ public final class Tuner {
     evaluators.add(repairs.evaluator());
     setup.old.ifPresent(
         old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted())));
-    this.runner = new TrialRunner(simulation, List.copyOf(evaluators), this::isLeftOut);
+    this.runner = new TrialRunner(simulation, List.copyOf(evaluators), this::isLeftOut, cache);
     Seeds seeds = setup.seeds;
     for (Experiment each : filled.experiments()) {
       faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
@@ -185,6 +186,11 @@ public final class Tuner {
     this.routineRuns = routineTrials().size();
     batchFaults();
     this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
+  }
+
+  /** A tuner that simulates every run. */
+  public Tuner(SimulationRunner simulation, Setup setup) {
+    this(simulation, setup, RunCache.NONE);
   }
 
   private boolean isLeftOut(Rule.Alerting version, TuningTrial trial) {
@@ -356,6 +362,6 @@ public final class Tuner {
             setup,
             symptoms,
             repairs)
-        .tuning(name, filled.notesWithWarnings(setup.seeds.first()));
+        .tuning(name, filled.notesWithWarnings(setup.seeds.first(), runner));
   }
 }

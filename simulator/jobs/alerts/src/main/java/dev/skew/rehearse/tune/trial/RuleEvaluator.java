@@ -32,12 +32,15 @@ import java.util.stream.Stream;
  *
  * @param untested for each alert, the reason why it must not be evaluated, if any
  * @param views each alert is in one of them
+ * @param definitions for each alert, a value that is equal for alerts that behave the same in a
+ *     run; absent if it interacts with other alerts. Never iterated
  */
 public record RuleEvaluator(
     RuleSet ruleSet,
     List<Candidates> candidates,
     List<Optional<String>> untested,
-    List<RuleView> views) {
+    List<RuleView> views,
+    IdentityHashMap<Rule, Object> definitions) {
 
   public static RuleEvaluator of(
       RuleSet ruleSet,
@@ -52,9 +55,11 @@ public record RuleEvaluator(
       Function<Rule.Alerting, Optional<String>> untested,
       List<RuleView> views) {
     IdentityHashMap<Rule, SelectorCoverage> graphs = new IdentityHashMap<>();
+    IdentityHashMap<Rule, Object> definitions = new IdentityHashMap<>();
     for (RuleView view : views) {
       SelectorCoverage graph = new SelectorCoverage(view.groups(), List.of());
       view.alerts().forEach(each -> graphs.put(each, graph));
+      RuleDefinitions.addAll(view, graph, definitions);
     }
     List<Candidates> candidates = new ArrayList<>();
     for (RuleGroup group : ruleSet.groups()) {
@@ -72,7 +77,11 @@ public record RuleEvaluator(
       }
     }
     return new RuleEvaluator(
-        ruleSet, List.copyOf(candidates), ruleSet.alerts().stream().map(untested).toList(), views);
+        ruleSet,
+        List.copyOf(candidates),
+        ruleSet.alerts().stream().map(untested).toList(),
+        views,
+        definitions);
   }
 
   /**
@@ -89,19 +98,33 @@ public record RuleEvaluator(
       long eventMillis,
       long endMillis) {}
 
+  /** What an alert did in a run. */
+  record Behavior(
+      Candidates rule,
+      List<AlertTransition> transitions,
+      List<List<Episode>> episodes,
+      ThresholdProximity proximity,
+      Optional<String> failure) {
+
+    /** For the same alert in a rule set that does not vary its threshold. */
+    Behavior asWritten(Candidates same) {
+      return new Behavior(same, transitions, List.of(episodes.get(rule.own())), proximity, failure);
+    }
+  }
+
   /** An alert with its input, and what it did if it was evaluated. */
-  private record Evaluated(
-      RuleCoverage coverage,
-      Input input,
-      Optional<List<AlertTransition>> transitions,
-      Optional<String> failure) {}
+  private record Evaluated(RuleCoverage coverage, Input input, Optional<Behavior> behavior) {}
 
   /**
    * Rules that the series cannot exercise are not evaluated.
    *
    * @param inputs gives the run as a view sees it
+   * @param known the alerts that were evaluated on this run, by definition; it adds its own
    */
-  RuleSetResult evaluate(Predicate<Rule.Alerting> isLeftOut, Function<RuleView, Input> inputs) {
+  RuleSetResult evaluate(
+      Predicate<Rule.Alerting> isLeftOut,
+      Function<RuleView, Input> inputs,
+      Map<Object, Behavior> known) {
     Set<Rule> excluded = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < untested.size(); i++) {
       if (untested.get(i).isPresent() || isLeftOut.test(ruleSet.alerts().get(i))) {
@@ -109,81 +132,92 @@ public record RuleEvaluator(
       }
     }
     IdentityHashMap<Rule, Evaluated> byRule = new IdentityHashMap<>();
-    views.forEach(view -> evaluate(view, inputs.apply(view), excluded, byRule));
+    views.forEach(view -> evaluate(view, inputs.apply(view), excluded, known, byRule));
     List<Evaluated> all =
         ruleSet.alerts().stream().map(each -> Objects.requireNonNull(byRule.get(each))).toList();
     List<List<AlertTransition>> transitions =
-        all.stream().map(each -> each.transitions.orElse(List.of())).toList();
+        all.stream()
+            .map(each -> each.behavior.map(Behavior::transitions).orElse(List.of()))
+            .toList();
     List<Observation> observations = new ArrayList<>();
     if (all.isEmpty()) {
       return new RuleSetResult(observations, List.of());
     }
+    Input run = all.get(0).input;
     Notifications notifications =
-        new Notifications(
-            ruleSet, transitions, all.get(0).input.startMillis, all.get(0).input.endMillis);
+        new Notifications(ruleSet, transitions, run.startMillis, run.endMillis);
     for (int i = 0; i < all.size(); i++) {
-      Candidates rule = candidates.get(i);
-      Input input = all.get(i).input;
+      Behavior behavior = all.get(i).behavior.orElse(null);
       observations.add(
-          all.get(i).transitions.isPresent()
+          behavior != null
               ? new Observation(
                   all.get(i).coverage,
-                  input.endMillis - input.startMillis,
-                  FiringPeriod.of(transitions.get(i), input.startMillis),
-                  episodes(rule, input),
+                  run.endMillis - run.startMillis,
+                  FiringPeriod.of(behavior.transitions, run.startMillis),
+                  behavior.episodes,
                   List.of(),
-                  ThresholdProximity.of(rule, transitions.get(i), input),
+                  behavior.proximity,
                   notifications.problems(i),
                   notifications.warnings(i),
-                  all.get(i).failure)
+                  behavior.failure)
               : Observation.untested(all.get(i).coverage, List.of()));
     }
     return new RuleSetResult(observations, notifications.delivered(), notifications.raised());
   }
 
-  private static void evaluate(
-      RuleView view, Input input, Set<Rule> excluded, IdentityHashMap<Rule, Evaluated> results) {
+  private void evaluate(
+      RuleView view,
+      Input input,
+      Set<Rule> excluded,
+      Map<Object, Behavior> known,
+      IdentityHashMap<Rule, Evaluated> results) {
     SelectorCoverage analysis =
         new SelectorCoverage(view.groups(), input.series, input.scrapeMillisByJob);
+    IdentityHashMap<Rule, Candidates> settings = new IdentityHashMap<>();
+    candidates.forEach(each -> settings.put(each.rule(), each));
+    IdentityHashMap<Rule, Behavior> reused = new IdentityHashMap<>();
     Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Rule.Alerting rule : AlertingConfig.of(view.groups()).alerts()) {
       if ((!excluded.contains(rule) && analysis.of(rule).isTestable())
           || ExpressionTraits.isHeartbeat(rule)) {
-        needed.add(rule);
-        analysis.dependencies(rule.expression()).stream()
-            .filter(Rule.Recording.class::isInstance)
-            .forEach(needed::add);
+        Behavior same = known.get(definitions.get(rule));
+        Candidates own = settings.get(rule);
+        if (same != null && own != null && own.expressions().size() == 1) {
+          reused.put(rule, same.asWritten(own));
+        } else {
+          needed.add(rule);
+          recordingsOf(rule, analysis).forEach(needed::add);
+        }
       }
     }
     List<RuleGroup> groups =
         view.groups().stream()
-            .map(group -> group.with(group.rules().stream().filter(needed::contains).toList()))
+            .map(group -> group.only(needed::contains))
             .filter(group -> !group.rules().isEmpty())
             .toList();
     Replayed replayed = replay(groups, input.setup, input);
     for (Rule.Alerting rule : view.alerts()) {
-      boolean isNeeded = needed.contains(rule);
-      Optional<String> failure =
-          replayed.errors.isEmpty() || !isNeeded
-              ? Optional.empty()
-              : Stream.concat(
-                      analysis.dependencies(rule.expression()).stream()
-                          .filter(Rule.Recording.class::isInstance),
-                      Stream.of(rule))
-                  .filter(replayed.errors::containsKey)
-                  .map(
-                      each ->
-                          (each.equals(rule) ? "" : "in " + each.name() + ", ")
-                              + replayed.errors.get(each))
-                  .findFirst();
-      results.put(
-          rule,
-          new Evaluated(
-              analysis.of(rule),
-              input,
-              Optional.of(replayed.of(rule)).filter(each -> isNeeded),
-              failure));
+      Behavior behavior = reused.get(rule);
+      if (needed.contains(rule)) {
+        Candidates own = Objects.requireNonNull(settings.get(rule));
+        behavior =
+            new Behavior(
+                own,
+                replayed.of(rule),
+                episodes(own, input),
+                ThresholdProximity.of(own, replayed.of(rule), input),
+                replayed.failureOf(rule, analysis));
+        if (definitions.containsKey(rule)) {
+          known.putIfAbsent(definitions.get(rule), behavior);
+        }
+      }
+      results.put(rule, new Evaluated(analysis.of(rule), input, Optional.ofNullable(behavior)));
     }
+  }
+
+  private static Stream<Rule> recordingsOf(Rule rule, SelectorCoverage analysis) {
+    return analysis.dependencies(rule.expression()).stream()
+        .filter(Rule.Recording.class::isInstance);
   }
 
   private static List<List<Episode>> episodes(Candidates rule, Input input) {
@@ -231,6 +265,15 @@ public record RuleEvaluator(
     @Override
     public void failed(Rule rule, long atMillis, String error) {
       errors.putIfAbsent(rule, error);
+    }
+
+    Optional<String> failureOf(Rule rule, SelectorCoverage analysis) {
+      return errors.isEmpty()
+          ? Optional.empty()
+          : Stream.concat(recordingsOf(rule, analysis), Stream.of(rule))
+              .filter(errors::containsKey)
+              .map(each -> (each.equals(rule) ? "" : "in " + each.name() + ", ") + errors.get(each))
+              .findFirst();
     }
 
     List<AlertTransition> of(Rule rule) {

@@ -2,14 +2,18 @@ package dev.skew.rehearse.tune.trial;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
+import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.HiddenFault;
 import dev.skew.rehearse.measure.HealthSampler;
 import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.monitor.RunCoverage;
+import dev.skew.rehearse.monitor.RunTelemetry;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
@@ -24,17 +28,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates a trial and evaluates rule sets on its telemetry. Thread-safe.
+ * Simulates a trial, unless it is in the cache, and evaluates rule sets on its telemetry.
+ * Thread-safe.
  *
  * @param isLeftOut whether an alert is not evaluated in a trial
  */
 public record TrialRunner(
     SimulationRunner runner,
     List<RuleEvaluator> evaluators,
-    BiPredicate<Rule.Alerting, TuningTrial> isLeftOut) {
+    BiPredicate<Rule.Alerting, TuningTrial> isLeftOut,
+    RunCache cache) {
 
   /** The most by which a routine run is extended for an alert that is still pending. */
   private static final long MAX_EXTENSION_MILLIS = 65 * 60_000;
@@ -42,17 +49,17 @@ public record TrialRunner(
   private static final long MINUTE_NANOS = 60 * SimTime.SECOND;
 
   public TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluators) {
-    this(runner, evaluators, (rule, trial) -> false);
+    this(runner, evaluators, (rule, trial) -> false, RunCache.NONE);
   }
 
   /** A routine run that ends with a pending alert is repeated until that alert could have fired. */
   public TrialOutcome run(TuningTrial trial) {
-    TrialOutcome outcome = simulate(trial).counted();
+    TrialOutcome outcome = outcomeOf(trial).counted();
     long extension =
         trial.event().isPresent() && outcome.defect().isEmpty() ? extensionMillis(outcome) : 0;
     return extension == 0
         ? outcome
-        : simulate(trial.withDuration(trial.scenario().duration().plusMillis(extension)));
+        : outcomeOf(trial.withDuration(trial.scenario().duration().plusMillis(extension)));
   }
 
   private long extensionMillis(TrialOutcome outcome) {
@@ -69,46 +76,93 @@ public record TrialRunner(
     return extension;
   }
 
-  private TrialOutcome simulate(TuningTrial trial) {
+  /** The doubts about the history of a trial, which take a simulation to find. */
+  public List<String> historyWarnings(TuningTrial trial) {
+    Optional<String> key =
+        trial.scenario().history().isZero() ? Optional.empty() : keyOf("warnings", trial);
+    Optional<Packed.In> stored = key.flatMap(cache::read).map(Packed.In::new);
+    if (stored.isPresent()) {
+      return stored.get().list(stored.get()::text);
+    }
+    List<String> warnings = Calibration.warningsOf(trial.request());
+    Packed.Out out = new Packed.Out();
+    key.ifPresent(each -> cache.write(each, out.list(warnings, out::text).toBytes()));
+    return warnings;
+  }
+
+  /** Everything that determines a run, except the metrics in demand. */
+  private Optional<String> keyOf(String kind, TuningTrial trial) {
+    return cache.equals(RunCache.NONE)
+        ? Optional.empty()
+        : RunKey.of(
+            kind,
+            trial.request(),
+            trial.fault().map(NamedFault::kind),
+            trial.event().map(each -> List.of(each.fromMillis(), each.missedScrapes())));
+  }
+
+  private TrialOutcome outcomeOf(TuningTrial trial) {
+    MetricDemand demand =
+        new MetricDemand(
+            evaluators.stream().flatMap(each -> each.ruleSet().groups().stream()).toList(),
+            List.of());
+    Optional<String> key = keyOf("run", trial);
+    Optional<SimulatedRun> stored =
+        key.flatMap(cache::read).flatMap(bytes -> SimulatedRun.read(bytes, trial, demand));
+    if (stored.isPresent()) {
+      TrialOutcome outcome = evaluate(trial, stored.get());
+      if (stored.get().telemetry().isComplete()) {
+        return outcome;
+      }
+    }
+    SimulatedRun run = simulate(trial, demand);
+    TrialOutcome outcome = evaluate(trial, run);
+    if (run.telemetry().isComplete()) {
+      key.ifPresent(each -> cache.write(each, run.toBytes()));
+    }
+    return outcome;
+  }
+
+  private SimulatedRun simulate(TuningTrial trial, MetricDemand demand) {
     Monitoring monitoring = trial.monitoring();
-    monitoring.restrictTo(
-        evaluators.stream().flatMap(each -> each.ruleSet().groups().stream()).toList());
+    RunTelemetry.Recorder recorder = new RunTelemetry.Recorder(trial.request(), monitoring, demand);
     TrialListener listener = new TrialListener(trial, monitoring);
     long nanos = runner.run(trial.request(), listener).virtualNanos();
-    boolean isComplete = nanos >= trial.scenario().duration().toNanos();
-    long start = monitoring.millisAt(0);
-    long event = start + trial.event().map(TuningTrial.Event::fromMillis).orElse(0L);
-    long durationMillis = nanos / SimTime.MILLISECOND;
-    List<Labels> series = RunCoverage.series(monitoring);
-    Map<String, Long> scrapes = RunCoverage.scrapeMillisByJob(trial.scenario());
-    long end = start + durationMillis;
-    List<TrialOutcome.RuleSetResult> results = new ArrayList<>();
-    for (RuleEvaluator each : evaluators) {
-      results.add(
-          each.evaluate(
-              rule -> isLeftOut.test(rule, trial),
-              view ->
-                  new RuleEvaluator.Input(
-                      monitoring.hindsight(
-                          view.groups(), scraped -> view.source(scraped, monitoring)),
-                      view.labels(series, monitoring),
-                      scrapes,
-                      start,
-                      event,
-                      end)));
-    }
     Optional<String> defect =
-        isComplete
+        nanos >= trial.scenario().duration().toNanos()
             ? trial.event().flatMap(each -> listener.defect(each, nanos))
             : trial.event().map(each -> "an invariant was violated");
+    return new SimulatedRun(
+        recorder.finish(), nanos, listener.faultWindows(), defect, listener.requests);
+  }
+
+  private TrialOutcome evaluate(TuningTrial trial, SimulatedRun run) {
+    RunTelemetry telemetry = run.telemetry();
+    long start = trial.scenario().start().toEpochMilli();
+    long event = start + trial.event().map(TuningTrial.Event::fromMillis).orElse(0L);
+    Map<String, Long> scrapes = RunCoverage.scrapeMillisByJob(trial.scenario());
+    Function<RuleView, RuleEvaluator.Input> inputs =
+        view ->
+            new RuleEvaluator.Input(
+                telemetry.hindsight(view.groups(), scraped -> view.source(scraped, telemetry)),
+                view.labels(telemetry.series(), telemetry),
+                scrapes,
+                start,
+                event,
+                start + run.millis());
+    Map<Object, RuleEvaluator.Behavior> known = new HashMap<>(); // never iterated
+    List<TrialOutcome.RuleSetResult> results = new ArrayList<>();
+    for (RuleEvaluator each : evaluators) {
+      results.add(each.evaluate(rule -> isLeftOut.test(rule, trial), inputs, known));
+    }
     return new TrialOutcome(
         Optional.of(trial),
-        durationMillis,
-        isComplete,
-        listener.faultWindows(),
+        run.millis(),
+        run.nanos() >= trial.scenario().duration().toNanos(),
+        run.faultWindows(),
         results,
-        defect,
-        listener.requests);
+        run.defect(),
+        run.requests());
   }
 
   /** Adds ground truth to monitoring: when faults were present, and whether an event was benign. */
@@ -119,7 +173,7 @@ public record TrialRunner(
     private final DrillMonitor truth;
     private final List<FaultEvent> commands = new ArrayList<>();
     private final Map<String, Long> clearedNanos = new HashMap<>();
-    private final RequestCounts requests = new RequestCounts(10_000);
+    private final RequestCounts requests = new RequestCounts(SimulatedRun.PERIOD_MILLIS);
     private @Nullable HealthSampler signs;
 
     TrialListener(TuningTrial trial, Monitoring monitoring) {
