@@ -3,7 +3,7 @@
 #
 #   JAVA_HOME       the Java installation, 17 or later (default: the java on PATH)
 #   SKEW_JAVA_OPTS  additional JVM options, for example -Xmx4g; they override the defaults
-#   SKEW_CACHE      directory for the class data archive, or "off"
+#   SKEW_CACHE      directory for the class data archive and the runs of tune, or "off"
 #   SKEW_CLASSPATH  jars or directories with additional systems, separated by colons
 
 say() { printf 'skew: %s\n' "$*" >&2; }
@@ -39,6 +39,18 @@ choose_jvm_options() {
   # With default thresholds, C2 spends more CPU time on inlining than it saves in a typical run.
   compiler='-XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000
     -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000'
+  # A short command is over before branch and type profiles pay for their collection. Unlike
+  # -XX:TieredStopAtLevel=1, this keeps C2, which long scenarios need.
+  unprofiled='-XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls
+    -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 -XX:Tier3InvokeNotifyFreqLog=13
+    -XX:C1InlineStackLimit=40'
+  case " $* " in
+    ' tune ' | ' tune -'* | *' --system'* | *' --scenario'* | *' --seeds'*) ;;
+    ' tune '*) # the automatic plan, which takes about a minute
+      compiler="$unprofiled -XX:FreqInlineSize=80 -XX:Tier4InvocationThreshold=15000
+        -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000 -XX:Tier4BackEdgeThreshold=120000"
+      ;;
+  esac
   runs=1
   case " $* " in
     ' mcp '*) ;;
@@ -47,12 +59,8 @@ choose_jvm_options() {
       [ "$runs" -le 16 ] || runs=16
       ;;
     ' run '* | ' query '* | ' sql '* | ' dashboard '* | ' shell '* | ' replay '* | ' import '* | ' fork '*)
-      # A single run is over before branch and type profiles pay for their collection. Unlike
-      # -XX:TieredStopAtLevel=1, this keeps C2, which long scenarios need.
-      compiler="$compiler -XX:+UnlockDiagnosticVMOptions -XX:-C1ProfileBranches -XX:-C1ProfileCalls
-        -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 -XX:Tier3InvokeNotifyFreqLog=13
-        -XX:C1InlineStackLimit=40"
-      # It also spends much of its time in the interpreter, so methods are compiled sooner.
+      compiler="$compiler $unprofiled"
+      # A single run also spends much of its time in the interpreter, so methods are compiled sooner.
       compiler="$compiler -XX:Tier3InvocationThreshold=60 -XX:Tier3MinInvocationThreshold=30
         -XX:Tier3CompileThreshold=500 -XX:Tier3BackEdgeThreshold=5000 -XX:Tier0InvokeNotifyFreqLog=5"
       ;;

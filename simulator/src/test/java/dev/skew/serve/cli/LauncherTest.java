@@ -174,6 +174,14 @@ class LauncherTest {
   }
 
   @Test
+  void onlyLongTuningsCollectProfiles() throws Exception {
+    program("java", "echo \"$@\"");
+
+    assertThat(start("", "tune rules.yml")).contains("-XX:-C1ProfileCalls");
+    assertThat(start("", "tune rules.yml --system shop")).doesNotContain("-XX:-C1ProfileCalls");
+  }
+
+  @Test
   void aMissingExtensionIsNamed() throws Exception {
     assertThat(start("jdk:nope.jar")).endsWith("no such file or directory: nope.jar\n");
   }
