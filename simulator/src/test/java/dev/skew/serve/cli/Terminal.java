@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
@@ -57,7 +58,12 @@ public final class Terminal {
     AtomicLong clockNanos = new AtomicLong();
     Services services =
         new Services(
-            runner, "1.2.3", "./skew", () -> clockNanos.addAndGet(1_000_000_000L), directory);
+            runner,
+            "1.2.3",
+            "./skew",
+            () -> clockNanos.addAndGet(1_000_000_000L),
+            directory,
+            Optional.empty());
 
     Console console =
         new Console(

@@ -54,6 +54,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -61,6 +62,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -137,12 +140,29 @@ public final class Main {
             version(),
             DisplayText.quoted(System.getProperty("skew.program", "skew")),
             System::nanoTime,
-            Path.of(""));
+            Path.of(""),
+            cacheDirectory(System.getenv()));
 
     int exitCode = new Main(services, console).run(arguments);
     out.flush();
     err.flush();
     System.exit(exitCode);
+  }
+
+  /** It is in the directory in which an installed launcher keeps its startup cache. */
+  static Optional<Path> cacheDirectory(Map<String, String> environment) {
+    Function<String, Optional<String>> variable =
+        name -> Optional.ofNullable(environment.get(name)).filter(each -> !each.isEmpty());
+    try {
+      return variable
+          .apply("SKEW_CACHE")
+          .or(() -> variable.apply("XDG_CACHE_HOME").map(each -> each + "/skew"))
+          .or(() -> variable.apply("HOME").map(each -> each + "/.cache/skew"))
+          .filter(each -> !each.equals("off"))
+          .map(each -> Path.of(each, "runs"));
+    } catch (InvalidPathException e) {
+      return Optional.empty(); // the locale cannot encode it
+    }
   }
 
   /** Runs one command line and maps every failure to an exit code. */

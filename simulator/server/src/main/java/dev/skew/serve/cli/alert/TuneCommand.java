@@ -13,6 +13,7 @@ import dev.skew.rehearse.tune.report.Gate;
 import dev.skew.rehearse.tune.report.Requirement;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.trial.RoutineRates;
+import dev.skew.rehearse.tune.trial.RunCache;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
@@ -152,6 +153,18 @@ public final class TuneCommand extends CliCommand {
   private @Nullable Integer jobs;
 
   @Option(
+      names = "--cache",
+      paramLabel = "DIR",
+      description =
+          "Directory that keeps simulated runs for later tunings (default: skew/runs in your cache directory).")
+  private @Nullable Path cacheDirectory;
+
+  @Option(names = "--no-cache", description = "Simulate every run, and keep none.")
+  private boolean skipsCache;
+
+  private RunCache cache = RunCache.NONE;
+
+  @Option(
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "text",
@@ -203,6 +216,7 @@ public final class TuneCommand extends CliCommand {
     }
     RuleOutput output = outputPath == null ? null : RuleOutput.of(files, outputPath);
     TuneExport target = export == null ? null : TuneExport.into(export);
+    cache = openCache();
     Seeds halves = Seeds.of(seeds().first(), seeds().last());
     Tuner.Setup setup =
         plan.map(each -> each.setup(ruleSet, halves))
@@ -262,6 +276,14 @@ public final class TuneCommand extends CliCommand {
         + (routing == null ? "" : " --routing " + DisplayText.quoted(routing.toString()));
   }
 
+  private RunCache openCache() {
+    return Optional.ofNullable(cacheDirectory)
+        .or(services::cacheDirectory)
+        .filter(each -> !skipsCache)
+        .map(DiskCache::in)
+        .orElse(RunCache.NONE);
+  }
+
   private Tuning run(Tuner tuner, boolean showsGaps)
       throws Sweep.RunFailedException, InterruptedException {
     return new TuneRunner(tuner, console, services.wallNanos(), showsGaps).run(Threads.count(jobs));
@@ -272,7 +294,8 @@ public final class TuneCommand extends CliCommand {
       throws Sweep.RunFailedException, InterruptedException {
     console.err().println("running the baseline system");
     try {
-      return run(new Tuner(services.runner(), earlier.rates(RoutineRates.parse("off"))), false)
+      return run(
+              new Tuner(services.runner(), earlier.rates(RoutineRates.parse("off")), cache), false)
           .map()
           .orElseThrow();
     } catch (IllegalArgumentException e) {
@@ -305,7 +328,7 @@ public final class TuneCommand extends CliCommand {
         history.load(
             groups, profile.equals(MonitoringProfile.DEFAULT) ? null : profile.mode(), console);
     try {
-      return new Tuner(services.runner(), evidence.map(setup::history).orElse(setup));
+      return new Tuner(services.runner(), evidence.map(setup::history).orElse(setup), cache);
     } catch (IllegalArgumentException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
@@ -354,6 +377,9 @@ public final class TuneCommand extends CliCommand {
     requireParentDirectory("--write", outputPath);
     requireParentDirectory("--report", reportFile);
     Threads.count(jobs);
+    if (cacheDirectory != null && Files.isRegularFile(cacheDirectory)) {
+      throw new BadInputException("--cache " + cacheDirectory + ": not a directory");
+    }
     if (scenarios.isDryRun()
         && (!requirements.isEmpty()
             || format != TuneFormat.TEXT

@@ -5,6 +5,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.result.FinishedRun;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,13 +15,15 @@ import java.util.function.LongSupplier;
  * @param program how it was started, for commands that the user may copy
  * @param wallNanos the wall clock, only for measuring elapsed time
  * @param directory the working directory, in which commands look for a project
+ * @param cacheDirectory where tunings keep their runs by default
  */
 public record Services(
     SimulationRunner runner,
     String version,
     String program,
     LongSupplier wallNanos,
-    Path directory) {
+    Path directory,
+    Optional<Path> cacheDirectory) {
 
   /** Runs a simulation and measures its wall time. */
   public FinishedRun run(RunRequest request, RunListener listener) {

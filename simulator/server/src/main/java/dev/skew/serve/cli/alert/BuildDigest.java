@@ -1,0 +1,93 @@
+package dev.skew.serve.cli.alert;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemNotFoundException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/**
+ * Identifies a build by the Java version and the contents of its class path. Paths and file times
+ * do not count, so a fresh installation of the same release has the same digest.
+ */
+final class BuildDigest {
+  private final StringBuilder listing = new StringBuilder(Runtime.version().toString());
+  private final Set<Path> seen = new HashSet<>(); // never iterated
+
+  private BuildDigest() {}
+
+  /** Empty if a part cannot be read. */
+  static Optional<String> of(String classPath) {
+    BuildDigest digest = new BuildDigest();
+    try {
+      for (String each : classPath.split(File.pathSeparator, -1)) {
+        digest.add(Path.of(each));
+      }
+      return Optional.of(sha256(digest.listing.toString()));
+    } catch (IOException
+        | UncheckedIOException
+        | IllegalArgumentException
+        | FileSystemNotFoundException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void add(Path entry) throws IOException {
+    if (!Files.exists(entry) || !seen.add(entry.toRealPath())) {
+      return;
+    }
+    listing.append("\n\n");
+    if (!Files.isDirectory(entry)) {
+      addJar(entry.toRealPath());
+      return;
+    }
+    try (Stream<Path> files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path each : files.filter(Files::isRegularFile).sorted().toList()) {
+        CRC32 checksum = new CRC32();
+        checksum.update(Files.readAllBytes(each));
+        add(entry.relativize(each).toString(), Files.size(each), checksum.getValue());
+      }
+    }
+  }
+
+  /** A jar lists the checksums of its files, and its manifest can name further jars. */
+  private void addJar(Path path) throws IOException {
+    try (JarFile jar = new JarFile(path.toFile(), false)) {
+      jar.stream().forEach(each -> add(each.getName(), each.getSize(), each.getCrc()));
+      Manifest manifest = jar.getManifest();
+      String more = manifest == null ? null : manifest.getMainAttributes().getValue("Class-Path");
+      if (more != null && !more.isBlank()) {
+        for (String each : more.strip().split(" +", -1)) {
+          add(Path.of(path.toUri().resolve(each)));
+        }
+      }
+    }
+  }
+
+  private void add(String name, long bytes, long checksum) {
+    listing.append('\n').append(name).append(' ').append(bytes).append(' ').append(checksum);
+  }
+
+  static String sha256(String text) {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-256", e);
+    }
+  }
+}

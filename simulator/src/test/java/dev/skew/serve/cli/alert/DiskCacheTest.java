@@ -1,0 +1,115 @@
+package dev.skew.serve.cli.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskCacheTest {
+  private static final byte[] ENTRY = new byte[92]; // 100 bytes with its checksum
+
+  @TempDir private Path directory = Path.of("");
+
+  @Test
+  void anEntryBelongsToItsKeyAndBuild() {
+    new DiskCache(directory, "one", 1_000).write("a", ENTRY);
+
+    assertThat(new DiskCache(directory, "one", 1_000).read("a")).contains(ENTRY);
+    assertThat(new DiskCache(directory, "one", 1_000).read("b")).isEmpty();
+    assertThat(new DiskCache(directory, "two", 1_000).read("a")).isEmpty();
+  }
+
+  @Test
+  void aDamagedEntryIsIgnoredAndReplaced() throws IOException {
+    DiskCache cache = new DiskCache(directory, "one", 1_000);
+    cache.write("a", ENTRY);
+    Path file = files().get(0);
+    byte[] intact = Files.readAllBytes(file);
+    byte[] flipped = intact.clone();
+    flipped[50] ^= 1;
+
+    for (byte[] damaged : List.of(flipped, Arrays.copyOf(intact, 60), new byte[0])) {
+      Files.write(file, damaged);
+      assertThat(cache.read("a")).isEmpty();
+      cache.write("a", ENTRY);
+      assertThat(cache.read("a")).contains(ENTRY);
+    }
+    assertThat(files()).containsExactly(file);
+  }
+
+  @Test
+  void theLeastRecentlyUsedEntriesAreEvictedButNoOtherFiles() throws IOException {
+    Path foreign = Files.write(directory.resolve("notes.run"), new byte[1_000]);
+    DiskCache cache = new DiskCache(directory, "one", 350);
+    for (String key : List.of("a", "b", "c")) {
+      cache.write(key, ENTRY);
+      for (Path each : files()) {
+        long millis = Files.getLastModifiedTime(each).toMillis();
+        Files.setLastModifiedTime(each, FileTime.fromMillis(millis - 60_000));
+      }
+    }
+    assertThat(cache.read("a")).isPresent();
+
+    cache.write("d", ENTRY);
+
+    assertThat(Stream.of("a", "b", "c", "d").filter(key -> cache.read(key).isPresent()))
+        .containsExactly("a", "c", "d");
+    assertThat(foreign).exists();
+  }
+
+  @Test
+  void aDirectoryThatCannotBeWrittenKeepsNothing() throws IOException {
+    Path file = Files.createFile(directory.resolve("file"));
+    DiskCache cache = new DiskCache(file.resolve("cache"), "one", 1_000);
+
+    cache.write("a", ENTRY);
+
+    assertThat(cache.read("a")).isEmpty();
+  }
+
+  @Test
+  void aBuildIsIdentifiedByTheContentsOfItsJarsAndDirectories() throws IOException {
+    String build = digest("first", 1, 1);
+
+    assertThat(digest("moved", 1, 1)).isEqualTo(build);
+    assertThat(digest("library", 2, 1)).isNotEqualTo(build);
+    assertThat(digest("resource", 1, 2)).isNotEqualTo(build);
+  }
+
+  private String digest(String name, int library, int resource) throws IOException {
+    Path classes = Files.createDirectories(directory.resolve(name + "/classes"));
+    Files.write(classes.resolve("faults.yaml"), new byte[] {(byte) resource});
+    jar(classes.resolveSibling("library.jar"), "", library);
+    jar(classes.resolveSibling("main.jar"), "library.jar", 0);
+    return BuildDigest.of(classes.resolveSibling("main.jar") + File.pathSeparator + classes)
+        .orElseThrow();
+  }
+
+  private static void jar(Path file, String classPath, int content) throws IOException {
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath);
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(file), manifest)) {
+      out.putNextEntry(new ZipEntry("A.class"));
+      out.write(content);
+    }
+  }
+
+  private List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
+  }
+}
