@@ -135,6 +135,7 @@ public final class TuningMain {
             directory.resolve("rules.yml").toString(),
             "--scenario=" + directory.resolve("half-hour.yaml"),
             "--seeds=" + first + ".." + last,
+            "--no-cache",
             "--jobs=" + jobs)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .redirectError(directory.resolve("errors").toFile())
