@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -74,8 +75,8 @@ class RunCacheTest {
             trial(SCENARIO.replace("1/s", "2/s"), 1),
             base.withDuration(Duration.ofMinutes(2)),
             base.withProfile(MonitoringProfile.builtIn("kube-prometheus").orElseThrow()),
-            missing(base, "etcd-1"),
-            missing(base, "client-1"));
+            missing(base, 0),
+            missing(base, 1));
 
     trials.forEach(each -> run(each, DOWN));
 
@@ -121,6 +122,69 @@ class RunCacheTest {
     assertThat(run(trial, rule.formatted("1h", "0.999")).results()).isEqualTo(warm.results());
     entries.clear();
     assertThat(run(trial, rule.formatted("2h", "0.999")).results()).isEqualTo(longer.results());
+  }
+
+  @Test
+  void recordingRulesHaveTheirHistoryInAStoredRun() {
+    TuningTrial trial = trial(SCENARIO + "history: 1h", 1);
+    String[] rules = {
+      "{record: r, expr: 'sum(rate(node_cpu_seconds_total[5m]))'}",
+      "{alert: Filled, expr: 'count_over_time(r[30m]) > 100'}"
+    };
+
+    TrialOutcome cold = run(trial, rules);
+    TrialOutcome warm = run(trial, rules);
+
+    assertThat(simulated).isEqualTo(1);
+    assertThat(warm.results()).isEqualTo(cold.results());
+    Monitoring live = trial.monitoring();
+    new Simulation().run(trial.request(), live);
+    RuleEvaluator evaluator = evaluator(rules);
+    RuleEvaluator.Input direct =
+        new RuleEvaluator.Input(
+            live.hindsight(evaluator.ruleSet().groups()),
+            RunCoverage.series(live),
+            RunCoverage.scrapeMillisByJob(trial.scenario()),
+            live.millisAt(0),
+            live.millisAt(0),
+            live.millisAt(0) + warm.durationMillis());
+    assertThat(warm.results())
+        .containsExactly(evaluator.evaluate(rule -> false, view -> direct, new HashMap<>()));
+    assertThat(warm.results().get(0).rules().get(0).alarms()).isNotEmpty();
+  }
+
+  @Test
+  void theWarningsAboutHistoryAreStored() {
+    TuningTrial trial =
+        trial(SCENARIO.replace("name: config,", "name: config, start: 1m,") + "history: 1h", 1);
+    TrialRunner runner = new TrialRunner(new Simulation(), List.of(), (rule, each) -> false, cache);
+
+    List<String> cold = runner.historyWarnings(trial);
+
+    assertThat(cold).contains("workload config has no history, because it starts after 30s");
+    assertThat(entries).hasSize(1);
+    assertThat(runner.historyWarnings(trial)).isEqualTo(cold);
+  }
+
+  @Test
+  void aStoredRoutineRunKeepsItsMissedScrape() {
+    TuningTrial trial = missing(trial(SCENARIO, 1), 0);
+
+    TrialOutcome cold = run(trial, DOWN);
+    TrialOutcome warm = run(trial, DOWN);
+
+    assertThat(simulated).isEqualTo(1);
+    assertThat(warm.results()).isEqualTo(cold.results());
+    assertThat(warm.results().get(0).rules().get(0).alarms()).isNotEmpty();
+  }
+
+  @Test
+  void aKeyHasTheOrderOfAMapOnlyIfItIsDefined() {
+    Map<String, Integer> ascending = new TreeMap<>(Map.of("a", 1, "b", 2));
+    Map<String, Integer> descending = new TreeMap<>(ascending).descendingMap();
+
+    assertThat(RunKey.of(ascending)).isNotEqualTo(RunKey.of(descending));
+    assertThat(RunKey.of(Map.copyOf(descending))).isEqualTo(RunKey.of(ascending));
   }
 
   @Test
@@ -192,7 +256,8 @@ class RunCacheTest {
     return Experiment.byClass(Tunings.parse(scenario)).trials(seed, seed, false).get(0);
   }
 
-  private static TuningTrial missing(TuningTrial base, String node) {
+  private static TuningTrial missing(TuningTrial base, int index) {
+    String node = base.scenario().topology().nodes().get(index).id().name();
     TuningTrial.Event event = new TuningTrial.Event("missed", 1, 20_000, List.of(node));
     return new TuningTrial(
         base.scenario().withTimeline(List.of()), 1, false, Optional.empty(), Optional.of(event));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,36 @@ class DiskCacheTest {
     assertThat(Stream.of("a", "b", "c", "d").filter(key -> cache.read(key).isPresent()))
         .containsExactly("a", "c", "d");
     assertThat(foreign).exists();
+  }
+
+  @Test
+  void writersOfOneEntryNeverExposeAPartOfIt() throws IOException {
+    byte[] large = new byte[200_000];
+    new DiskCache(directory, "one", 10_000_000).write("a", large);
+
+    IntStream.range(0, 40)
+        .parallel()
+        .forEach(
+            i -> {
+              DiskCache cache = new DiskCache(directory, "one", 10_000_000);
+              cache.write("a", large);
+              assertThat(cache.read("a")).contains(large);
+            });
+
+    assertThat(files()).hasSize(1);
+  }
+
+  @Test
+  void theDirectoryCanBeDeletedWhileItIsInUse() throws IOException {
+    DiskCache cache = new DiskCache(directory, "one", 1_000);
+    cache.write("a", ENTRY);
+
+    Files.delete(files().get(0));
+    Files.delete(directory);
+
+    assertThat(cache.read("a")).isEmpty();
+    cache.write("a", ENTRY);
+    assertThat(cache.read("a")).contains(ENTRY);
   }
 
   @Test
