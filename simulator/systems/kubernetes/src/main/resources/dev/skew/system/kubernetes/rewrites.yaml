@@ -24,7 +24,7 @@
 - why: a cordoned node is in maintenance
   find: \bkube_node_(status_condition|spec_taint)\b
   guard: unless on (node) kube_node_spec_unschedulable == 1
-- why: a container runs between two back-offs, which are up to 5m apart
+- why: the reason changes at each new attempt, and attempts are up to 5m apart
   find: '(?<!_over_time\()\bkube_pod_container_status_(waiting|terminated)_reason(\{[^}]*\}|\b)(?![\[{])'
   replace: max_over_time($0[6m])
 - why: a rollout that makes progress is not stuck

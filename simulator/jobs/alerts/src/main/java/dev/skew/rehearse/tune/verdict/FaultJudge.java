@@ -271,7 +271,7 @@ final class FaultJudge {
                     + (smaller.size() == 1
                         ? described(smaller.get(0))
                         : String.join(", ", names(smaller))),
-            missed.isEmpty() ? "" : "; misses " + String.join(", ", missed));
+            missed.isEmpty() ? "" : "; does not detect " + String.join(", ", missed));
   }
 
   /** The alert fired for an aimed fault, but in a way that cannot be relied on. */
