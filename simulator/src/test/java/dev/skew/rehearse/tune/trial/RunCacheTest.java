@@ -2,6 +2,7 @@ package dev.skew.rehearse.tune.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
@@ -9,15 +10,24 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.monitor.RunCoverage;
 import dev.skew.rehearse.monitor.RunTelemetry;
+import dev.skew.rehearse.scenario.MetricPresets;
+import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.PlannedSystem;
+import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.Tunings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -81,6 +91,36 @@ class RunCacheTest {
     trials.forEach(each -> run(each, DOWN));
 
     assertThat(entries).hasSameSizeAs(trials);
+  }
+
+  @Test
+  void everyPresetAndRelabelingHasAKey() throws BadFileException {
+    List<String> profiles =
+        new ArrayList<>(MetricPresets.NAMES.stream().map("metrics: [%s]"::formatted).toList());
+    for (String regex : List.of("go_.*", "node_.*")) {
+      profiles.add(
+          "metric_relabel_configs: [{source_labels: [__name__], regex: '%s', action: drop}]"
+              .formatted(regex));
+    }
+    Set<String> keys = new HashSet<>();
+    for (String each : profiles) {
+      Optional<String> key =
+          RunKey.of(
+              trial(SCENARIO, 1).withProfile(MonitoringProfile.read("p.yml", each)).request());
+      assertThat(key).as(each).isPresent();
+      keys.add(key.orElseThrow());
+    }
+
+    assertThat(keys).hasSameSizeAs(profiles);
+  }
+
+  @Test
+  void everyBuiltInSystemHasAKey() {
+    for (PlannedSystem system : Plans.ALL) {
+      Scenario scenario =
+          PlannedScenario.of(system, Model.DEFAULT, 4, PlanTiming.of(List.of()), Map.of()).read();
+      assertThat(RunKey.of(scenario)).as(system.label()).isPresent();
+    }
   }
 
   @Test

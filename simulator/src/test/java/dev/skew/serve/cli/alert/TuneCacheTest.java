@@ -51,6 +51,8 @@ class TuneCacheTest {
     Answer answer = tune(1, "--cache", directory.resolve("rules.yml").toString());
 
     assertThat(answer.err()).contains("rules.yml: not a directory");
+    assertThat(tune(1, "--cache", directory.resolve("rules.yml/runs").toString()).err())
+        .contains("runs: cannot be created");
   }
 
   private Answer tune(int threshold, String... options) throws IOException {

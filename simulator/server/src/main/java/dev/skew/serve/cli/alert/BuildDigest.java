@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileVisitOption;
@@ -19,6 +20,7 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 
 /**
  * Identifies a build by the Java version and the contents of its class path. Paths and file times
@@ -57,9 +59,12 @@ final class BuildDigest {
     }
     try (Stream<Path> files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
       for (Path each : files.filter(Files::isRegularFile).sorted().toList()) {
-        CRC32 checksum = new CRC32();
-        checksum.update(Files.readAllBytes(each));
-        add(entry.relativize(each).toString(), Files.size(each), checksum.getValue());
+        if (!DiskCache.OWN.matcher(each.getFileName().toString()).matches()) {
+          try (var in = new CheckedInputStream(Files.newInputStream(each), new CRC32())) {
+            long bytes = in.transferTo(OutputStream.nullOutputStream());
+            add(entry.relativize(each).toString(), bytes, in.getChecksum().getValue());
+          }
+        }
       }
     }
   }

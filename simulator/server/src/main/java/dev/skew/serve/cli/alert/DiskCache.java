@@ -25,9 +25,10 @@ import java.util.zip.CRC32;
  */
 final class DiskCache implements RunCache {
   private static final long MAX_BYTES = 512L << 20;
+  private static final int MAX_ENTRY_BYTES = 32 << 20;
 
   /** Entries and unfinished writes. Other files in the directory are left alone. */
-  private static final Pattern OWN = Pattern.compile("[0-9a-f]{64}\\.run(\\.[0-9a-f-]{36})?");
+  static final Pattern OWN = Pattern.compile("[0-9a-f]{64}\\.run(\\.[0-9a-f-]{36})?");
 
   private final Path directory;
   private final String build;
@@ -55,7 +56,8 @@ final class DiskCache implements RunCache {
   public Optional<byte[]> read(String key) {
     Path file = fileOf(key);
     try {
-      byte[] bytes = Files.size(file) > maxBytes ? new byte[0] : Files.readAllBytes(file);
+      byte[] bytes =
+          Files.size(file) > MAX_ENTRY_BYTES + Long.BYTES ? new byte[0] : Files.readAllBytes(file);
       byte[] entry = Arrays.copyOf(bytes, Math.max(0, bytes.length - Long.BYTES));
       if (!Arrays.equals(bytes, sealed(file, entry))) {
         return Optional.empty();
@@ -69,6 +71,9 @@ final class DiskCache implements RunCache {
 
   @Override
   public void write(String key, byte[] entry) {
+    if (entry.length > MAX_ENTRY_BYTES) {
+      return;
+    }
     Path file = fileOf(key);
     Path unfinished = directory.resolve(file.getFileName() + "." + UUID.randomUUID());
     byte[] bytes = sealed(file, entry);

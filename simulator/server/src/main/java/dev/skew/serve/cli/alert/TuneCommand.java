@@ -380,6 +380,14 @@ public final class TuneCommand extends CliCommand {
     if (cacheDirectory != null && Files.isRegularFile(cacheDirectory)) {
       throw new BadInputException("--cache " + cacheDirectory + ": not a directory");
     }
+    if (cacheDirectory != null
+        && !cacheDirectory.toFile().mkdirs()
+        && !Files.isDirectory(cacheDirectory)) {
+      throw new BadInputException(
+          "--cache "
+              + cacheDirectory
+              + ": cannot be created; choose another directory, or use --no-cache");
+    }
     if (scenarios.isDryRun()
         && (!requirements.isEmpty()
             || format != TuneFormat.TEXT

@@ -66,6 +66,8 @@ final class RunKey {
       addText(constant.getDeclaringClass(), constant.name());
     } else if (value instanceof Pattern pattern) {
       addText(Pattern.class, pattern.flags() + " " + pattern.pattern());
+    } else if (value instanceof com.google.re2j.Pattern pattern) {
+      addText(pattern.getClass(), pattern.flags() + " " + pattern.pattern());
     } else if (isValue(value)) {
       addText(value.getClass(), value.toString());
     } else if (value instanceof Optional<?> optional) {

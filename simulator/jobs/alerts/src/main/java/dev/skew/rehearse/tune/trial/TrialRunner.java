@@ -108,7 +108,9 @@ public record TrialRunner(
             List.of());
     Optional<String> key = keyOf("run", trial);
     Optional<SimulatedRun> stored =
-        key.flatMap(cache::read).flatMap(bytes -> SimulatedRun.read(bytes, trial, demand));
+        key.flatMap(cache::read)
+            .filter(bytes -> bytes.length > 0)
+            .flatMap(bytes -> SimulatedRun.read(bytes, trial, demand));
     if (stored.isPresent()) {
       TrialOutcome outcome = evaluate(trial, stored.get());
       if (stored.get().telemetry().isComplete()) {
@@ -119,6 +121,8 @@ public record TrialRunner(
     TrialOutcome outcome = evaluate(trial, run);
     if (run.telemetry().isComplete()) {
       key.ifPresent(each -> cache.write(each, run.toBytes()));
+    } else if (stored.isPresent()) {
+      cache.write(key.orElseThrow(), new byte[0]); // it would be evaluated in vain each time
     }
     return outcome;
   }
