@@ -4049,7 +4049,7 @@ components:
               quietAfterSeconds: { type: number, description: When it resolved although the harm continued. }
         catcher:
           type: object
-          description: A rule that fires for it and on no routine event.
+          description: A rule that fires for it and on no routine event; harmless conditions are not tried.
           required: [alert, expr, for, missingMetric]
           properties:
             alert: { type: string }

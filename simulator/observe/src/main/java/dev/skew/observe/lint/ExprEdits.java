@@ -14,6 +14,7 @@ import dev.skew.observe.promql.Expr.Unary;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -65,8 +66,12 @@ public final class ExprEdits {
         tree, each -> each instanceof VectorSelector selector ? change.apply(selector) : null);
   }
 
-  /** Replaces the outermost nodes for which a function does not return null. */
-  public static Expr transform(Expr tree, Function<Expr, @Nullable Expr> change) {
+  /** Replaces the outermost nodes for which a function has a result. */
+  public static Expr rewrite(Expr tree, Function<Expr, Optional<Expr>> change) {
+    return transform(tree, each -> change.apply(each).orElse(null));
+  }
+
+  private static Expr transform(Expr tree, Function<Expr, @Nullable Expr> change) {
     Expr changed = change.apply(tree);
     if (changed != null) {
       return changed;

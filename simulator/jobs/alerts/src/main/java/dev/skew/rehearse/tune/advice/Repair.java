@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A version of an alert with some of the corrections that its kind of rule often needs.
@@ -159,8 +158,9 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
     }
     Expr window = call.arguments().get(0);
     Expr plain =
-        ExprEdits.transform(
-            expression, each -> each.equals(call) ? window.children().get(0) : null);
+        ExprEdits.rewrite(
+            expression,
+            each -> Optional.of(window.children().get(0)).filter(inner -> each.equals(call)));
     long millis =
         window instanceof Expr.Subquery inner
             ? inner.rangeMillis()
@@ -179,24 +179,25 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
   }
 
   private static Expr uniqueSides(Expr tree) {
-    return ExprEdits.transform(tree, Repair::uniqueSidesOfMatch);
+    return ExprEdits.rewrite(tree, Repair::uniqueSidesOfMatch);
   }
 
-  private static @Nullable Expr uniqueSidesOfMatch(Expr node) {
+  private static Optional<Expr> uniqueSidesOfMatch(Expr node) {
     if (!(node instanceof Binary match) || match.operator().isSet() || !match.matching().isOn()) {
-      return null;
+      return Optional.empty();
     }
     Matching on = match.matching();
     List<String> labels = Stream.concat(on.labels().stream(), on.included().stream()).toList();
     Expr left = uniqueSides(match.left());
     Expr right = uniqueSides(match.right());
-    return new Binary(
-        match.operator(),
-        on.many() == Matching.Many.LEFT ? left : unique(left, labels),
-        on.many() == Matching.Many.RIGHT ? right : unique(right, labels),
-        match.isBool(),
-        on,
-        match.span());
+    return Optional.of(
+        new Binary(
+            match.operator(),
+            on.many() == Matching.Many.LEFT ? left : unique(left, labels),
+            on.many() == Matching.Many.RIGHT ? right : unique(right, labels),
+            match.isBool(),
+            on,
+            match.span()));
   }
 
   private static Expr unique(Expr side, List<String> labels) {
@@ -246,17 +247,18 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
 
   /** Without the second pair of parentheses in {@code sum((x > 0))}. */
   private static Expr plain(Expr tree) {
-    return ExprEdits.transform(
+    return ExprEdits.rewrite(
         tree,
         node ->
             node instanceof Aggregate total && total.operand() instanceof Expr.Parens parens
-                ? new Aggregate(
-                    total.operator(),
-                    plain(parens.inner()),
-                    total.parameter(),
-                    total.grouping(),
-                    total.span())
-                : null);
+                ? Optional.of(
+                    new Aggregate(
+                        total.operator(),
+                        plain(parens.inner()),
+                        total.parameter(),
+                        total.grouping(),
+                        total.span()))
+                : Optional.empty());
   }
 
   /** Empty if the text is invalid, or says the same as before. */
