@@ -31,6 +31,25 @@ class RuleShapeTest {
     assertThat(shape.isRate()).isEqualTo(isRate);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "a > 1, false, false",
+    "a / b > 1, true, false",
+    "a > 1 and b, false, false",
+    "rec{kind=\"share\"} > 1, true, false",
+    "sum(ready) / count(ready) < 0.7, true, true",
+    "count(increase(restarts[5m]) > 0) > 3, false, true",
+    "sum(increase(restarts[5m])) > 3, false, false",
+    "sum by (pod) (waiting) > 3, false, false"
+  })
+  void matchesAndCountsOfObjectsAreRecognized(
+      String alert, boolean hasMatch, boolean countsObjects) {
+    RuleShape shape = RuleShape.of(rules(alert)).get(0);
+
+    assertThat(shape.hasMatch()).isEqualTo(hasMatch);
+    assertThat(shape.countsObjects()).isEqualTo(countsObjects);
+  }
+
   @Test
   void aRecordingRuleThatIsNotSelectedTriggersNothing() {
     RuleSet rules = rules("rec{kind=\"level\"} > 5");

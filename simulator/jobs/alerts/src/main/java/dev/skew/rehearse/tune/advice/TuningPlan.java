@@ -214,7 +214,9 @@ public final class TuningPlan {
       for (int i = 0; i < shapes.size(); i++) {
         Rule.Alerting rule = rules.alerts().get(i);
         for (AimedEvent each : planner.eventsFor(rule)) {
-          if (!isMatterOfSize(each.source(), shapes.get(i))) {
+          boolean cannotFail =
+              each.source().blame() == CatalogEvent.Blame.ERRORS && !shapes.get(i).hasMatch();
+          if (!cannotFail && !isMatterOfSize(each.source(), shapes.get(i))) {
             held.computeIfAbsent(each, key -> new ArrayList<>()).add(rule);
           }
         }

@@ -133,6 +133,17 @@ public final class RuleShape {
                             && total.operator() == AggregateOperator.COUNT));
   }
 
+  /** Whether it matches two vectors, which fails if a side has duplicates. */
+  public boolean hasMatch() {
+    return nodes(expression)
+        .anyMatch(
+            each ->
+                each instanceof Binary match
+                    && !match.operator().isSet()
+                    && match.left().readsSeries()
+                    && match.right().readsSeries());
+  }
+
   boolean isUnion() {
     return expression instanceof Binary top && top.operator() == BinaryOperator.OR;
   }
