@@ -57,6 +57,8 @@ class ExporterFactsTest {
           $used{container='db'} / $limit > 0.9 | zero-divisor note | $used{container='db'} / ($limit > 0) > 0.9
           avg_over_time(haproxy_backend_max_sessions[2m]) * 100 / haproxy_backend_limit_sessions > 80 | high-water-mark NOISY | avg_over_time(haproxy_backend_current_sessions[2m]) * 100 / haproxy_backend_limit_sessions > 80
           haproxy_server_max_total_time_seconds > 1 | high-water-mark NOISY | read a metric of the current value
+          kube_job_status_active{pod=~'backup-.*'} > 1 | no-such-label CANNOT_FIRE | select by one of its labels: job_name, namespace
+          kube_statefulset_replicas{container='db'} < 1 | no-such-label CANNOT_FIRE | select by one of its labels: namespace, statefulset
           kube_pod_status_ready == 0 | always-true ALWAYS_FIRES | select one value of condition
           x > 1 and on (pod) kube_pod_status_ready < 1 | always-true NONE | select one value of condition
           prober_probe_total{result='failed'} > 5 | counter-without-rate NOISY | increase(prober_probe_total{result='failed'}[5m]) > 5
@@ -73,6 +75,8 @@ class ExporterFactsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "kube_statefulset_replicas{container='kube-rbac-proxy-main'} < 1",
+        "kube_statefulset_replicas{pod=~'.+', container!='a'} < 1",
         "$last > 0",
         "$last > 1700000000",
         "$last < time() - 3600",

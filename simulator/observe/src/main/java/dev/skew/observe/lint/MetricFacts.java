@@ -35,6 +35,8 @@ public interface MetricFacts extends Plugin {
    *   <li>{@code +past}, {@code +future}, {@code +clock}: it is a Unix time in seconds that has
    *       passed, that lies ahead while all is well, or that may be either
    *   <li>{@code +peak:METRIC}: it is the highest value of that metric so far
+   *   <li>{@code +podless:EXPORTER}: it describes no pod, so {@code pod} and {@code container} can
+   *       only be those of that exporter
    *   <li>{@code +states:LABEL}: it has a series for each value of a label, of which one is 1
    *   <li>{@code +zero:METRIC,... +per:LABEL,...}: it is a limit on those metrics for what one of
    *       the labels identifies, and 0 in the case that the remark names

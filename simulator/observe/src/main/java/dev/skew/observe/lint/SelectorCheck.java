@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds matchers that contradict each other or what an exporter exports. */
 final class SelectorCheck implements RuleLint.Check {
@@ -107,7 +108,8 @@ final class SelectorCheck implements RuleLint.Check {
               : contradiction(selector, matcher)
                   .or(() -> literalRegex(selector, matcher))
                   .or(() -> impossibleValue(selector, matcher, context))
-                  .or(() -> foreignLabel(selector, matcher, context));
+                  .or(() -> foreignLabel(selector, matcher, context))
+                  .or(() -> labelOfExporter(selector, matcher, context));
       if (flaw.isPresent()) {
         return flaw;
       }
@@ -241,6 +243,27 @@ final class SelectorCheck implements RuleLint.Check {
             known.labels().isEmpty()
                 ? "remove the matcher"
                 : "select by one of its labels: " + String.join(", ", known.labels().keySet())));
+  }
+
+  /** Discovery labels an exporter with its own pod, which is not the pod of what it describes. */
+  private static Optional<Flaw> labelOfExporter(
+      VectorSelector selector, LabelMatcher matcher, LintContext context) {
+    KnownMetric known = context.known(selector.metric());
+    String exporter = known.text("podless");
+    if (exporter.isEmpty()
+        || !List.of("pod", "container").contains(matcher.name())
+        || matcher.matches("")
+        || matcher.matches(exporter)
+        || Stream.of(exporter.split("-", -1)).anyMatch(matcher.value()::contains)
+        || context.seriesOf(selector.metric()).stream().anyMatch(matcher::matches)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Flaw(
+            "no-such-label",
+            "matches no series: on %s, the label %s can only name %s itself"
+                .formatted(selector.metric(), matcher.name(), exporter),
+            "select by one of its labels: " + String.join(", ", known.labels().keySet())));
   }
 
   /** Whether the team's own configuration may produce the label or its value. */
