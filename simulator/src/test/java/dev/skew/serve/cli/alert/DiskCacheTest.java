@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.jar.Attributes;
@@ -55,7 +56,7 @@ class DiskCacheTest {
     Path foreign = Files.write(directory.resolve("notes.run"), new byte[1_000]);
     DiskCache cache = new DiskCache(directory, "one", 350);
     for (String key : List.of("a", "b", "c")) {
-      cache.write(key, ENTRY);
+      new DiskCache(directory, "one", 350).write(key, ENTRY);
       for (Path each : files()) {
         long millis = Files.getLastModifiedTime(each).toMillis();
         Files.setLastModifiedTime(each, FileTime.fromMillis(millis - 60_000));
@@ -68,6 +69,20 @@ class DiskCacheTest {
     assertThat(Stream.of("a", "b", "c", "d").filter(key -> cache.read(key).isPresent()))
         .containsExactly("a", "c", "d");
     assertThat(foreign).exists();
+  }
+
+  @Test
+  void aTuningThatExceedsTheLimitKeepsItsFirstRuns() {
+    List<String> keys = List.of("a", "b", "c", "d", "e", "f");
+    List<String> found = new ArrayList<>();
+    for (int tuning = 0; tuning < 3; tuning++) {
+      DiskCache cache = new DiskCache(directory, "one", 400);
+      for (String key : keys) {
+        cache.read(key).ifPresentOrElse(entry -> found.add(key), () -> cache.write(key, ENTRY));
+      }
+    }
+
+    assertThat(found).containsExactly("a", "b", "c", "a", "b", "c");
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -36,6 +37,9 @@ final class DiskCache implements RunCache {
 
   /** The size at the last listing, plus this process's writes since; negative before it. */
   private long usedBytes = -1;
+
+  /** The size of the entries that this process has read or tried to write. */
+  private final AtomicLong ownBytes = new AtomicLong();
 
   private record Listed(File file, long usedMillis, long bytes) {}
 
@@ -63,6 +67,7 @@ final class DiskCache implements RunCache {
         return Optional.empty();
       }
       var unused = file.toFile().setLastModified(System.currentTimeMillis());
+      ownBytes.addAndGet(bytes.length);
       return Optional.of(entry);
     } catch (IOException e) {
       return Optional.empty();
@@ -71,7 +76,9 @@ final class DiskCache implements RunCache {
 
   @Override
   public void write(String key, byte[] entry) {
-    if (entry.length > MAX_ENTRY_BYTES) {
+    // A tuning that evicted its own first runs would find none of them the next time.
+    if (entry.length > MAX_ENTRY_BYTES
+        || ownBytes.addAndGet(entry.length + Long.BYTES) > keptBytes()) {
       return;
     }
     Path file = fileOf(key);
@@ -85,6 +92,11 @@ final class DiskCache implements RunCache {
     } catch (IOException e) {
       var unused = unfinished.toFile().delete();
     }
+  }
+
+  /** The size after an eviction. */
+  private long keptBytes() {
+    return maxBytes / 10 * 9;
   }
 
   private Path fileOf(String key) {
@@ -115,7 +127,7 @@ final class DiskCache implements RunCache {
             .sorted(Comparator.comparingLong(Listed::usedMillis))
             .toList();
     usedBytes = oldestFirst.stream().mapToLong(Listed::bytes).sum();
-    long goal = usedBytes > maxBytes ? maxBytes / 10 * 9 : maxBytes;
+    long goal = usedBytes > maxBytes ? keptBytes() : maxBytes;
     for (Listed each : oldestFirst) {
       if (usedBytes > goal && (each.file.delete() || !each.file.exists())) {
         usedBytes -= each.bytes;
