@@ -86,6 +86,13 @@ class DiskCacheTest {
   }
 
   @Test
+  void aTrailingSeparatorAddsNothingToABuild() {
+    assertThat(BuildDigest.of(directory + File.pathSeparator))
+        .isPresent()
+        .isEqualTo(BuildDigest.of(directory.toString()));
+  }
+
+  @Test
   void writersOfOneEntryNeverExposeAPartOfIt() throws IOException {
     byte[] large = new byte[200_000];
     new DiskCache(directory, "one", 10_000_000).write("a", large);

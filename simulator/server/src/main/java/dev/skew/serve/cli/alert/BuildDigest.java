@@ -37,7 +37,9 @@ final class BuildDigest {
     BuildDigest digest = new BuildDigest();
     try {
       for (String each : classPath.split(File.pathSeparator, -1)) {
-        digest.add(Path.of(each));
+        if (!each.isEmpty()) { // a trailing separator would add the whole working directory
+          digest.add(Path.of(each));
+        }
       }
       return Optional.of(sha256(digest.listing.toString()));
     } catch (IOException
