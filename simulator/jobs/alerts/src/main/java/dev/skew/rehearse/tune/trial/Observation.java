@@ -30,6 +30,16 @@ public record Observation(
     Optional<String> failure) {
 
   public static Observation untested(RuleCoverage coverage, List<String> notes) {
+    return empty(coverage, notes, Optional.empty());
+  }
+
+  /** Nothing but whether it failed to evaluate. */
+  Observation onlyFailure() {
+    return empty(coverage, List.of(), failure);
+  }
+
+  private static Observation empty(
+      RuleCoverage coverage, List<String> notes, Optional<String> failure) {
     return new Observation(
         coverage,
         0,
@@ -39,20 +49,6 @@ public record Observation(
         ThresholdProximity.NONE,
         List.of(),
         notes,
-        Optional.empty());
-  }
-
-  /** Nothing but whether it failed to evaluate. */
-  Observation onlyFailure() {
-    return new Observation(
-        coverage,
-        0,
-        List.of(),
-        List.of(),
-        List.of(),
-        ThresholdProximity.NONE,
-        List.of(),
-        List.of(),
         failure);
   }
 

@@ -122,7 +122,7 @@ public record TrialRunner(
     if (run.telemetry().isComplete()) {
       key.ifPresent(each -> cache.write(each, run.toBytes()));
     } else if (stored.isPresent()) {
-      cache.write(key.orElseThrow(), new byte[0]); // it would be evaluated in vain each time
+      cache.write(key.orElseThrow(), new byte[0]); // the stored run lacks history that is read
     }
     return outcome;
   }

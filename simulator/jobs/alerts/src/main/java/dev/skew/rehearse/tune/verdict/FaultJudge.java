@@ -70,8 +70,7 @@ final class FaultJudge {
     List<FaultRuns> firing = aimed.stream().filter(FaultRuns::usuallyFires).toList();
     return inverted()
         .or(() -> movement().flatMap(moved -> new Accidents(facts, shape, moved, firing).first()))
-        .or(this::blind)
-        .or(this::detection)
+        .or(this::blindOrDetection)
         .or(this::unreliable)
         .orElseGet(this::silent)
         .missing(names(missed()));
@@ -90,9 +89,13 @@ final class FaultJudge {
     return faults.stream().map(FaultRuns::name).toList();
   }
 
-  /** A miss that outweighs any detection. The rule keeps the credit for those. */
-  private Optional<Verdict> blind() {
+  private Optional<Verdict> blindOrDetection() {
     Optional<Verdict> found = detection();
+    return blind(found).or(() -> found);
+  }
+
+  /** A miss that outweighs any detection. The rule keeps the credit for those. */
+  private Optional<Verdict> blind(Optional<Verdict> found) {
     Optional<String> resets =
         missed().stream()
             .filter(
