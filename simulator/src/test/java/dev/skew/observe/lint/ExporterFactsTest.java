@@ -56,6 +56,7 @@ class ExporterFactsTest {
           $used > 0.9 * $limit | zero-divisor NONE | $used > 0.9 * ($limit > 0)
           $used{container='db'} / $limit > 0.9 | zero-divisor note | $used{container='db'} / ($limit > 0) > 0.9
           avg_over_time(haproxy_backend_max_sessions[2m]) * 100 / haproxy_backend_limit_sessions > 80 | high-water-mark NOISY | avg_over_time(haproxy_backend_current_sessions[2m]) * 100 / haproxy_backend_limit_sessions > 80
+          kube_node_status_condition{condition='Ready', status='false'} == 1 | unknown-state MISSES | `kube_node_status_condition{condition='Ready', status=~'false|unknown'} == 1`
           haproxy_server_max_total_time_seconds > 1 | high-water-mark NOISY | read a metric of the current value
           kube_job_status_active{pod=~'backup-.*'} > 1 | no-such-label CANNOT_FIRE | select by one of its labels: job_name, namespace
           kube_statefulset_replicas{container='db'} < 1 | no-such-label CANNOT_FIRE | select by one of its labels: namespace, statefulset
@@ -101,6 +102,9 @@ class ExporterFactsTest {
         "delta(haproxy_backend_max_sessions[5m]) > 100",
         "kube_pod_status_ready{condition='true'} == 0",
         "kube_node_status_condition{condition='PIDPressure', status='true'} == 1",
+        "kube_node_status_condition{condition='Ready', status!='true'} == 1",
+        "kube_node_status_condition{condition='Ready', status='false'} == 0",
+        "kube_node_status_condition{status='false'} == 1 or kube_node_spec_taint == 1",
         "kube_deployment_metadata_generation > kube_deployment_status_observed_generation",
       })
   void acceptsCorrectExpressions(String expression) {
@@ -153,6 +157,14 @@ class ExporterFactsTest {
     String slow = "histogram_quantile(0.9, sum by (%s) (rate($bucket{%s='a'}[5m]))) > 20";
 
     assertThat(summary(Linted.of(expanded(slow.formatted(by, label))))).isEqualTo(expected);
+  }
+
+  @Test
+  void anotherRuleCanCoverALostNode() {
+    String notReady = "{alert: A, expr: 'kube_node_status_condition{status=\"false\"} == 1'}";
+    String lost = "{alert: B, expr: 'kube_node_status_condition{status=\"unknown\"} == 1'}";
+
+    assertThat(Linted.rules(notReady, lost).findings()).isEmpty();
   }
 
   @Test

@@ -93,6 +93,14 @@ class AdoptionTest {
   }
 
   @Test
+  void aCounterThatIsSelectedByHttpStatusCountsRequests() {
+    assertThat(alert("rate(app_requests_total[5m]) > 1").assumed()).hasSize(1);
+    assertThat(alert("rate(visits_total{status=~\"5..\"}[5m]) > 1").assumed()).hasSize(1);
+    assertThat(alert("rate(visits_total{status!=\"200\"}[5m]) > 1").assumed()).isEmpty();
+    assertThat(alert("rate(visits_dropped_total{code=\"500\"}[5m]) > 1").assumed()).isEmpty();
+  }
+
+  @Test
   void upBelongsToTheExporterWithTheSameJob() {
     assertThat(alert("etcd_server_has_leader{job=\"kv\"} == 0", "up{job=\"kv\"} == 0").readings())
         .extracting(Reading::job)

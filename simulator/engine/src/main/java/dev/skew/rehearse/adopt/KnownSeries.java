@@ -48,7 +48,7 @@ final class KnownSeries {
       for (ScrapeJob job : ScrapeJob.all()) {
         if (!job.equals(ScrapeJob.CLIENT) && !ScrapeJob.ofServices().contains(job)) {
           ReferenceSeries.metricsOf(job).stream()
-              .filter(metric -> !isSkewsOwn(metric))
+              .filter(metric -> !isSkewsOwn(metric) && !metric.endsWith("_info"))
               .forEach(metric -> PREFIXES.add(prefixOf(metric)));
         }
       }

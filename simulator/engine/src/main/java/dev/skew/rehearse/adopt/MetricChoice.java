@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -82,6 +83,7 @@ final class MetricChoice {
     unknown.forEach(
         (metric, uses) ->
             MetricGuess.of(metric)
+                .or(() -> MetricGuess.ofStatuses(metric).filter(guess -> picksErrors(guess, uses)))
                 .filter(guess -> !isMisspelled.test(metric))
                 .ifPresent(
                     guess ->
@@ -89,6 +91,14 @@ final class MetricChoice {
     guesses.forEach((guess, uses) -> assume(new BindingDraft(guess, uses, List.of())));
     byMetric.keySet().forEach(metric -> assumeNamesake(metric, byMetric));
     this.mode = declared.source().isEmpty() && hasOldBounds(selections) ? Mode.V2 : declared.mode();
+  }
+
+  /** Whether a selector takes the status 500 and leaves out 200. */
+  private static boolean picksErrors(MetricGuess guess, List<Selection> uses) {
+    return uses.stream()
+        .flatMap(each -> each.matchers().stream())
+        .filter(each -> guess.attributeOf(each.name()).equals(Optional.of("status")))
+        .anyMatch(each -> each.matches("500") && !each.matches("200") && !each.matches("error"));
   }
 
   /** Prometheus 3 stores {@code le="1"} as {@code le="1.0"}. */

@@ -61,6 +61,23 @@ public record MetricGuess(
     return firstOf(ROWS.stream().filter(row -> !row.signal.equals(UNCLEAR)).toList(), sample);
   }
 
+  /** The guess for a counter whose name says nothing, but which rules select by HTTP status. */
+  static Optional<MetricGuess> ofStatuses(String sample) {
+    return sample.length() <= 200
+            && sample.endsWith("_total")
+            && !KnownSeries.hasExporterPrefix(sample)
+            && ROWS.stream().noneMatch(row -> row.name.matcher(sample).matches())
+        ? Optional.of(
+            new MetricGuess(
+                sample,
+                Signal.REQUEST_DURATION,
+                Binding.Form.COUNTER,
+                Binding.Unit.SECONDS,
+                Map.of(),
+                "requests that a service answered, because rules select HTTP statuses of it"))
+        : Optional.empty();
+  }
+
   private static Optional<MetricGuess> firstOf(List<Row> rows, String sample) {
     String family = SUFFIX.matcher(sample).replaceFirst("");
     for (Row row : rows) {

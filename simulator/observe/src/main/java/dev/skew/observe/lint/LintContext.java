@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,6 +123,10 @@ public final class LintContext {
 
   long scrapeMillis() {
     return scrapeMillis;
+  }
+
+  Stream<Rule> rules() {
+    return groups.stream().flatMap(each -> each.rules().stream());
   }
 
   RecordingRules recordingRules() {

@@ -25,6 +25,7 @@ public final class RuleLint {
           new GaugeCheck(),
           new NameCheck(),
           new BackOffCheck(),
+          new UnknownStateCheck(),
           new CounterCheck(),
           new WindowCheck(),
           new QuantileCheck(),

@@ -58,6 +58,7 @@ class JudgeTest {
         not-tested              | 1m | count(up{job="node"} == 1) < 50
         not-tested              | 1m | up{job="node"} == 0 or absent(no_such_metric)
         not-tested              | 1m | up{job="node"} == 1 unless on (instance) no_such_metric
+        missed                  | 0s | delta(up{job="node"}[1m]) > 0 unless on (instance) no_such_metric
         not-tested              | 1m | no_such_metric == 0
         not-tested              | 1m | absent(no_such_metric)
         not-tested              | 0s | vector(1)

@@ -244,8 +244,10 @@ public final class Judge {
     if (silence.isTooLong()) {
       return Verdict.of(Kind.NOT_REACHED, silence.reason());
     }
-    return rule.gaps().isEmpty()
-        ? verdict
-        : Verdict.of(Kind.NOT_TESTED, "in part: " + rule.gaps().get(0).message());
+    return rule.gaps().stream()
+        .filter(gap -> !shape.onlyExcludes(gap.expression()))
+        .findFirst()
+        .map(gap -> Verdict.of(Kind.NOT_TESTED, "in part: " + gap.message()))
+        .orElse(verdict);
   }
 }

@@ -144,6 +144,17 @@ public final class RuleShape {
                     && match.right().readsSeries());
   }
 
+  /** Whether series for a part could only remove results, so that their lack hides no firing. */
+  boolean onlyExcludes(Expr part) {
+    return expression instanceof Binary top
+        && top.operator() == BinaryOperator.UNLESS
+        && ExprTrees.walk(top.right()).anyMatch(part::equals)
+        && ExprTrees.walk(top.left()).noneMatch(part::equals)
+        && !calls(top.right(), "absent.*|vector")
+        && ExprTrees.walk(top.right(), Binary.class)
+            .noneMatch(each -> each.operator() == BinaryOperator.UNLESS);
+  }
+
   boolean isUnion() {
     return expression instanceof Binary top && top.operator() == BinaryOperator.OR;
   }
