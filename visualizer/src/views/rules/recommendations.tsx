@@ -15,6 +15,7 @@ export function Recommendations(props: {
   onApply: () => void;
 }) {
   const { report, files, onApply } = props;
+  const { first, lastOfChoice, last } = report.seeds;
   const advice = report.changes ?? recommendation(report);
   return (
     <Panel
@@ -46,8 +47,8 @@ export function Recommendations(props: {
             {advice}
           </pre>
           <p className={styles.small} hidden={files.length === 0}>
-            Selected on seeds {report.seeds.first} to {report.seeds.lastOfChoice}; measured on
-            held-out seeds {report.seeds.lastOfChoice + 1} to {report.seeds.last}.
+            Any corrections hold on seeds {first} to {last}. Other changes were selected on seeds{" "}
+            {first} to {lastOfChoice} and validated on seeds {lastOfChoice + 1} to {last}.
           </p>
         </>
       )}

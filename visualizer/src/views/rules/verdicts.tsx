@@ -53,7 +53,7 @@ export function Verdicts(props: { report: Report }) {
                 </p>
               )}
               <p className={styles.range}>
-                <Explanation name={`“${verdict.replace("-", " ")}”`} page={page} />
+                <Explanation name={`“${verdict.replaceAll("-", " ")}”`} page={page} />
               </p>
             </div>
           </li>
