@@ -16,7 +16,6 @@ import dev.skew.observe.promql.PromqlEngine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Builds and changes syntax trees, with the parentheses that their text needs. */
 public final class ExprEdits {
@@ -58,25 +57,25 @@ public final class ExprEdits {
   /** Replaces one node. Equal nodes at other positions remain. */
   @SuppressWarnings("ReferenceEquality")
   static Expr replace(Expr tree, Expr node, Expr replacement) {
-    return transform(tree, each -> each == node ? replacement : null);
+    return rewrite(tree, each -> each == node ? Optional.of(replacement) : Optional.empty());
   }
 
   public static Expr replaceSelectors(Expr tree, Function<VectorSelector, Expr> change) {
-    return transform(
-        tree, each -> each instanceof VectorSelector selector ? change.apply(selector) : null);
+    return rewrite(
+        tree,
+        each ->
+            each instanceof VectorSelector selector
+                ? Optional.of(change.apply(selector))
+                : Optional.empty());
   }
 
   /** Replaces the outermost nodes for which a function has a result. */
   public static Expr rewrite(Expr tree, Function<Expr, Optional<Expr>> change) {
-    return transform(tree, each -> change.apply(each).orElse(null));
-  }
-
-  private static Expr transform(Expr tree, Function<Expr, @Nullable Expr> change) {
-    Expr changed = change.apply(tree);
-    if (changed != null) {
-      return changed;
+    Optional<Expr> changed = change.apply(tree);
+    if (changed.isPresent()) {
+      return changed.get();
     }
-    List<Expr> parts = tree.children().stream().map(each -> transform(each, change)).toList();
+    List<Expr> parts = tree.children().stream().map(each -> rewrite(each, change)).toList();
     if (tree instanceof Binary old) {
       return new Binary(
           old.operator(),

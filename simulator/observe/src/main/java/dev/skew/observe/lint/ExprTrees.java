@@ -67,7 +67,7 @@ public final class ExprTrees {
         && matching.many() == Matching.Many.NONE;
   }
 
-  static boolean matchesOn(Binary binary, String label) {
+  public static boolean matchesOn(Binary binary, String label) {
     return binary.matching().labels().contains(label) == binary.matching().isOn();
   }
 
@@ -78,7 +78,7 @@ public final class ExprTrees {
   }
 
   /** Whether the result of an aggregation keeps a label of its operand. */
-  static boolean keeps(Aggregate aggregate, String label) {
+  public static boolean keeps(Aggregate aggregate, String label) {
     return aggregate.operator() == AggregateOperator.TOPK
         || aggregate.operator() == AggregateOperator.BOTTOMK
         || aggregate.grouping().labels().contains(label) != aggregate.grouping().isWithout();

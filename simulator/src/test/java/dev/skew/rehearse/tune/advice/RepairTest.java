@@ -61,6 +61,26 @@ class RepairTest {
     assertThat(versions(written, "5m")).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      textBlock =
+          """
+          kube_node_spec_taint * ignoring (cluster) b => node
+          kube_node_spec_taint * ignoring (key) b => cluster, node
+          kube_node_spec_taint * ignoring (cluster) group_left () b => cluster, node
+          quantile by (node) (0.9, kube_node_spec_taint) => node
+          quantile by (cluster, node) (0.9, kube_node_spec_taint) => cluster, node
+          count_values by (node) ("value", kube_node_spec_taint) => node
+          topk by (node) (1, kube_node_spec_taint) => cluster, node
+          """)
+  void aGuardMatchesOnTheClusterOnlyIfTheRuleKeepsIt(String measured, String labels) {
+    assertThat(versions(measured + " > 0", "1m"))
+        .singleElement()
+        .asString()
+        .contains("unless on (" + labels + ") kube_node_spec_unschedulable");
+  }
+
   @Test
   void correctionsAreCombinedAfterEachWasTriedAlone() {
     assertThat(

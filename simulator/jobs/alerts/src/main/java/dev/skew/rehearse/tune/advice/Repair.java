@@ -133,14 +133,12 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
 
   private static boolean dropsCluster(Expr node) {
     if (node instanceof Aggregate total) {
-      return total.parameter() == null
-          && total.grouping().labels().contains(CLUSTER) == total.grouping().isWithout();
+      return !ExprTrees.keeps(total, CLUSTER);
     }
     return node instanceof Binary match
         && !match.operator().isSet()
-        && match.matching().isOn()
         && match.matching().many() == Matching.Many.NONE
-        && !match.matching().labels().contains(CLUSTER);
+        && !ExprTrees.matchesOn(match, CLUSTER);
   }
 
   private String guarded(String text, String guard) {
