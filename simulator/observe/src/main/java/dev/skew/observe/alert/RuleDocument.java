@@ -79,7 +79,7 @@ public record RuleDocument(YamlValue body, String kind) {
             rule -> rule.at("alert") != null || rule.at("record") != null || isGrafanaRule(rule));
   }
 
-  private static boolean isGrafanaRule(YamlValue rule) {
+  public static boolean isGrafanaRule(YamlValue rule) {
     return rule.at("data") != null && rule.at("title") != null;
   }
 

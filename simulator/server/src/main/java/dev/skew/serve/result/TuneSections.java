@@ -163,8 +163,12 @@ public final class TuneSections {
         TuneSection.of("Independent groups", "group", "alerts", "to change", "faults");
     Map<String, List<FaultResponse>> rows =
         report.matrix().stream().collect(Collectors.groupingBy(FaultResponse::group));
-    Map<String, List<RuleTuning>> rules =
-        tuning.rules().stream().collect(Collectors.groupingBy(each -> each.facts().group()));
+    Map<String, List<RuleTuning>> rules = new HashMap<>();
+    for (RuleTuning rule : tuning.rules()) {
+      tuning
+          .groupsOf(rule)
+          .forEach(group -> rules.computeIfAbsent(group, key -> new ArrayList<>()).add(rule));
+    }
     Function<String, Long> problems =
         group ->
             rules.getOrDefault(group, List.of()).stream()

@@ -1,5 +1,6 @@
 package dev.skew.serve.result;
 
+import dev.skew.kernel.text.Listing;
 import dev.skew.observe.lint.Finding;
 import dev.skew.rehearse.adopt.AssumedBinding;
 import dev.skew.rehearse.meter.Sentences;
@@ -88,7 +89,9 @@ record TuneVerdicts(TuneReport report, boolean isDetailed) {
                                 && each.rule().name().equals(rule.rule().name()))
                     .count()
                 == 1;
-    return inGroup(isUnique ? rule.rule().name() : rule.name(), group);
+    String label =
+        group.isEmpty() ? "" : Listing.of(report.tuning().groupsOf(rule), TuneReport.MAX_GROUPS);
+    return inGroup(isUnique ? rule.rule().name() : rule.name(), label);
   }
 
   static String inGroup(String name, String group) {

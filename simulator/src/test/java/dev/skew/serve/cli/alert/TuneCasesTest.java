@@ -183,6 +183,16 @@ class TuneCasesTest {
   }
 
   @Test
+  void anAlertOnSeveralNamespacesIsListedWithEach() throws IOException {
+    String rule = "alert: %s, expr: 'node_load1{namespace=~\"%s\"} < 0'";
+    skew.rules("r.yml", rule.formatted("Shared", "alpha|beta"), rule.formatted("Own", "beta"));
+
+    assertThat(skew.run("tune r.yml --details --faults host-load-high" + QUICK).out())
+        .contains("Shared in alpha, beta", "Own in beta")
+        .containsPattern("beta +2 +2 ");
+  }
+
+  @Test
   void onlyTheLargestSizeOfAFaultIsRequired() throws IOException {
     skew.rules(
         "r.yml",

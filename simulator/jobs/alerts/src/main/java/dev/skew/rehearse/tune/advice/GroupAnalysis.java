@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -51,30 +50,18 @@ record GroupAnalysis(
       AdoptedAlert alert = adoption.of(rule);
       return alert.group().isEmpty() ? name.isEmpty() : alert.watchesGroupOf(example);
     }
-
-    /** Whether an alert counts in it. Those of other groups, or of none, must have been tested. */
-    boolean includes(RuleRuns rule) {
-      AdoptedAlert alert = adoption.of(rule.rule());
-      return alert.group().equals(name) || (rule.isSimulated() && alert.watchesGroupOf(example));
-    }
   }
 
   List<GroupResult> groups() {
-    Map<String, Rule.Alerting> examples = new TreeMap<>();
-    rules.runs().stream()
-        .filter(RuleRuns::isSimulated)
-        .forEach(
-            each -> examples.putIfAbsent(rules.facts().get(each.index()).group(), each.rule()));
+    Map<String, AdoptedAlert> examples = rules.examples();
     List<String> named = examples.keySet().stream().filter(each -> !each.isEmpty()).toList();
     if (named.size() <= 1) {
       return List.of(result(named.isEmpty() ? "" : named.get(0), outcomes, Optional.empty()));
     }
-    // Only a plan adopts names, so only a plan has several groups.
-    Adoption adoption = plan.orElseThrow().adoption();
     Map<Group, GroupResult> all = new LinkedHashMap<>();
     examples.forEach(
         (name, example) -> {
-          Group group = new Group(name, adoption.of(example), adoption);
+          Group group = new Group(name, example, rules.adoption());
           all.put(group, result(name, relevantTo(group), Optional.of(group)));
         });
     List.copyOf(all.keySet()).forEach(group -> all.put(group, withoutShared(group, all)));
@@ -99,7 +86,7 @@ record GroupAnalysis(
    */
   private GroupResult result(String name, List<TrialOutcome> runs, Optional<Group> group) {
     Function<JudgedRules, IntPredicate> belongsIn =
-        set -> i -> group.map(each -> each.includes(set.runs().get(i))).orElse(true);
+        set -> i -> group.map(each -> set.countsIn(i, each.example)).orElse(true);
     IntPredicate belongs = belongsIn.apply(rules);
     List<RuleTuning> members =
         IntStream.range(0, results.size()).filter(belongs).mapToObj(results::get).toList();

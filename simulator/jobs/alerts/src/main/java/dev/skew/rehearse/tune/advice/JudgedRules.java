@@ -39,7 +39,8 @@ record JudgedRules(
     List<AlertFacts> facts,
     List<RuleShape> shapes,
     List<Verdict> verdicts,
-    Runtimes runtimes) {
+    Runtimes runtimes,
+    Adoption adoption) {
 
   static JudgedRules of(RuleSet ruleSet, List<RuleRuns> all, Tuner.Setup setup) {
     Adoption adoption =
@@ -87,7 +88,7 @@ record JudgedRules(
       }
     }
     return new JudgedRules(
-        ruleSet, runs, List.copyOf(facts), shapes, List.copyOf(verdicts), runtimes);
+        ruleSet, runs, List.copyOf(facts), shapes, List.copyOf(verdicts), runtimes, adoption);
   }
 
   /**
@@ -137,6 +138,26 @@ record JudgedRules(
         plan.isPresent(),
         isOwn,
         plan.filter(each -> isRun).map(each -> each.aimedAt(runs.rule())).orElse(List.of()));
+  }
+
+  /** A tested alert of each independent group, by the name of the group. */
+  Map<String, AdoptedAlert> examples() {
+    Map<String, AdoptedAlert> examples = new TreeMap<>();
+    runs.stream()
+        .filter(RuleRuns::isSimulated)
+        .forEach(
+            each ->
+                examples.putIfAbsent(facts.get(each.index()).group(), adoption.of(each.rule())));
+    return examples;
+  }
+
+  /**
+   * Whether an alert counts in a group. Those of other groups, or of none, must have been tested.
+   */
+  boolean countsIn(int index, AdoptedAlert example) {
+    AdoptedAlert alert = adoption.of(runs.get(index).rule());
+    return alert.group().equals(example.group())
+        || (runs.get(index).isSimulated() && alert.watchesGroupOf(example));
   }
 
   /** Scores some of the alerts together. */

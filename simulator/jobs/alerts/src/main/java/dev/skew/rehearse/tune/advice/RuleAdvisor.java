@@ -2,9 +2,11 @@ package dev.skew.rehearse.tune.advice;
 
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleDocument;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.tune.advice.SettingSweep.ScoredVariant;
 import dev.skew.rehearse.tune.advice.Tuning.Advice;
 import dev.skew.rehearse.tune.advice.Tuning.Delivery;
@@ -32,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -48,6 +52,7 @@ final class RuleAdvisor {
 
   private final RuleRuns runs;
   private final AlertFacts facts;
+  private final Set<String> groups = new TreeSet<>();
   private final RuleShape shape;
   private final Verdict verdict;
   private final RuleRuns heldOut;
@@ -59,9 +64,16 @@ final class RuleAdvisor {
   private final List<String> notes = new ArrayList<>();
   private Optional<String> whyNotLoosened = Optional.empty();
 
-  RuleAdvisor(JudgedRules rules, int index) {
+  RuleAdvisor(JudgedRules rules, int index, Map<String, AdoptedAlert> examples) {
     this.runs = rules.runs().get(index);
     this.facts = rules.facts().get(index);
+    groups.add(facts.group());
+    examples.forEach(
+        (name, example) -> {
+          if (!facts.group().isEmpty() && rules.countsIn(index, example)) {
+            groups.add(name);
+          }
+        });
     this.shape = rules.shapes().get(index);
     this.verdict = rules.verdicts().get(index);
     this.heldOut = runs.half(true);
@@ -128,8 +140,9 @@ final class RuleAdvisor {
     return options;
   }
 
-  private boolean isInGroup(RuleAdvisor other) {
-    return other.facts.group().isEmpty() || other.facts.group().equals(facts.group());
+  /** Whether another alert counts in every group that this one counts in. */
+  boolean isInGroup(RuleAdvisor other) {
+    return other.facts.group().isEmpty() || other.groups.containsAll(groups);
   }
 
   /** Whether the rule is wrong in a way that another threshold or {@code for} would only hide. */
@@ -380,7 +393,7 @@ final class RuleAdvisor {
   /** A Grafana rule is a graph of queries, in which only thresholds can be written. */
   Optional<Advice> writable(Advice repair) {
     YamlValue name = runs.rule().source().get("alert");
-    if (name == null || name.parent().at("data") == null) {
+    if (name == null || !RuleDocument.isGrafanaRule(name.parent())) {
       return Optional.of(repair);
     }
     Rule.Alerting rule = repair.variant().rule();

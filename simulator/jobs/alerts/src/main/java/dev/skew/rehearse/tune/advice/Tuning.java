@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of evaluating alert rules over many runs.
@@ -126,6 +127,19 @@ public record Tuning(
       Scores confirmed,
       List<Addition> additions,
       Optional<Scores> old) {}
+
+  /** The groups that a rule counts in, its own first; only the empty name if it selects none. */
+  public List<String> groupsOf(RuleTuning rule) {
+    String own = rule.facts().group();
+    Stream<String> all =
+        groups.stream()
+            .filter(
+                group ->
+                    !own.isEmpty()
+                        && group.rules.stream().map(RuleTuning::name).anyMatch(rule.name()::equals))
+            .map(GroupResult::name);
+    return Stream.concat(Stream.of(own), all).distinct().toList();
+  }
 
   /** The name of the rule that detects a fault first. */
   public static Optional<String> fastest(NamedFault fault, List<RuleTuning> rules) {

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.pager.Undelivered;
+import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.advice.Tuning.Addition;
@@ -163,8 +164,9 @@ final class TuningAnalysis {
   }
 
   private List<RuleTuning> results() {
+    Map<String, AdoptedAlert> examples = judged.examples();
     List<RuleAdvisor> advisors =
-        rules.stream().map(each -> new RuleAdvisor(judged, each.index())).toList();
+        rules.stream().map(each -> new RuleAdvisor(judged, each.index(), examples)).toList();
     List<Optional<Advice>> repaired =
         rules.stream().map(each -> repairs.adviceFor(judged, each.index())).toList();
     List<List<Advice>> options =
