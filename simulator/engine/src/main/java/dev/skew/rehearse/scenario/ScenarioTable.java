@@ -215,12 +215,21 @@ final class ScenarioTable {
         values.get(ASSUMPTIONS));
   }
 
+  /** Reads the catalogs once, and only if a scenario has a baseline. */
+  private static final class Routines {
+    static final List<String> NAMES =
+        Stream.concat(
+                ROUTINE_EVENTS.stream(),
+                Plugins.of(RoutineSource.class).stream()
+                    .flatMap(each -> each.routineNames().stream()))
+            .distinct()
+            .toList();
+  }
+
   private static String routineEvent(String name) {
-    List<String> names = new ArrayList<>(ROUTINE_EVENTS);
-    Plugins.of(RoutineSource.class).forEach(each -> names.addAll(each.routineNames()));
-    if (!names.contains(name)) {
+    if (!Routines.NAMES.contains(name)) {
       throw new IllegalArgumentException(
-          "unknown routine event" + Suggestions.hint(name, names.stream().distinct().toList()));
+          "unknown routine event" + Suggestions.hint(name, Routines.NAMES));
     }
     return name;
   }

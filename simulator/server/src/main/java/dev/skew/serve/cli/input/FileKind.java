@@ -68,21 +68,24 @@ public enum FileKind {
 
   /** Whether a file describes a system, even if it has errors. */
   public static boolean isSystem(Path file) {
-    return hasKey(file, "topology", ScenarioBase.KEY);
+    return isSystem(keysOf(file));
   }
 
-  /** False for a pipe, which can be read only once, and for a file that cannot be read. */
-  static boolean hasKey(Path file, String... names) {
+  static boolean isSystem(Set<String> keys) {
+    return keys.contains("topology") || keys.contains(ScenarioBase.KEY);
+  }
+
+  /** Empty for a pipe, which can be read only once, and for a file that cannot be read. */
+  static Set<String> keysOf(Path file) {
     try {
       if (!Files.isRegularFile(file) || Files.size(file) > YamlTree.MAX_STREAM_CHARACTERS) {
-        return false;
+        return Set.of();
       }
       String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
       Problems problems = new Problems("");
-      List<YamlValue> documents = YamlValue.readAll(text, RuleDocument.FILE, problems);
-      return !Collections.disjoint(keys(text, documents, problems), List.of(names));
+      return keys(text, YamlValue.readAll(text, RuleDocument.FILE, problems), problems);
     } catch (IOException e) {
-      return false;
+      return Set.of();
     }
   }
 

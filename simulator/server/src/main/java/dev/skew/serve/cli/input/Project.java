@@ -43,8 +43,9 @@ public record Project(
     }
     // Other tools also have a scenario.yaml.
     Path system = directory.resolve(Starter.SCENARIO_FILE);
-    return FileKind.isSystem(system)
-        ? Optional.of(complete(directory, system, List.of(), List.of(), List.of()))
+    Set<String> keys = FileKind.keysOf(system);
+    return FileKind.isSystem(keys)
+        ? Optional.of(complete(directory, system, keys, List.of(), List.of(), List.of()))
         : Optional.empty();
   }
 
@@ -81,7 +82,8 @@ public record Project(
           "%s: there is no %s beside it; set system to the path of your scenario"
               .formatted(manifest, Starter.SCENARIO_FILE));
     }
-    return complete(manifest.resolveSibling(""), scenario, profile, rules, routing);
+    return complete(
+        manifest.resolveSibling(""), scenario, FileKind.keysOf(scenario), profile, rules, routing);
   }
 
   private static List<Path> paths(Path manifest, @Nullable YamlValue value, boolean allowsMany) {
@@ -103,10 +105,15 @@ public record Project(
 
   /** Finds the files that are not named. The scenario's own profile replaces one beside it. */
   private static Project complete(
-      Path directory, Path system, List<Path> profile, List<Path> rules, List<Path> routing) {
+      Path directory,
+      Path system,
+      Set<String> systemKeys,
+      List<Path> profile,
+      List<Path> rules,
+      List<Path> routing) {
     return new Project(
         system,
-        profile.isEmpty() && FileKind.hasKey(system, "monitoring")
+        profile.isEmpty() && systemKeys.contains("monitoring")
             ? Optional.empty()
             : orUsual(profile, directory, Part.PROFILE).stream().findFirst(),
         orUsual(rules, directory, Part.RULES),

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune.trial;
 
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleReplay;
@@ -34,13 +35,16 @@ import java.util.stream.Stream;
  * @param views each alert is in one of them
  * @param definitions for each alert, a value that is equal for alerts that behave the same in a
  *     run; absent if it interacts with other alerts. Never iterated
+ * @param settings the candidates by alert. Never iterated
  */
 public record RuleEvaluator(
     RuleSet ruleSet,
     List<Candidates> candidates,
     List<Optional<String>> untested,
     List<RuleView> views,
-    IdentityHashMap<Rule, Object> definitions) {
+    IdentityHashMap<Rule, Object> definitions,
+    IdentityHashMap<Rule, Candidates> settings,
+    MetricDemand demand) {
 
   public static RuleEvaluator of(
       RuleSet ruleSet,
@@ -76,12 +80,16 @@ public record RuleEvaluator(
         }
       }
     }
+    IdentityHashMap<Rule, Candidates> settings = new IdentityHashMap<>();
+    candidates.forEach(each -> settings.put(each.rule(), each));
     return new RuleEvaluator(
         ruleSet,
         List.copyOf(candidates),
         ruleSet.alerts().stream().map(untested).toList(),
         views,
-        definitions);
+        definitions,
+        settings,
+        new MetricDemand(ruleSet.groups(), List.of()));
   }
 
   /**
@@ -173,8 +181,6 @@ public record RuleEvaluator(
       IdentityHashMap<Rule, Evaluated> results) {
     SelectorCoverage analysis =
         new SelectorCoverage(view.groups(), input.series, input.scrapeMillisByJob);
-    IdentityHashMap<Rule, Candidates> settings = new IdentityHashMap<>();
-    candidates.forEach(each -> settings.put(each.rule(), each));
     IdentityHashMap<Rule, Behavior> reused = new IdentityHashMap<>();
     Set<Rule> needed = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Rule.Alerting rule : AlertingConfig.of(view.groups()).alerts()) {

@@ -2,7 +2,6 @@ package dev.skew.rehearse.tune.trial;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
-import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.drill.DrillMonitor;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,10 +102,8 @@ public record TrialRunner(
   }
 
   private TrialOutcome outcomeOf(TuningTrial trial) {
-    MetricDemand demand =
-        new MetricDemand(
-            evaluators.stream().flatMap(each -> each.ruleSet().groups().stream()).toList(),
-            List.of());
+    Predicate<String> demand =
+        name -> evaluators.stream().anyMatch(each -> each.demand().test(name));
     Optional<String> key = keyOf("run", trial);
     Optional<SimulatedRun> stored =
         key.flatMap(cache::read)
@@ -127,7 +125,7 @@ public record TrialRunner(
     return outcome;
   }
 
-  private SimulatedRun simulate(TuningTrial trial, MetricDemand demand) {
+  private SimulatedRun simulate(TuningTrial trial, Predicate<String> demand) {
     Monitoring monitoring = trial.monitoring();
     RunTelemetry.Recorder recorder = new RunTelemetry.Recorder(trial.request(), monitoring, demand);
     TrialListener listener = new TrialListener(trial, monitoring);
