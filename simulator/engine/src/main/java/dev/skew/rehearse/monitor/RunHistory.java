@@ -83,12 +83,7 @@ final class RunHistory {
                 options, setup.phases(), scraped.get().firstMillis(), startMillis));
     recorded.add(past);
     forQueries.accept(past.forQueries());
-    return new RuleSetup(
-        setup.engine(),
-        past.forRules(),
-        past.continuedIn(setup.sink()),
-        setup.phases(),
-        setup.server());
+    return past.precede(setup);
   }
 
   /** The series of the store after a day of history, for queries. Rules never see that day. */

@@ -174,19 +174,14 @@ public final class RunTelemetry implements ScrapedTarget.Index {
   public RuleSetup hindsight(List<RuleGroup> groups, UnaryOperator<SeriesSource> view) {
     RuleOutputOverlay overlay = new RuleOutputOverlay(view.apply(this::select));
     PromqlOptions options = request.scenario().monitoring().promqlOptions();
-    PromqlEngine engine = new PromqlEngine(options);
     Phases phases = Phases.spread(Monitoring.phaseSeed(request));
-    if (historyMillis == 0) {
-      return new RuleSetup(engine, overlay, overlay, phases, Server.NAMELESS);
-    }
+    RuleSetup setup =
+        new RuleSetup(new PromqlEngine(options), overlay, overlay, phases, Server.NAMELESS);
     long start = request.scenario().start().toEpochMilli();
-    RecordedHistory past =
-        new RecordedHistory(
-            groups,
-            overlay,
-            new RecordedHistory.Settings(options, phases, start - historyMillis, start));
-    return new RuleSetup(
-        engine, past.forRules(), past.continuedIn(overlay), phases, Server.NAMELESS);
+    var settings = new RecordedHistory.Settings(options, phases, start - historyMillis, start);
+    return historyMillis == 0
+        ? setup
+        : new RecordedHistory(groups, overlay, settings).precede(setup);
   }
 
   private List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis) {

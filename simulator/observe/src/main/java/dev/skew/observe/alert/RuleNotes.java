@@ -1,5 +1,6 @@
 package dev.skew.observe.alert;
 
+import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.kernel.text.YamlValue;
@@ -30,12 +31,8 @@ final class RuleNotes {
   RuleFile toFile(String file, List<RuleGroup> groups) {
     List<String> notes = new ArrayList<>();
     topics.forEach(
-        (topic, subjects) -> {
-          String listed = String.join(", ", subjects.stream().limit(MAX_LISTED).toList());
-          int more = subjects.size() - MAX_LISTED;
-          notes.add(
-              file + ": " + topic + ": " + listed + (more > 0 ? " and " + more + " more" : ""));
-        });
+        (topic, subjects) ->
+            notes.add(file + ": " + topic + ": " + Listing.of(subjects, MAX_LISTED)));
     if (skipped.isEmpty() && groups.stream().allMatch(group -> group.rules().isEmpty())) {
       notes.add(file + ": contains no rules");
     }

@@ -3,6 +3,7 @@ package dev.skew.observe.history;
 import dev.skew.observe.alert.Phases;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.SampleAppender;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -93,8 +94,14 @@ public final class RecordedHistory {
     };
   }
 
+  /** A setup whose rules read this history, and continue it. */
+  public RuleSetup precede(RuleSetup setup) {
+    return new RuleSetup(
+        setup.engine(), ofRules, continuedIn(setup.sink()), setup.phases(), setup.server());
+  }
+
   /** A sink for the rules that also ends the past series that they no longer return. */
-  public SampleAppender continuedIn(SampleAppender sink) {
+  private SampleAppender continuedIn(SampleAppender sink) {
     return new SampleAppender() {
       @Override
       public void append(Labels series, long atMillis, double value) {

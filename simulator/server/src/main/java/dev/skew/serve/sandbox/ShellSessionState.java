@@ -1,5 +1,6 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.kernel.text.Listing;
 import dev.skew.rehearse.shell.Jump;
 import dev.skew.rehearse.shell.SavedSession;
 import dev.skew.rehearse.shell.ShellAnswer;
@@ -89,10 +90,7 @@ public final class ShellSessionState {
   }
 
   private static String listed(List<String> names) {
-    List<String> first =
-        names.stream().limit(MAX_LISTED).map(name -> "%.200s".formatted(name)).toList();
-    return String.join(", ", first)
-        + (names.size() > MAX_LISTED ? " and " + (names.size() - MAX_LISTED) + " more" : "");
+    return Listing.of(names.stream().map(name -> "%.200s".formatted(name)).toList(), MAX_LISTED);
   }
 
   private void note(int exitCode, String text) {

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune.rule;
 
+import dev.skew.kernel.text.Listing;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Durations;
@@ -10,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * An alert that looks back further than the healthy data of a scenario. On a partly filled range,
@@ -56,12 +56,11 @@ public record Lookback(String rule, long millis) {
 
   /** Names the first rules of a non-empty list, with their lookbacks. */
   public static String describe(List<Lookback> all) {
-    String named =
+    return Listing.of(
         all.stream()
-            .limit(MAX_NAMED)
             .map(each -> "%s (%s)".formatted(each.rule, Durations.format(each.millis)))
-            .collect(Collectors.joining(", "));
-    return all.size() > MAX_NAMED ? named + " and " + (all.size() - MAX_NAMED) + " more" : named;
+            .toList(),
+        MAX_NAMED);
   }
 
   /** A warning with the remedy, unless the scenario fills the lookbacks of the selected alerts. */

@@ -1,7 +1,6 @@
 package dev.skew.serve.cli.alert;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.skew.serve.sandbox.AccessTokens;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,10 +9,7 @@ import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 import java.util.jar.JarFile;
@@ -41,7 +37,7 @@ final class BuildDigest {
           digest.add(Path.of(each));
         }
       }
-      return Optional.of(sha256(digest.listing.toString()));
+      return Optional.of(AccessTokens.hash(digest.listing.toString()));
     } catch (IOException
         | UncheckedIOException
         | IllegalArgumentException
@@ -87,14 +83,5 @@ final class BuildDigest {
 
   private void add(String name, long bytes, long checksum) {
     listing.append('\n').append(name).append(' ').append(bytes).append(' ').append(checksum);
-  }
-
-  static String sha256(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-256", e);
-    }
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.alert;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.rehearse.tune.trial.RunCache;
+import dev.skew.serve.sandbox.AccessTokens;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -100,7 +101,7 @@ final class DiskCache implements RunCache {
   }
 
   private Path fileOf(String key) {
-    return directory.resolve(BuildDigest.sha256(build + key) + ".run");
+    return directory.resolve(AccessTokens.hash(build + key) + ".run");
   }
 
   /** The checksum covers the name, so that an entry is valid only under its own key. */

@@ -32,7 +32,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  */
 public record ApplicableFaultEndpoints(Sandboxes sandboxes, Executor blocking) {
   /** Of a fault that repeats, or whose command needs a duration. */
-  private static final String PERIOD = "10m";
+  private static final long PERIOD_MILLIS = 10 * 60_000;
 
   public List<Endpoint> all() {
     return List.of(Access.TRAINER.get("/api/sandboxes/{id}/applicable-faults", this::list));
@@ -64,12 +64,12 @@ public record ApplicableFaultEndpoints(Sandboxes sandboxes, Executor blocking) {
   }
 
   private static String command(PlannedFault fault) {
-    String once = fault.command().replace("${duration}", PERIOD);
+    String once = PlannedFault.lasting(fault.command(), PERIOD_MILLIS);
     if (fault.every().isEmpty()) {
       return once;
     }
     String every = fault.every().get();
-    int times = Math.toIntExact(1 + (Durations.parse(PERIOD) - 1) / Durations.parse(every));
+    int times = Math.toIntExact(1 + (PERIOD_MILLIS - 1) / Durations.parse(every));
     return String.join(" && sleep " + every + " && ", Collections.nCopies(times, once));
   }
 
