@@ -164,7 +164,11 @@ class ExporterFactsTest {
     String notReady = "{alert: A, expr: 'kube_node_status_condition{status=\"false\"} == 1'}";
     String lost = "{alert: B, expr: 'kube_node_status_condition{status=\"unknown\"} == 1'}";
 
+    String drained = "{alert: C, expr: 'kube_node_spec_taint{key=\"drained\"} == 1'}";
+
     assertThat(Linted.rules(notReady, lost).findings()).isEmpty();
+    assertThat(summary(Linted.rules(notReady, drained).findings()))
+        .isEqualTo("unknown-state MISSES");
   }
 
   @Test

@@ -38,8 +38,8 @@ public interface MetricFacts extends Plugin {
    *   <li>{@code +podless:EXPORTER}: it describes no pod, so {@code pod} and {@code container} can
    *       only be those of that exporter
    *   <li>{@code +states:LABEL}: it has a series for each value of a label, of which one is 1
-   *   <li>{@code +lost:METRIC,...}: its condition {@code Ready} is unknown in the case that the
-   *       remark names, which those metrics also show
+   *   <li>{@code +lost:METRIC,LABEL,VALUE}: its condition {@code Ready} is unknown in the case that
+   *       the remark names, which that series also shows
    *   <li>{@code +zero:METRIC,... +per:LABEL,...}: it is a limit on those metrics for what one of
    *       the labels identifies, and 0 in the case that the remark names
    *   <li>{@code +removed:EXPORTER:VERSION +new:SELECTOR}: its removal and its replacement, in

@@ -6,6 +6,7 @@ import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds alerts on a condition that is false, which an object that stops reporting never has. */
@@ -52,9 +53,11 @@ final class UnknownStateCheck implements RuleLint.Check {
   }
 
   private static boolean seesLoss(VectorSelector read, String metric, KnownMetric known) {
+    List<String> sign = known.list("lost");
     return read.metric().equals(metric)
         ? selects(read, known, "unknown") || selects(read, known, "true")
-        : known.list("lost").contains(read.metric());
+        : read.metric().equals(sign.get(0))
+            && Selectors.accepts(read.matchers(), sign.get(1), sign.get(2));
   }
 
   private static boolean selects(VectorSelector read, KnownMetric known, String state) {
