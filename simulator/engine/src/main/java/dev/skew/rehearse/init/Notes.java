@@ -1,6 +1,7 @@
 package dev.skew.rehearse.init;
 
 import dev.skew.kernel.text.YamlWriter;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +17,38 @@ public final class Notes {
 
   private final Map<String, Set<String>> assumed = new LinkedHashMap<>();
   private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
+  private final Set<Question> questions = new LinkedHashSet<>();
+  private final Set<String> findings = new LinkedHashSet<>();
+
+  /**
+   * An assumption that changes results, for the user to confirm.
+   *
+   * @param weight how much it changes them, from 0 to 100
+   * @param remedy the option or the edit that corrects it
+   */
+  public record Question(int weight, String text, String remedy) {}
+
+  public void ask(int weight, String text, String remedy) {
+    questions.add(
+        new Question(
+            weight,
+            YamlWriter.oneLine(text, MAX_LINE_LENGTH),
+            YamlWriter.oneLine(remedy, MAX_LINE_LENGTH)));
+  }
+
+  /** The most important first. */
+  public List<Question> questions() {
+    return questions.stream().sorted(Comparator.comparing(each -> -each.weight)).toList();
+  }
+
+  /** Reports a defect of the system that the inputs describe. */
+  public void report(String finding) {
+    findings.add(YamlWriter.oneLine(finding, MAX_LINE_LENGTH));
+  }
+
+  public List<String> findings() {
+    return List.copyOf(findings);
+  }
 
   public void assume(String topic, String... items) {
     add(assumed, topic, items);

@@ -28,6 +28,10 @@ public final class Products {
 
   private Products() {}
 
+  public static List<Product> dataStores() {
+    return ALL.stream().filter(each -> each.kind().holdsData()).toList();
+  }
+
   public static Optional<Product> byImage(String image) {
     String repository = image.toLowerCase(Locale.ROOT).replaceFirst("(:[^/@]*)?(@.*)?$", "");
     return find(

@@ -4,16 +4,12 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.draft.Corrections;
 import dev.skew.rehearse.init.draft.Starter;
-import dev.skew.rehearse.init.metrics.Measurements;
-import dev.skew.rehearse.init.read.Inputs;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.input.HistoryConnection;
-import dev.skew.serve.cli.input.MatchOption;
-import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes the files of a starter project, or drafts them from a team's own files. */
@@ -52,36 +47,14 @@ public final class InitCommand extends CliCommand {
       description = "Directory to write to, created if necessary (default: the working directory).")
   private Path directory = Path.of("");
 
-  @Option(
-      names = "--from",
-      paramLabel = "PATH_OR_URL",
-      arity = "1..*",
-      description =
-          "Files or directories with manifests, rendered Helm output, Compose files, rules, an"
-              + " Alertmanager configuration, Grafana"
-              + " dashboards, /metrics pages or OpenMetrics dumps; or the URL of a /metrics page or"
-              + " a Prometheus server.")
-  private List<String> sources = new ArrayList<>();
-
-  @Option(
-      names = "--match",
-      paramLabel = "LABEL=REGEX",
-      description = "Ignore series that have this label with another value. Repeatable.")
-  private List<String> matches = new ArrayList<>();
-
-  @Mixin private HistoryConnection connection = new HistoryConnection();
+  @Mixin private InitInputs from = new InitInputs();
 
   @Override
   public Integer call() throws BadFileException {
-    if (connection.isGiven() && sources.stream().noneMatch(InitSources::isUrl)) {
-      throw new BadInputException("the options for a connection require --from with a URL");
-    }
-    if (!sources.isEmpty()) {
+    if (from.areGiven()) {
       draft();
-    } else if (matches.isEmpty()) {
-      copyStarter();
     } else {
-      throw new BadInputException("--match requires --from with metrics");
+      copyStarter();
     }
     return ExitCode.MET;
   }
@@ -99,29 +72,25 @@ public final class InitCommand extends CliCommand {
   private void draft() throws BadFileException {
     List<Path> targets = freeTargets(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
     Notes notes = new Notes();
-    Inputs inputs = new Inputs(notes);
-    Measurements measurements = new Measurements(MatchOption.parse(matches));
-    InitSources opened =
-        new InitSources(
-            inputs, measurements, notes, url -> connection.client(url, System.getenv(), console));
+    InitInputs.Read read;
     Starter starter;
-    InitManifest manifest;
     try {
-      for (String source : sources) {
-        opened.add(source);
-      }
-      manifest = InitManifest.of(inputs, sources, notes);
-      starter = Starter.draft(inputs, measurements, notes);
+      read = from.read(directory, notes, console);
+      starter =
+          Starter.draft(read.inputs(), read.measurements(), Corrections.parse(List.of()), notes);
     } catch (InitException e) {
       throw new BadInputException(e.problems());
     }
-    List<Path> manifests = freeTargets(manifest.isEmpty() ? List.of() : List.of(Project.MANIFEST));
-    console.println("read " + inputs.summary());
+    List<Path> others = freeTargets(List.copyOf(read.projectFiles().keySet()));
+    console.println("read " + read.inputs().summary());
     write(targets, List.of(starter.scenario(), starter.profile()));
-    write(manifests, List.of(manifest.text(directory)));
-    list("Calls", starter.calls());
+    write(others, List.copyOf(read.projectFiles().values()));
+    list("Calls", starter.graph().lines());
+    list(
+        "Confirm",
+        notes.questions().stream().map(each -> each.text() + ": " + each.remedy()).toList());
     notes.sections().forEach(this::list);
-    listNextSteps(!manifest.rules().isEmpty());
+    listNextSteps(read.hasRules());
   }
 
   private void listNextSteps(boolean hasRules) {

@@ -66,11 +66,19 @@ record InitManifest(List<Path> rules, Optional<Path> routing) {
     return rules.isEmpty() && routing.isEmpty();
   }
 
-  /** The text for a directory that exists. */
+  /** The text for a directory, which need not exist. */
   String text(Path directory) {
     return Project.manifest(
         rules.stream().map(each -> relative(directory, each)).toList(),
         routing.map(each -> relative(directory, each)));
+  }
+
+  /** The real path of a directory whose last parts may not exist yet. */
+  private static Path real(Path directory) throws IOException {
+    Path parent = directory.getParent();
+    return parent == null || Files.exists(directory)
+        ? directory.toRealPath()
+        : real(parent).resolve(directory.getFileName()).normalize();
   }
 
   /** Keeps symbolic links, unless one makes {@code ..} lead elsewhere. */
@@ -78,11 +86,11 @@ record InitManifest(List<Path> rules, Optional<Path> routing) {
     Path plain =
         directory.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize());
     try {
-      Path reached = directory.resolve(plain);
+      Path reached = real(directory.toAbsolutePath()).resolve(plain).normalize();
       Path path =
           Files.exists(reached) && Files.isSameFile(reached, file)
               ? plain
-              : directory.toRealPath().relativize(file.toRealPath());
+              : real(directory.toAbsolutePath()).relativize(file.toRealPath());
       return path.toString().isEmpty() ? Path.of(".") : path;
     } catch (IOException e) {
       throw new BadInputException(file + ": " + InputFiles.reason(file, e));

@@ -21,15 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The files that {@code skew init --from} writes. Both have been read back.
- *
- * @param calls a line for each service that has dependencies
- */
-public record Starter(String scenario, String profile, List<String> calls) {
+/** The files that {@code skew init --from} writes. Both have been read back. */
+public record Starter(String scenario, String profile, DraftGraph graph) {
 
   public static final String SCENARIO_FILE = "scenario.yaml";
   public static final String PROFILE_FILE = "profile.yml";
@@ -41,7 +36,8 @@ public record Starter(String scenario, String profile, List<String> calls) {
    *
    * @throws InitException if the inputs are invalid or describe nothing
    */
-  public static Starter draft(Inputs inputs, Measurements measurements, Notes notes) {
+  public static Starter draft(
+      Inputs inputs, Measurements measurements, Corrections corrections, Notes notes) {
     Inventory inventory = inputs.inventory();
     if (inventory.components().isEmpty()) {
       MeasuredServices.describe(measurements, inventory, notes);
@@ -61,7 +57,7 @@ public record Starter(String scenario, String profile, List<String> calls) {
     String profile =
         head + YamlText.comment("What the metrics of " + SCENARIO_FILE + " are called.") + "\n";
     notes.writeTo(head);
-    return new Starter(head.blankLine() + bare.scenario, profile + bare.profile, bare.calls)
+    return new Starter(head.blankLine() + bare.scenario, profile + bare.profile, bare.graph)
         .verified();
   }
 
@@ -85,7 +81,9 @@ public record Starter(String scenario, String profile, List<String> calls) {
                           explain(adoption, List.of(group.name()), notes);
                           String profile = adoption.profileText(group);
                           return new Starter(
-                              scenario, profile.isBlank() ? "metrics: []\n" : profile, List.of());
+                              scenario,
+                              profile.isBlank() ? "metrics: []\n" : profile,
+                              DraftGraph.EMPTY);
                         }));
   }
 
@@ -139,7 +137,7 @@ public record Starter(String scenario, String profile, List<String> calls) {
       profile.adopt(adoption.orElseThrow().profileText(group), order, named);
     }
     return new Starter(
-        ScenarioText.of(order, load, layout, notes), profile.text(), describe(order));
+        ScenarioText.of(order, load, layout, notes), profile.text(), DraftGraph.of(order));
   }
 
   private static boolean isNamespace(AlertGroup group) {
@@ -182,17 +180,6 @@ public record Starter(String scenario, String profile, List<String> calls) {
           "The series of %d of the %d alerts and queries; skew check explains why"
               .formatted(untested, adoption.alerts().size()));
     }
-  }
-
-  private static List<String> describe(List<Node> order) {
-    return order.stream()
-        .filter(each -> !each.calls.isEmpty())
-        .map(
-            each ->
-                each.calls.stream()
-                    .map(call -> call.to.name + (call.cache == null ? "" : ", " + call.cache.name))
-                    .collect(Collectors.joining(", ", each.name + " -> ", "")))
-        .toList();
   }
 
   private Starter verified() {

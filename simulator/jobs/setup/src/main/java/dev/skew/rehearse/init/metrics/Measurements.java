@@ -202,6 +202,11 @@ public final class Measurements {
     return List.copyOf(programs.values());
   }
 
+  /** One for each caller and callee. */
+  public List<ObservedCall> calls() {
+    return List.of();
+  }
+
   public boolean isEmpty() {
     return uses.isEmpty();
   }
