@@ -36,8 +36,13 @@ public record Component(
    *
    * @param cores the CPUs that it can use before it is throttled or scaled
    * @param probePaths the paths of its health checks
+   * @param mostReplicas with those that an autoscaler and a rollout can add; 0 if it is unknown
    */
-  public record Container(double cores, List<String> probePaths) {}
+  public record Container(double cores, List<String> probePaths, int mostReplicas) {
+    public Container(double cores, List<String> probePaths) {
+      this(cores, probePaths, 0);
+    }
+  }
 
   /** A component of which only the name is known. */
   public static Component named(String name, int replicas) {

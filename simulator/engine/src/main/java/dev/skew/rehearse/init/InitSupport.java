@@ -2,6 +2,7 @@ package dev.skew.rehearse.init;
 
 import dev.skew.kernel.text.BundledText;
 import dev.skew.world.plugin.Plugin;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,6 +37,23 @@ public interface InitSupport extends Plugin {
   default Servers servers(Map<String, Integer> instances) {
     return new Servers(
         instances.values().stream().mapToInt(Integer::intValue).sum(), Map.of(), Map.of());
+  }
+
+  /**
+   * The setting that limits the connections of clients.
+   *
+   * @param name in the configuration of the real product
+   * @param key its path in a scenario
+   */
+  record ConnectionLimit(String name, int usual, List<String> key) {}
+
+  /**
+   * Empty if it has none.
+   *
+   * @param instances by the title of the product
+   */
+  default Optional<ConnectionLimit> connectionLimit(Map<String, Integer> instances) {
+    return Optional.empty();
   }
 
   /** A new reader, if the system runs workloads that files describe. */

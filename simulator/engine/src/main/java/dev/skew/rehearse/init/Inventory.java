@@ -17,8 +17,14 @@ public final class Inventory {
    *
    * @param host empty for any
    * @param backend a host name in the namespace
+   * @param name that of the object that defines it, as its metrics have it; may be empty
    */
-  public record Route(String host, String path, String backend, String namespace, boolean hasTls) {}
+  public record Route(
+      String host, String path, String backend, String namespace, boolean hasTls, String name) {
+    public Route(String host, String path, String backend, String namespace, boolean hasTls) {
+      this(host, path, backend, namespace, hasTls, "");
+    }
+  }
 
   private final List<Component> components = new ArrayList<>();
   private final Map<String, List<Component>> byHost = new HashMap<>(); // never iterated

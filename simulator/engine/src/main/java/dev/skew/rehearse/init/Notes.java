@@ -13,11 +13,13 @@ import java.util.stream.Stream;
 public final class Notes {
 
   private static final int MAX_LINE_LENGTH = 700;
+  private static final int MAX_QUESTION_LENGTH = 160;
   private static final int MAX_ITEM_LENGTH = 200;
 
   private final Map<String, Set<String>> assumed = new LinkedHashMap<>();
   private final Map<String, Set<String>> omitted = new LinkedHashMap<>();
-  private final Set<Question> questions = new LinkedHashSet<>();
+  private final Map<String, Set<String>> asked = new LinkedHashMap<>();
+  private final Map<String, Question> questions = new LinkedHashMap<>();
   private final Set<String> findings = new LinkedHashSet<>();
 
   /**
@@ -28,17 +30,27 @@ public final class Notes {
    */
   public record Question(int weight, String text, String remedy) {}
 
-  public void ask(int weight, String text, String remedy) {
-    questions.add(
-        new Question(
-            weight,
-            YamlWriter.oneLine(text, MAX_LINE_LENGTH),
-            YamlWriter.oneLine(remedy, MAX_LINE_LENGTH)));
+  /**
+   * Asks the user to confirm something. Items with the same topic share a question, which has the
+   * weight and the remedy of the first.
+   */
+  public void ask(int weight, String topic, String remedy, String... items) {
+    String line = add(asked, topic, items);
+    questions.putIfAbsent(
+        line, new Question(weight, line, YamlWriter.oneLine(remedy, MAX_LINE_LENGTH)));
   }
 
   /** The most important first. */
   public List<Question> questions() {
-    return questions.stream().sorted(Comparator.comparing(each -> -each.weight)).toList();
+    return questions.values().stream()
+        .map(
+            each ->
+                new Question(
+                    each.weight,
+                    line(each.text, asked.getOrDefault(each.text, Set.of()), MAX_QUESTION_LENGTH),
+                    each.remedy))
+        .sorted(Comparator.comparing(each -> -each.weight))
+        .toList();
   }
 
   /** Reports a defect of the system that the inputs describe. */
@@ -67,31 +79,41 @@ public final class Notes {
     return sections;
   }
 
-  /** Writes the sections as comments. */
+  /** Writes the findings, the questions and the sections as comments. */
   public void writeTo(YamlWriter yaml) {
-    sections()
-        .forEach(
-            (heading, lines) -> {
-              yaml.comment("").comment(heading + ":");
-              lines.forEach(line -> yaml.comment("- " + line));
-            });
+    Map<String, List<String>> all = new LinkedHashMap<>();
+    all.put("Findings", findings());
+    all.put(
+        "To confirm",
+        questions().stream().map(each -> each.text + " (" + each.remedy + ")").toList());
+    all.putAll(sections());
+    all.values().removeIf(List::isEmpty);
+    all.forEach(
+        (heading, lines) -> {
+          yaml.comment("").comment(heading + ":");
+          lines.forEach(line -> yaml.comment("- " + line));
+        });
   }
 
-  private static void add(Map<String, Set<String>> notes, String topic, String... items) {
-    Set<String> all =
-        notes.computeIfAbsent(YamlWriter.oneLine(topic, 400), key -> new LinkedHashSet<>());
+  /** Returns the topic as it is shown. */
+  private static String add(Map<String, Set<String>> notes, String topic, String... items) {
+    String line = YamlWriter.oneLine(topic, 400);
+    Set<String> all = notes.computeIfAbsent(line, key -> new LinkedHashSet<>());
     Stream.of(items).forEach(item -> all.add(YamlWriter.oneLine(item, MAX_ITEM_LENGTH)));
+    return line;
   }
 
   private static List<String> lines(Map<String, Set<String>> notes) {
-    return notes.entrySet().stream().map(each -> line(each.getKey(), each.getValue())).toList();
+    return notes.entrySet().stream()
+        .map(each -> line(each.getKey(), each.getValue(), MAX_LINE_LENGTH))
+        .toList();
   }
 
-  private static String line(String topic, Set<String> items) {
+  private static String line(String topic, Set<String> items, int length) {
     StringBuilder line = new StringBuilder(topic);
     int shown = 0;
     for (String item : items) {
-      if (line.length() > MAX_LINE_LENGTH) {
+      if (shown > 0 && line.length() > length) {
         return line + " and " + (items.size() - shown) + " more";
       }
       line.append(shown++ == 0 ? ": " : ", ").append(item);

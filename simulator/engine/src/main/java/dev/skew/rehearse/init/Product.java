@@ -24,6 +24,15 @@ public record Product(
     return kind == Kind.SIMULATED && other.kind == kind && system.equals(other.system);
   }
 
+  /** Whether it is some database, of which {@code system} names the most likely product. */
+  public boolean isUnspecified() {
+    return kind == Kind.DATABASE && !system.equals(title);
+  }
+
+  public boolean isDatabase() {
+    return kind == Kind.SIMULATED || kind == Kind.DATABASE;
+  }
+
   /** What becomes of a product in a draft, as {@code products.txt} describes. */
   public enum Kind {
     SIMULATED,
@@ -35,7 +44,8 @@ public record Product(
     CONTROLLER,
     TELEMETRY,
     LOAD,
-    TOOL;
+    TOOL,
+    AUXILIARY;
 
     public boolean holdsData() {
       return this == SIMULATED || this == DATABASE || this == CACHE || this == BROKER;

@@ -47,8 +47,12 @@ public final class Products {
 
   /** The first product that one of the words of a host or a variable names. */
   public static Optional<Product> byWord(String text) {
+    return allByWord(text).findFirst();
+  }
+
+  public static Stream<Product> allByWord(String text) {
     List<String> words = List.of(text.toLowerCase(Locale.ROOT).split("[^a-z0-9]+"));
-    return find(each -> words.stream().anyMatch(each.names().asMatchPredicate()));
+    return ALL.stream().filter(each -> words.stream().anyMatch(each.names().asMatchPredicate()));
   }
 
   public static Optional<Product> byScheme(String scheme) {

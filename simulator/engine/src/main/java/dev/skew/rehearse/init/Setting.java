@@ -16,7 +16,7 @@ public record Setting(String key, String value, Origin origin, String bundle) {
     FILE,
     /** No part of the value may be copied. */
     SECRET,
-    /** The inputs name the variable, but do not have its value. */
+    /** The inputs lack the value. In its place is the name of the object that has it, if any. */
     MISSING
   }
 

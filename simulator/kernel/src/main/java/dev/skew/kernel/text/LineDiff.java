@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 /** The differences of two texts, by their longest common subsequence of lines. */
 public final class LineDiff {
   /** Old lines from {@code a} up to {@code aEnd} become the new from {@code b} to {@code bEnd}. */
-  private record Change(int a, int aEnd, int b, int bEnd) {}
+  record Change(int a, int aEnd, int b, int bEnd) {}
 
   private final List<String> before;
   private final List<String> after;
@@ -29,6 +29,10 @@ public final class LineDiff {
     this.after = after;
     Map<String, Integer> known = new HashMap<>();
     this.changes = changes(ids(before, key, known), ids(after, key, known), spend);
+  }
+
+  List<Change> changes() {
+    return changes;
   }
 
   public boolean isEmpty() {

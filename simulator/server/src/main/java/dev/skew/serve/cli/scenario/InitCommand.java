@@ -5,22 +5,21 @@ import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.draft.Corrections;
+import dev.skew.rehearse.init.draft.DraftGraph;
 import dev.skew.rehearse.init.draft.Starter;
+import dev.skew.rehearse.scenario.ScenarioSchema;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.result.DisplayText;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes the files of a starter project, or drafts them from a team's own files. */
@@ -30,14 +29,15 @@ import picocli.CommandLine.Parameters;
       "Create a starter project, or a scenario of your own system.",
       "",
       "Writes scenario.yaml, rules.yml and .github/workflows/skew.yml. With --from, drafts"
-          + " scenario.yaml and profile.yml from your files, and lists what it assumed or could not"
-          + " model. It runs nothing from them and copies no secret. The paths of your rules and"
-          + " routing go to skew-project.yaml. If any of the files to write exists, nothing is"
-          + " written.",
+          + " scenario.yaml and profile.yml from your files, runs the draft briefly, and lists"
+          + " the assumptions to confirm. It copies no secret. The paths of your rules and routing"
+          + " go to skew-project.yaml. A new draft keeps the corrections and edits of the last;"
+          + " no other file is overwritten. Exits with 1 if the draft is not healthy.",
       "",
       "In that directory, check, tune, run, train, import and serve find these files."
     })
 public final class InitCommand extends CliCommand {
+  private static final int MAX_QUESTIONS = 6;
   private static final List<String> FILES =
       List.of("scenario.yaml", "rules.yml", ".github/workflows/skew.yml");
 
@@ -49,48 +49,119 @@ public final class InitCommand extends CliCommand {
 
   @Mixin private InitInputs from = new InitInputs();
 
+  @Option(
+      names = "--set",
+      paramLabel = "CORRECTION",
+      description =
+          "Correct the draft, now and in later runs: NAME=KIND (application, entry, external, none"
+              + " or a product), CALLER:CALLEE=USE (required, optional, none or a percentage), or"
+              + " users=RATE. Repeatable.")
+  private List<String> corrections = new ArrayList<>();
+
   @Override
   public Integer call() throws BadFileException {
+    InitFiles files = new InitFiles(directory, console);
     if (from.areGiven()) {
-      draft();
-    } else {
-      copyStarter();
+      try {
+        return draft(files);
+      } catch (InitException e) {
+        throw new BadInputException(e.problems());
+      }
     }
+    if (!corrections.isEmpty()) {
+      throw new BadInputException(
+          "--set requires --from; repeat the command that drafted the project");
+    }
+    files.requireWritable(FILES, false);
+    FILES.forEach(
+        name ->
+            files.put(
+                name,
+                BundledText.read(InitCommand.class, "/starter/" + Path.of(name).getFileName())));
+    files.write();
+    listNextSteps(true);
     return ExitCode.MET;
   }
 
-  private void copyStarter() {
-    List<Path> targets = freeTargets(FILES);
-    write(
-        targets,
-        targets.stream()
-            .map(file -> BundledText.read(InitCommand.class, "/starter/" + file.getFileName()))
-            .toList());
-    listNextSteps(true);
+  private int draft(InitFiles files) throws BadFileException {
+    files.requireWritable(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE), true);
+    Corrections corrected = readCorrections(files);
+    Notes notes = new Notes();
+    InitInputs.Read read = from.read(directory, notes, console);
+    Starter starter = Starter.draft(read.inputs(), read.measurements(), corrected, notes);
+    files.requireWritable(read.projectFiles().keySet(), true);
+    String scenario = files.putDraft(Starter.SCENARIO_FILE, starter.scenario());
+    String profile = files.putDraft(Starter.PROFILE_FILE, starter.profile());
+    if (files.hasEdits()) {
+      requireValid(scenario, profile);
+    }
+    read.projectFiles().forEach(files::putDraft);
+    files.put(Starter.SCHEMA_FILE, ScenarioSchema.json());
+    console.println("read " + Console.printable(read.inputs().summary()));
+    files.write();
+    boolean hasOptional = starter.graph().edges().stream().anyMatch(DraftGraph.Edge::isOptional);
+    list(
+        hasOptional ? "Calls (? marks those that requests can do without)" : "Calls",
+        starter.graph().lines());
+    list("Findings", notes.findings());
+    listQuestions(notes.questions());
+    console.paragraph(
+        (starter.isHealthy() && !starter.graph().parts().isEmpty()
+                ? "The draft is healthy until its fault. "
+                : "")
+            + "The end of "
+            + Starter.SCENARIO_FILE
+            + " lists all that it assumes and leaves out.");
+    listNextSteps(read.hasRules());
+    return starter.isHealthy() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private void draft() throws BadFileException {
-    List<Path> targets = freeTargets(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
-    Notes notes = new Notes();
-    InitInputs.Read read;
-    Starter starter;
+  /** Those of earlier runs, followed by those of this one. Comments stay in the file. */
+  private Corrections readCorrections(InitFiles files) {
+    List<String> lines = files.read(Starter.CORRECTIONS_FILE).lines().map(String::strip).toList();
+    List<String> kept =
+        new ArrayList<>(lines.stream().filter(line -> line.startsWith("#")).toList());
+    List<String> stored =
+        lines.stream()
+            .map(line -> line.replaceFirst("#.*", ""))
+            .filter(line -> !line.isEmpty())
+            .toList();
     try {
-      read = from.read(directory, notes, console);
-      starter =
-          Starter.draft(read.inputs(), read.measurements(), Corrections.parse(List.of()), notes);
+      Corrections.parse(stored);
     } catch (InitException e) {
-      throw new BadInputException(e.problems());
+      throw new BadInputException(
+          e.problems().stream()
+              .map(each -> directory.resolve(Starter.CORRECTIONS_FILE) + ": " + each)
+              .toList());
     }
-    List<Path> others = freeTargets(List.copyOf(read.projectFiles().keySet()));
-    console.println("read " + read.inputs().summary());
-    write(targets, List.of(starter.scenario(), starter.profile()));
-    write(others, List.copyOf(read.projectFiles().values()));
-    list("Calls", starter.graph().lines());
-    list(
-        "Confirm",
-        notes.questions().stream().map(each -> each.text() + ": " + each.remedy()).toList());
-    notes.sections().forEach(this::list);
-    listNextSteps(read.hasRules());
+    Corrections all =
+        Corrections.parse(Stream.concat(stored.stream(), corrections.stream()).toList());
+    if (!corrections.isEmpty()) {
+      kept.addAll(all.lines());
+      files.put(Starter.CORRECTIONS_FILE, String.join("\n", kept) + "\n");
+    }
+    return all;
+  }
+
+  private void requireValid(String scenario, String profile) {
+    try {
+      Starter.read(scenario, profile);
+    } catch (InitException e) {
+      List<String> problems = new ArrayList<>(e.problems());
+      problems.set(
+          0,
+          "your edits do not fit the new draft, so nothing was written; undo them, or specify another directory:");
+      throw new BadInputException(problems);
+    }
+  }
+
+  private void listQuestions(List<Notes.Question> questions) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < Math.min(MAX_QUESTIONS, questions.size()); i++) {
+      lines.add("%d. %s".formatted(i + 1, questions.get(i).text()));
+      lines.add("   " + questions.get(i).remedy());
+    }
+    list("Confirm these, or repeat the command with the correction", lines);
   }
 
   private void listNextSteps(boolean hasRules) {
@@ -123,33 +194,5 @@ public final class InitCommand extends CliCommand {
 
   private static String quoted(Path file) {
     return DisplayText.quoted(file.toString());
-  }
-
-  private List<Path> freeTargets(List<String> names) {
-    List<Path> targets = names.stream().map(directory::resolve).toList();
-    List<String> conflicts =
-        targets.stream()
-            .filter(file -> Files.exists(file, LinkOption.NOFOLLOW_LINKS))
-            .map(file -> file + ": already exists; remove it or specify another directory")
-            .toList();
-    if (!conflicts.isEmpty()) {
-      throw new BadInputException(conflicts);
-    }
-    return targets;
-  }
-
-  private void write(List<Path> targets, List<String> texts) {
-    try {
-      for (Path file : targets) {
-        Files.createDirectories(Objects.requireNonNull(file.toAbsolutePath().getParent()));
-      }
-      for (int i = 0; i < targets.size(); i++) {
-        Files.writeString(targets.get(i), texts.get(i), StandardOpenOption.CREATE_NEW);
-        console.println("created " + targets.get(i));
-      }
-    } catch (IOException e) {
-      throw new BadInputException(
-          "cannot create " + e.getMessage() + "; specify a writable directory");
-    }
   }
 }

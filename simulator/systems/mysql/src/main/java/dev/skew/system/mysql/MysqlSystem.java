@@ -70,6 +70,13 @@ public final class MysqlSystem implements SimulatedSystem, MysqlTuning {
   }
 
   @Override
+  public Optional<ConnectionLimit> connectionLimit(Map<String, Integer> instances) {
+    return Optional.of(
+        new ConnectionLimit(
+            "max_connections", 151, List.of("replication", "server", "maxConnections")));
+  }
+
+  @Override
   public int order() {
     return 30;
   }

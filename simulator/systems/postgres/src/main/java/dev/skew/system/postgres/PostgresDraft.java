@@ -3,6 +3,7 @@ package dev.skew.system.postgres;
 import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.system.postgres.server.PostgresSettings;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -11,6 +12,16 @@ import java.util.Map;
  */
 final class PostgresDraft {
   private PostgresDraft() {}
+
+  static InitSupport.ConnectionLimit connectionLimit(Map<String, Integer> instances) {
+    return instances.containsKey("PgBouncer")
+        ? new InitSupport.ConnectionLimit(
+            "max_client_conn", 100, List.of(PostgresSettings.ROLE, "pgbouncer", "maxClientConn"))
+        : new InitSupport.ConnectionLimit(
+            "max_connections",
+            100,
+            List.of(PostgresSettings.ROLE, "parameters", "max_connections"));
+  }
 
   /** Patroni and PgBouncer run on the database hosts, so only one product counts as servers. */
   static InitSupport.Servers servers(Map<String, Integer> instances) {

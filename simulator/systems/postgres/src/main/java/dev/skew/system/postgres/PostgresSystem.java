@@ -145,6 +145,11 @@ public final class PostgresSystem
   }
 
   @Override
+  public Optional<InitSupport.ConnectionLimit> connectionLimit(Map<String, Integer> instances) {
+    return Optional.of(PostgresDraft.connectionLimit(instances));
+  }
+
+  @Override
   public String vocabulary() {
     return BundledText.read(PostgresSystem.class, "vocabulary.txt");
   }

@@ -5,6 +5,7 @@ import dev.skew.rehearse.init.Setting;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -54,10 +55,30 @@ record Address(String scheme, String host, int port, boolean isCertain, boolean 
     return ADDRESS_KEY.matcher(key).find() && !INBOUND_KEY.matcher(key).find();
   }
 
+  /**
+   * The addresses in a setting. A host takes the port of a variable beside it, as DB_HOST does that
+   * of DB_PORT.
+   *
+   * @param variables by their names in upper case
+   */
+  static List<Address> in(Setting setting, Map<String, String> variables) {
+    String key = setting.key().toUpperCase(Locale.ROOT);
+    String port =
+        variables.getOrDefault(key.replaceFirst("(HOST(NAME)?|SERVER|ADDR(ESS)?)$", "PORT"), "");
+    return in(setting).stream()
+        .map(
+            each ->
+                each.port == 0 && each.scheme.isEmpty() && port.matches("\\d{1,5}")
+                    ? new Address("", each.host, Integer.parseInt(port), true, each.isPrivate)
+                    : each)
+        .toList();
+  }
+
   /** The addresses in a setting: URLs, hosts with a port, and names after a key such as host. */
   static List<Address> in(Setting setting) {
     boolean isSecretKey = SECRET_KEY.matcher(setting.key()).find();
-    if (INBOUND_KEY.matcher(setting.key()).find() && setting.origin() != Setting.Origin.FILE) {
+    if (setting.origin() == Setting.Origin.MISSING
+        || (INBOUND_KEY.matcher(setting.key()).find() && setting.origin() != Setting.Origin.FILE)) {
       return List.of();
     }
     String text = withoutUserInfo(setting.value());

@@ -3,10 +3,12 @@ package dev.skew.rehearse.init.draft;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
+import dev.skew.world.application.Application;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Turns stated dependencies into a graph that a scenario can run. It follows the calls outward from
@@ -39,10 +42,12 @@ final class CallTree {
   }
 
   /** All nodes, each before those that it calls. */
-  static List<Node> build(List<Node> ingresses, Nodes nodes, Notes notes) {
+  static List<Node> build(
+      List<Node> ingresses, Nodes nodes, CorrectedCalls corrected, Notes notes) {
     CallTree tree = new CallTree(nodes, notes);
     tree.assumeDataUsers();
     for (Node node : nodes.all()) {
+      node.calls.removeIf(each -> node.subscriptions.contains(each.to) && !each.isCertain());
       tree.pending.put(node, new ArrayList<>(node.calls));
       node.calls.clear();
     }
@@ -50,6 +55,8 @@ final class CallTree {
     tree.followListedCalls();
     tree.connectQueues();
     tree.followBackground();
+    tree.followListedCalls();
+    corrected.apply(false);
     nodes.with(Node.Role.STAND_IN).forEach(tree::settle);
     tree.explain();
     return tree.sorted(ingresses);
@@ -64,13 +71,14 @@ final class CallTree {
         nodes.with(Node.Role.APPLICATION).stream().filter(each -> each.product.isEmpty()).toList();
     List<Node> silent =
         applications.stream()
-            .filter(each -> applications.size() == 1 || each.calls.isEmpty())
+            .filter(
+                each ->
+                    applications.size() == 1
+                        || each.calls.stream().allMatch(call -> call.isOptional))
             .filter(each -> applications.size() <= MAX_GUESSED_CALLERS)
             .toList();
     for (Node data : nodes.all()) {
-      if (data.product.filter(each -> each.kind().holdsData()).isEmpty()
-          || data.isUsedBySystem
-          || !nodes.callersOf(data).isEmpty()) {
+      if (!data.holdsData() || data.isUsedBySystem || !nodes.callersOf(data).isEmpty()) {
         continue;
       }
       String name = Nodes.plain(data.component.name());
@@ -132,35 +140,76 @@ final class CallTree {
 
   /** The users of a broker that requests reach publish, and the others consume. */
   private void connectQueues() {
-    for (int i = 0; i < reached.size(); i++) {
-      Node broker = List.copyOf(reached).get(i);
-      if (!broker.is(Product.Kind.BROKER) || broker.role == Node.Role.QUEUE) {
-        continue;
-      }
-      List<Node> producers = nodes.callersOf(broker);
-      Map<Node, Node> queues = new LinkedHashMap<>();
-      for (Node consumer : nodes.with(Node.Role.APPLICATION)) {
-        if (!reached.contains(consumer) && pending(consumer).removeIf(call -> call.to == broker)) {
-          queues.put(consumer, queues.isEmpty() ? broker : copy(broker, consumer, producers));
-        }
-      }
-      queues.forEach(
-          (consumer, queue) -> {
-            queue.role = Node.Role.QUEUE;
-            queue.call(consumer, Node.Basis.ADDRESS, "");
-            notes.assume(
-                "Generic queues, one for each consumer of a broker", queue.arrow(consumer));
-          });
-      queues.keySet().forEach(this::follow);
+    Set<Node> done = new HashSet<>(); // never iterated
+    for (boolean isLast = false; !isLast; ) {
+      Optional<Node> next =
+          Stream.concat(
+                  reached.stream(),
+                  nodes.all().stream().flatMap(each -> each.subscriptions.stream()))
+              .filter(
+                  each -> each.carriesMessages() && each.role != Node.Role.QUEUE && done.add(each))
+              .findFirst();
+      next.ifPresent(this::connect);
+      isLast = next.isEmpty();
     }
   }
 
-  private Node copy(Node broker, Node consumer, List<Node> producers) {
-    Component component = Component.named(broker.name + "-" + consumer.name, 1);
-    Node queue = nodes.add(component, broker.product, Node.Role.QUEUE);
-    producers.forEach(each -> each.call(queue, Node.Basis.ADDRESS, "as " + broker.name));
-    reached.add(queue);
-    return queue;
+  /** A program that only has the address of a cache must look like a worker to consume from it. */
+  private boolean consumes(Node node, Node broker) {
+    boolean mayConsume =
+        node.isWorker() || (broker.is(Product.Kind.BROKER) && !Words.SCHEDULER.areIn(node.name));
+    return !broker.excluded.contains(node)
+        && (node.subscriptions.contains(broker)
+            || (mayConsume
+                && !reached.contains(node)
+                && pending(node).stream().anyMatch(call -> call.to == broker)));
+  }
+
+  /** Each message goes to one of the consumers, which has a queue of its own. */
+  private void connect(Node broker) {
+    List<Node> producers = nodes.callersOf(broker);
+    List<Node> consumers =
+        nodes.with(Node.Role.APPLICATION).stream()
+            .filter(
+                each ->
+                    consumes(each, broker) && producers.stream().noneMatch(each.reach()::contains))
+            .limit(1 + Application.MAX_SERVICES - nodes.all().size())
+            .toList();
+    for (Node consumer : consumers) {
+      pending(consumer).removeIf(call -> call.to == broker);
+      Node queue =
+          consumer == consumers.get(0)
+              ? broker
+              : nodes.add(
+                  Component.named(broker.name + "-" + consumer.name, 1),
+                  broker.product,
+                  Node.Role.QUEUE);
+      queue.role = Node.Role.QUEUE;
+      queue.isEntry = producers.isEmpty();
+      queue.call(consumer, Node.Basis.ADDRESS, "");
+      reached.add(queue);
+      producers.forEach(each -> publish(each, broker, queue, consumers.size()));
+      if (!consumer.subscriptions.contains(broker)) {
+        notes.ask(
+            40,
+            "Consumers of queues, which no request reaches",
+            "--set %s=none".formatted(broker.pair(consumer)),
+            queue.arrow(consumer));
+      }
+      if (queue.isEntry) {
+        notes.assume("Publishers outside the system send a message per second to", queue.name);
+      }
+    }
+    consumers.forEach(this::follow);
+  }
+
+  private static void publish(Node producer, Node broker, Node queue, int queues) {
+    Node.Call first = producer.call(broker, Node.Basis.ASSUMED, "");
+    Node.Call call = producer.call(queue, first.basis, "as " + broker.name);
+    int parts = call == first ? queues : 1;
+    call.share = first.share / parts;
+    call.perSecond = first.perSecond / parts;
+    call.isOptional = first.isOptional;
   }
 
   /** Starts with the applications that nothing calls, so that only they need a schedule. */
@@ -185,8 +234,14 @@ final class CallTree {
             caller.calls.stream()
                 .filter(each -> each.to.isDatabase() && each.cache == null)
                 .filter(each -> each.basis != Node.Basis.ASSUMED && !caller.isBackground)
-                .findFirst();
+                .min(Comparator.comparing(each -> each.to.role != Node.Role.SYSTEM));
+    boolean isRequired =
+        callers.stream()
+            .flatMap(each -> each.calls.stream())
+            .anyMatch(
+                each -> each.to == node && each.basis == Node.Basis.CORRECTION && !each.isOptional);
     if (node.is(Product.Kind.CACHE)
+        && !isRequired
         && !callers.isEmpty()
         && callers.stream().allMatch(each -> origin.apply(each).isPresent())) {
       node.role = Node.Role.CACHE;
@@ -194,8 +249,11 @@ final class CallTree {
         origin.apply(caller).orElseThrow().cache = node;
         caller.calls.removeIf(each -> each.to == node);
       }
-      notes.assume(
-          "Caches in front of their callers' databases, which hit 90% of reads", node.name);
+      notes.ask(
+          50,
+          "Caches that answer 90% of reads, and that requests can do without",
+          "--set %s=required if it holds sessions or locks".formatted(callers.get(0).pair(node)),
+          node.name);
     } else {
       notes.omit(
           "Protocols, replication and exporters of products for which a plain service stands in",
@@ -205,24 +263,51 @@ final class CallTree {
 
   private void explain() {
     for (Node node : nodes.all()) {
-      for (Node.Call call : node.calls) {
-        if (call.basis == Node.Basis.ASSUMED) {
-          notes.assume(
-              "Calls that no input states; remove the wrong ones, or add a Compose file",
-              node.arrow(call.to));
-        } else if (call.isOptional() && node.role != Node.Role.INGRESS) {
-          notes.assume("Requests succeed without feature flags from", call.to.name);
-        }
+      if (node.role == Node.Role.APPLICATION) {
+        node.calls.stream()
+            .filter(each -> each.basis != Node.Basis.CORRECTION)
+            .forEach(each -> explain(node, each));
       }
       for (Node.Call call : pending(node)) {
         notes.omit(
             "Possible calls, whose address is in a list of all services", node.arrow(call.to));
       }
       if (node.isBackground) {
-        notes.assume("No request reaches them, so they make their calls on a schedule", node.name);
-      } else if (!node.isUsedBySystem && (!reached.contains(node) || isIdle(node))) {
-        notes.omit("Unknown callers; these get no requests", node.name);
+        notes.ask(
+            45,
+            "No request reaches them, so they make their calls on a schedule",
+            "--set CALLER:%s=required".formatted(node.name),
+            node.name);
+      } else if (!node.isUsedBySystem
+          && !node.isAuxiliary()
+          && (!reached.contains(node) || isIdle(node))) {
+        notes.ask(
+            node.holdsData() ? 78 : 48,
+            "No input names a caller, so nothing calls",
+            "--set CALLER:%s=required, or --set %1$s=none".formatted(node.name),
+            node.name);
       }
+    }
+  }
+
+  private void explain(Node node, Node.Call call) {
+    String set = "--set " + node.pair(call.to);
+    if (call.isOptional) {
+      notes.ask(25, "Requests succeed without", set + "=required", call.to.name);
+    } else if (call.basis == Node.Basis.ASSUMED) {
+      notes.ask(80, "Calls that no input states", set + "=none", node.arrow(call.to));
+    } else if (call.to.role == Node.Role.EXTERNAL) {
+      notes.ask(
+          70,
+          "Requests fail without these outside services",
+          set + "=optional, or a share such as 5%",
+          call.to.name);
+    } else if (call.basis == Node.Basis.START_ORDER && call.to.role == Node.Role.APPLICATION) {
+      notes.ask(
+          65,
+          "Required calls that only a start order suggests",
+          set + "=none, or =optional",
+          node.arrow(call.to));
     }
   }
 

@@ -39,7 +39,7 @@ public record DraftGraph(List<Part> parts, List<Edge> edges) {
       parts.add(
           new Part(node.name, role, node.product.map(Product::title).orElse(""), node.instances()));
       for (Node.Call call : node.calls) {
-        edges.add(new Edge(node.name, call.to.name, call.isOptional(), call.share, call.evidence));
+        edges.add(new Edge(node.name, call.to.name, call.isOptional, call.share, call.evidence));
         if (call.cache != null) {
           edges.add(
               new Edge(node.name, call.cache.name, true, call.share, "caches " + call.to.name));

@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
 final class FrontEnds {
 
   private static final Pattern FRONT = Pattern.compile("front|(^|-)(web|www|webapp|ui|gateway)$");
-  private static final Pattern WORKER =
-      Pattern.compile("worker|consumer|cron|scheduler|sidekiq|celery|queue|processor|operator");
   private static final Pattern HOST = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
   private static final Pattern PATH = Pattern.compile("(/[\\w.-]{1,24}(?![\\w.-])){0,6}");
 
   /** The part of the requests that goes to a main front end which has others beside it. */
   private static final double MAIN_SHARE = 0.8;
+
+  private static final int MAX_PATHS = 8;
 
   private final Nodes nodes;
   private final Notes notes;
@@ -36,7 +36,12 @@ final class FrontEnds {
   }
 
   /** The ingresses, one for each public host. */
-  static List<Node> find(Inventory inventory, Dependencies stated, Nodes nodes, Notes notes) {
+  static List<Node> find(
+      Inventory inventory,
+      Dependencies stated,
+      Nodes nodes,
+      CorrectedCalls corrected,
+      Notes notes) {
     FrontEnds front = new FrontEnds(nodes, notes);
     inventory.routes().forEach(route -> front.add(route, stated));
     if (front.ingresses.isEmpty()) {
@@ -49,6 +54,13 @@ final class FrontEnds {
               .toList();
       front.assumeCallees(front.ranked(backends));
     }
+    Node first = front.ingresses.values().iterator().next();
+    for (Node entry : nodes.with(Node.Role.APPLICATION)) {
+      if (entry.isEntry && front.ingresses.values().stream().noneMatch(each -> each.calls(entry))) {
+        route(first, "/", entry, "");
+      }
+    }
+    corrected.apply(true);
     front.ingresses.values().forEach(FrontEnds::divide);
     return List.copyOf(front.ingresses.values());
   }
@@ -65,9 +77,10 @@ final class FrontEnds {
     String host = route.host().toLowerCase(Locale.ROOT).replace("*", "www");
     Node ingress = ingress(HOST.matcher(host).matches() ? host : "");
     ingress.hasTls |= route.hasTls();
+    ingress.namespace = route.namespace();
     Matcher prefix = PATH.matcher(route.path());
     String path = prefix.lookingAt() ? prefix.group().replaceFirst("/?\\.*$", "") : "";
-    backends.forEach(each -> route(ingress, path.isEmpty() ? "/" : path, each));
+    backends.forEach(each -> route(ingress, path.isEmpty() ? "/" : path, each, route.name()));
   }
 
   private Node ingress(String host) {
@@ -82,28 +95,36 @@ final class FrontEnds {
         });
   }
 
-  /** A backend has one route. If its path is taken, it gets one that is named after it. */
-  private static void route(Node ingress, String path, Node backend) {
+  /** If the path is taken, a backend without a route gets one that is named after it. */
+  private static void route(Node ingress, String path, Node backend, String name) {
+    Map<String, String> own = ingress.call(backend, Node.Basis.ADDRESS, "").paths;
+    List<String> taken =
+        ingress.calls.stream().flatMap(each -> each.paths.keySet().stream()).toList();
     String free = path;
-    while (ingress.calls.stream().map(each -> each.path).toList().contains(free)) {
+    while (taken.contains(free)) {
       free = free.replaceFirst("/$", "") + "/" + backend.name;
     }
-    ingress.call(backend, Node.Basis.ADDRESS, "").path = free;
+    if (own.isEmpty() || (free.equals(path) && own.size() < MAX_PATHS)) {
+      own.put(free, name);
+    }
   }
 
   private void infer(Dependencies stated) {
     List<Node> fronts = ranked(candidates(stated));
+    // A gateway that states no call finds its backends at run time, although they publish ports.
+    if (isGateway(fronts.get(0)) && statesNoCall(fronts.get(0)) && !fronts.get(0).isEntry) {
+      fronts = fronts.subList(0, 1);
+    }
     assumeCallees(fronts);
     Node first = fronts.get(0);
     List<Node> backends = new ArrayList<>(fronts);
     Node ingress;
     if (first.is(Product.Kind.PROXY)
-        && !first.calls.isEmpty()
-        && nodes.callersOf(first).isEmpty()
-        && first.calls.stream().allMatch(each -> each.to.role == Node.Role.APPLICATION)) {
+        && !backendsOf(first).isEmpty()
+        && nodes.callersOf(first).isEmpty()) {
       ingress = first;
       backends.remove(first);
-      backends.addAll(0, ranked(first.calls.stream().map(each -> each.to).toList()));
+      backends.addAll(0, ranked(backendsOf(first)));
       first.calls.clear();
       first.role = Node.Role.INGRESS;
       ingresses.put("", first);
@@ -111,21 +132,48 @@ final class FrontEnds {
     } else {
       ingress = ingress("");
     }
-    backends.forEach(each -> route(ingress, "/", each));
+    backends.forEach(each -> route(ingress, "/", each, ""));
     if (backends.size() > 1) {
-      notes.assume("The paths of the ingress, and their shares of the requests");
+      backends.forEach(
+          each ->
+              notes.ask(
+                  55,
+                  "No input has the routes of the ingress, so users call",
+                  "--set %s=none, or a share such as 20%%"
+                      .formatted(ingress.pair(backends.get(backends.size() - 1))),
+                  each.name));
     }
+  }
+
+  private static List<Node> backendsOf(Node proxy) {
+    return proxy.calls.stream()
+        .map(each -> each.to)
+        .filter(each -> each.role == Node.Role.APPLICATION && !each.isAuxiliary())
+        .toList();
+  }
+
+  private static boolean isGateway(Node node) {
+    return node.is(Product.Kind.PROXY) || node.name.endsWith("gateway");
+  }
+
+  private static boolean statesNoCall(Node node) {
+    return node.calls.stream().allMatch(each -> each.to.isAuxiliary());
   }
 
   /** The first kind of evidence that names any application decides. */
   private List<Node> candidates(Dependencies stated) {
     List<Node> applications = nodes.with(Node.Role.APPLICATION);
+    if (applications.stream().anyMatch(each -> each.isEntry)) {
+      return applications.stream().filter(each -> each.isEntry).toList();
+    }
     List<Node> exposed =
-        applications.stream().filter(each -> each.component.listener().isExposed()).toList();
+        applications.stream()
+            .filter(each -> each.component.listener().isExposed() && each.isServer())
+            .toList();
     if (!exposed.isEmpty() || !stated.loadTargets().isEmpty()) {
       return outermost(exposed.isEmpty() ? stated.loadTargets() : exposed);
     }
-    List<Node> servers = applications.stream().filter(FrontEnds::isServer).toList();
+    List<Node> servers = applications.stream().filter(Node::isServer).toList();
     List<Node> roots = outermost(servers.isEmpty() ? applications : servers);
     if (roots.isEmpty()) {
       Node web = nodes.add(Component.named("web", 2), Optional.empty(), Node.Role.APPLICATION);
@@ -134,7 +182,8 @@ final class FrontEnds {
     }
     List<Node> named = roots.stream().filter(FrontEnds::isNamedFront).toList();
     List<Node> fronts = named.isEmpty() ? roots : named;
-    fronts.forEach(each -> notes.assume("Nothing is exposed, so users call", each.name));
+    fronts.forEach(
+        each -> notes.ask(75, "Nothing is exposed, so users call", "--set NAME=entry", each.name));
     return fronts;
   }
 
@@ -165,33 +214,38 @@ final class FrontEnds {
     return FRONT.matcher(node.name).find();
   }
 
-  private static boolean isServer(Node node) {
-    return !node.component.listener().hosts().isEmpty()
-        && !node.is(Product.Kind.FLAGS)
-        && !WORKER.matcher(node.name).find();
-  }
-
   /** A front end without any stated call has its addresses in its code. */
   private void assumeCallees(List<Node> fronts) {
     Node main = fronts.get(0);
-    if (!main.calls.isEmpty()) {
+    if (!statesNoCall(main)) {
       return;
     }
     for (Node each : nodes.with(Node.Role.APPLICATION)) {
-      if (isServer(each)
+      if (each.isServer()
           && !fronts.contains(each)
-          && nodes.callersOf(each).stream().noneMatch(FrontEnds::isServer)) {
+          && nodes.callersOf(each).stream().noneMatch(Node::isServer)) {
         main.call(each, Node.Basis.ASSUMED, "assumed");
       }
     }
   }
 
+  /** The routes without a stated share divide what the others leave. */
   private static void divide(Node ingress) {
-    int routes = ingress.calls.size();
+    List.copyOf(ingress.calls).stream()
+        .filter(each -> each.paths.isEmpty())
+        .forEach(each -> route(ingress, "/", each.to, ""));
+    List<Node.Call> open = ingress.calls.stream().filter(each -> !each.hasShare).toList();
+    double stated =
+        ingress.calls.stream().filter(each -> each.hasShare).mapToDouble(each -> each.share).sum();
+    double rest = Math.max(Node.OCCASIONAL_SHARE, 1 - stated);
     Optional<Node.Call> main =
-        ingress.calls.stream().filter(each -> routes > 1 && isNamedFront(each.to)).findFirst();
-    ingress.calls.forEach(
-        each -> each.share = main.isEmpty() ? 1.0 / routes : (1 - MAIN_SHARE) / (routes - 1));
-    main.ifPresent(each -> each.share = MAIN_SHARE);
+        open.stream().filter(each -> open.size() > 1 && isNamedFront(each.to)).findFirst();
+    open.forEach(
+        each ->
+            each.share =
+                rest * (main.isEmpty() ? 1.0 / open.size() : (1 - MAIN_SHARE) / (open.size() - 1)));
+    main.ifPresent(each -> each.share = rest * MAIN_SHARE);
+    double sum = ingress.calls.stream().mapToDouble(each -> each.share).sum();
+    ingress.calls.forEach(each -> each.share /= sum);
   }
 }

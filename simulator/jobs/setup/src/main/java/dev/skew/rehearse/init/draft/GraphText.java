@@ -7,10 +7,10 @@ import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.metrics.Traffic;
 import dev.skew.rehearse.meter.Units;
-import dev.skew.rehearse.scenario.WorkloadTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +22,19 @@ final class GraphText {
   private static final int DEFAULT_WORKERS = 200;
   private static final int MAX_WORKERS = 100_000;
   private static final int MIN_PROCESSES = 4;
-  private static final int MIN_POOL = 10;
   private static final int MAX_PARTITIONS = 256;
-
-  /** Workers, pools and partitions get this multiple of their mean use. */
-  private static final int HEADROOM = 4;
 
   private final List<Node> order;
   private final Load load;
   private final Notes notes;
+  private final Pools pools;
 
   GraphText(List<Node> order, Load load, Notes notes) {
     this.order = order;
     this.load = load;
     this.notes = notes;
+    this.pools =
+        new Pools(order, load, node -> Objects.requireNonNullElse(workers(node), 1), notes);
   }
 
   /** Long enough for the slowest request, in whole seconds. */
@@ -45,7 +44,7 @@ final class GraphText {
             .flatMap(each -> load.work(each).stream())
             .mapToDouble(Traffic.Latency::p99Seconds)
             .sum();
-    return (int) Math.min(1_000, Math.max(3, Math.ceil(HEADROOM * slowest)));
+    return (int) Math.min(1_000, Math.max(3, Math.ceil(Load.HEADROOM * slowest)));
   }
 
   void write(YamlWriter yaml) {
@@ -103,20 +102,22 @@ final class GraphText {
   private @Nullable Integer workers(Node node) {
     double busy = load.rate(node) * load.seconds(node) / node.instances();
     if (node.runtime.isEmpty()) {
-      int workers = size(busy, DEFAULT_WORKERS, MAX_WORKERS);
+      int workers = Load.size(busy, DEFAULT_WORKERS, MAX_WORKERS);
       return workers == DEFAULT_WORKERS ? null : workers;
     }
     RuntimeDraft runtime = node.runtime.get();
     long threads = runtime.stated("threads").orElse(1);
     Optional<Integer> stated = runtime.stated("workers");
     int least = runtime.hasProcesses() ? MIN_PROCESSES : runtime.stack().workers();
-    int workers = stated.orElse(size(busy / threads, least, MAX_WORKERS));
+    int workers = stated.orElse(Load.size(busy / threads, least, MAX_WORKERS));
     if (stated.isEmpty() && workers == runtime.stack().workers()) {
       return null;
     }
     if (stated.isEmpty()) {
-      notes.assume(
-          "Workers per instance, which the inputs do not state; correct concurrency",
+      notes.ask(
+          35,
+          "Workers per instance, which the inputs do not state",
+          "edit concurrency in " + Starter.SCENARIO_FILE,
           "%s (%d)".formatted(node.name, workers));
     }
     return (int) Math.min(MAX_WORKERS, workers * threads);
@@ -146,7 +147,7 @@ final class GraphText {
       case EXTERNAL -> service.put("external", Map.of());
       case QUEUE -> {
         Node consumer = node.calls.get(0).to;
-        int partitions = size(load.rate(node) * load.seconds(consumer), 1, MAX_PARTITIONS);
+        int partitions = Load.size(load.rate(node) * load.seconds(consumer), 1, MAX_PARTITIONS);
         service.put(
             "messageQueue", Entries.of("consumer", consumer.name, "partitions", partitions));
       }
@@ -159,10 +160,6 @@ final class GraphText {
       service.put("jobs", List.of(job));
     }
     return service;
-  }
-
-  private static int size(double meanUse, int least, int most) {
-    return (int) Math.min(most, Math.max(least, Math.ceil(HEADROOM * meanUse)));
   }
 
   private static Object distribution(Traffic.Latency work) {
@@ -186,8 +183,14 @@ final class GraphText {
   private Object ingress(Node node) {
     List<Object> routes = new ArrayList<>();
     for (Node.Call call : node.calls) {
-      String share = routes.isEmpty() ? null : Units.percent(call.share);
-      routes.add(ServiceGraph.route(call.path, call.to.name, share));
+      for (String path : call.paths.keySet()) {
+        boolean isFirst = path.equals(call.paths.keySet().iterator().next());
+        double part =
+            isFirst ? 1 - Node.OCCASIONAL_SHARE * (call.paths.size() - 1) : Node.OCCASIONAL_SHARE;
+        routes.add(
+            ServiceGraph.route(
+                path, call.to.name, routes.isEmpty() ? null : Units.percent(part * call.share)));
+      }
     }
     if (node.hasTls) {
       notes.assume("Certificates expire in 90 days");
@@ -197,32 +200,10 @@ final class GraphText {
 
   /** The runtime that sets the defaults of a call: one to a service or an SQL database. */
   private static Optional<RuntimeDraft> runtimeOf(Node caller, Node callee) {
-    boolean isPooled =
-        callee.role == Node.Role.SYSTEM
-            && WorkloadTarget.all().stream()
-                .anyMatch(
-                    each ->
-                        each.role().equals(callee.name)
-                            && each.features().contains(WorkloadTarget.Feature.POOLED));
+    boolean isPooled = callee.role == Node.Role.SYSTEM && Pools.isPooled(callee.name);
     return caller.runtime.filter(
         any ->
             isPooled || callee.role == Node.Role.APPLICATION || callee.role == Node.Role.EXTERNAL);
-  }
-
-  /** Null for the default. */
-  private @Nullable Integer pool(Node caller, Node.Call call) {
-    double busy = load.rate(caller) * call.share * load.seconds(call.to) / caller.instances();
-    int needed = size(busy, MIN_POOL, MAX_WORKERS);
-    RuntimeDraft runtime = runtimeOf(caller, call.to).orElse(null);
-    if (runtime != null) {
-      Optional<Integer> stated = runtime.stated("pool");
-      int usual = runtime.stack().pool();
-      if (stated.isPresent() || usual == 0 || runtime.hasProcesses() || needed <= usual) {
-        return stated.orElse(null);
-      }
-    }
-    notes.assume("The sizes of the connection pools");
-    return needed;
   }
 
   private Map<String, Object> edge(Node caller, Node.Call call) {
@@ -235,12 +216,12 @@ final class GraphText {
         "share",
         call.share > 0.999 ? null : Units.percent(call.share),
         "optional",
-        call.isOptional() ? true : null,
+        call.isOptional ? true : null,
         "cachedIn",
         call.cache == null ? null : call.cache.name,
         "timeout",
         needsTimeout ? timeoutSeconds() + "s" : null,
         "pool",
-        call.to.isDatabase() ? pool(caller, call) : null);
+        pools.of(call));
   }
 }

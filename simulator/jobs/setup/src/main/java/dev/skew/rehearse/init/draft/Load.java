@@ -17,11 +17,18 @@ final class Load {
 
   static final double BACKGROUND_SECONDS = 5;
 
+  /** The messages per second of a queue whose publishers are outside the system. */
+  static final double OUTSIDE_RATE = 1;
+
+  /** Workers, pools and partitions get this multiple of their mean use. */
+  static final int HEADROOM = 4;
+
   private static final double DEFAULT_RATE = 10;
   private static final double MIN_RATE = 1;
   private static final double MAX_RATE = 200_000;
   private static final double DEFAULT_WORK_SECONDS = 0.002;
   private static final double MAX_WORK_SECONDS = 30;
+  private static final double MIN_SHARE = 0.001;
   private static final double MAX_ERRORS = 0.2;
 
   /** Every service calling all of its dependencies would multiply the requests with each level. */
@@ -47,23 +54,40 @@ final class Load {
 
   private final double total;
 
+  /** What the stated rate of the users is to the measured one. */
+  private final double scale;
+
   /**
    * Adjusts the shares of the calls.
    *
    * @param order each node before those that it calls
+   * @param stated the requests per second of all users, if a correction gives them
    */
-  Load(List<Node> order, Map<Node, Traffic> measured, Notes notes) {
+  Load(List<Node> order, Map<Node, Traffic> measured, Optional<Double> stated, Notes notes) {
     this.order = order;
     this.measured = measured;
     this.notes = notes;
     List<Node> ingresses = order.stream().filter(each -> each.role == Node.Role.INGRESS).toList();
     ingresses.forEach(each -> rates.put(each, enter(each, DEFAULT_RATE / ingresses.size())));
-    total = ingresses.stream().mapToDouble(this::rate).sum();
+    double found = ingresses.stream().mapToDouble(this::rate).sum();
+    total = stated.map(each -> Math.max(MIN_RATE, Math.min(MAX_RATE, each))).orElse(found);
+    scale = total / found;
+    ingresses.forEach(each -> rates.put(each, scale * rate(each)));
+    if (stated.isEmpty() && order.stream().allMatch(each -> measuredRate(each).isEmpty())) {
+      notes.ask(
+          60,
+          "Users send 10 requests per second, a fifth of which write",
+          "--set users=200/s, or add your Prometheus to --from");
+    }
     order.stream().filter(each -> each.role != Node.Role.INGRESS).forEach(this::flow);
     for (int i = order.size() - 1; i >= 0; i--) {
       time(order.get(i));
       fail(order.get(i));
     }
+  }
+
+  static int size(double meanUse, int least, int most) {
+    return (int) Math.min(most, Math.max(least, Math.ceil(HEADROOM * meanUse)));
   }
 
   double total() {
@@ -120,7 +144,7 @@ final class Load {
     double known =
         ingress.calls.stream().mapToDouble(each -> measuredRate(each.to).orElse(0)).sum();
     if (known == 0) {
-      notes.assume("Users send 10 requests per second, a fifth of which write");
+      notes.assume("The rate of requests to", ingress.name);
       return otherwise;
     }
     double knownShare =
@@ -137,12 +161,17 @@ final class Load {
   }
 
   private void flow(Node node) {
-    double fixed = node.isBackground ? 1 / BACKGROUND_SECONDS : 0;
+    double fixed =
+        node.isBackground ? 1 / BACKGROUND_SECONDS : node.hasOutsidePublishers() ? OUTSIDE_RATE : 0;
     double adjustable = 0;
     List<Node.Call> calls = new ArrayList<>();
     for (Node caller : order) {
       for (Node.Call call : caller.calls) {
-        boolean isFixed = caller.role == Node.Role.INGRESS || caller.role == Node.Role.QUEUE;
+        boolean isFixed =
+            caller.role == Node.Role.INGRESS
+                || caller.role == Node.Role.QUEUE
+                || call.hasShare
+                || call.perSecond > 0;
         if (call.cache == node || (call.to == node && isFixed)) {
           fixed += rate(caller) * call.share;
         } else if (call.to == node) {
@@ -151,14 +180,26 @@ final class Load {
         }
       }
     }
-    double wanted = Math.max(0, measuredRate(node).orElse(MAX_VISITS * total) - fixed);
-    double factor = adjustable > wanted ? Math.max(0.001, wanted / adjustable) : 1;
+    double wanted =
+        Math.max(0, scale * measuredRate(node).orElse(MAX_VISITS * total / scale) - fixed);
+    double factor = adjustable > wanted ? Math.max(MIN_SHARE, wanted / adjustable) : 1;
     calls.forEach(each -> each.share *= factor);
     rates.put(node, fixed + adjustable * factor);
     if (factor < 1 && measuredRate(node).isEmpty()) {
       notes.assume("Only a share of the requests call these busy services", node.name);
-    } else if (measuredRate(node).orElse(0) > 1.5 * rate(node)) {
+    } else if (scale * measuredRate(node).orElse(0) > 1.5 * rate(node)) {
       notes.omit("The part of the measured rate that known callers do not explain", node.name);
+    }
+    node.calls.stream()
+        .filter(each -> each.perSecond > 0)
+        .forEach(each -> measureShare(node, each));
+  }
+
+  private void measureShare(Node caller, Node.Call call) {
+    double calls = call.perSecond / measuredRate(caller).orElse(rate(caller) / scale);
+    call.share = Math.max(MIN_SHARE, Math.min(1, calls));
+    if (calls > 1.5) {
+      notes.omit("Repetitions of a call within one request", caller.arrow(call.to));
     }
   }
 
@@ -222,7 +263,7 @@ final class Load {
         double failing = call.share * failures.getOrDefault(call.to, 0.0);
         if (node.role == Node.Role.INGRESS) {
           success -= failing;
-        } else if (node.role != Node.Role.QUEUE && !call.isOptional()) {
+        } else if (node.role != Node.Role.QUEUE && !call.isOptional) {
           success *= 1 - failing * (call.cache == null ? 1 : MISS_RATIO);
         }
       }

@@ -2,9 +2,13 @@ package dev.skew.rehearse.init.draft;
 
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Product;
+import dev.skew.rehearse.init.Products;
+import dev.skew.rehearse.init.Setting;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +35,8 @@ final class Node {
 
   /** How the inputs state a call, from the strongest evidence to none. */
   enum Basis {
+    CORRECTION,
+    TRAFFIC,
     ADDRESS,
     START_ORDER,
     /** An address in a set of variables that also has the caller's own. */
@@ -44,19 +50,38 @@ final class Node {
     final Basis basis;
     final String evidence;
     double share = 1;
-    String path = "";
+    boolean isOptional;
+
+    /** Whether the user has stated its share. */
+    boolean hasShare;
+
+    /** The measured requests per second; 0 if they are unknown. */
+    double perSecond;
+
+    /** The paths of a route, each with the name of the object that defines it. */
+    final Map<String, String> paths = new LinkedHashMap<>();
+
     @Nullable Node cache;
 
     Call(Node to, Basis basis, String evidence) {
       this.to = to;
       this.basis = basis;
       this.evidence = evidence;
+      this.isOptional = to.isAuxiliary();
+      this.share = to.is(Product.Kind.AUXILIARY) ? OCCASIONAL_SHARE : 1;
     }
 
-    boolean isOptional() {
-      return to.is(Product.Kind.FLAGS);
+    /** Whether a guess must not change it. */
+    boolean isCertain() {
+      return basis == Basis.CORRECTION || basis == Basis.TRAFFIC;
     }
   }
+
+  /** The part of the requests that send mail, or reload their configuration. */
+  static final double OCCASIONAL_SHARE = 0.01;
+
+  /** A longer command is a script, whose words can mean anything. */
+  private static final int MAX_COMMAND_LENGTH = 500;
 
   final String name;
   final Component component;
@@ -69,6 +94,21 @@ final class Node {
   /** The instances of each product that it represents, by title. */
   final Map<String, Integer> products = new TreeMap<>();
 
+  /** The configuration of all components that it represents. */
+  final List<Setting> settings = new ArrayList<>();
+
+  /** The nodes that it is known not to call. */
+  final Set<Node> excluded = new HashSet<>(); // never iterated
+
+  /** The brokers whose messages it is known to consume. */
+  final Set<Node> subscriptions = new LinkedHashSet<>();
+
+  /** Whether users are known to call it or, for a queue, publishers outside the system. */
+  boolean isEntry;
+
+  /** Whether the user has left it out. */
+  boolean isRemoved;
+
   /** The settings of a simulated system, by top-level key. */
   Map<String, Object> sections = Map.of();
 
@@ -80,6 +120,10 @@ final class Node {
   Role role;
   int replicas;
   String host = "";
+
+  /** That of the routes of an ingress. */
+  String namespace = "";
+
   boolean hasTls;
 
   /** Whether no request reaches it, so that it makes its calls on a schedule. */
@@ -97,7 +141,50 @@ final class Node {
   }
 
   boolean isDatabase() {
-    return is(Product.Kind.SIMULATED) || is(Product.Kind.DATABASE);
+    return product.filter(Product::isDatabase).isPresent();
+  }
+
+  boolean holdsData() {
+    return product.filter(each -> each.kind().holdsData()).isPresent();
+  }
+
+  /** Whether requests succeed without it. */
+  boolean isAuxiliary() {
+    return is(Product.Kind.FLAGS) || is(Product.Kind.AUXILIARY);
+  }
+
+  /** Whether it is a broker, or a cache in which job libraries keep their queues. */
+  boolean carriesMessages() {
+    return is(Product.Kind.BROKER)
+        || product.filter(each -> each.equals(Products.byScheme("redis").orElse(null))).isPresent();
+  }
+
+  boolean isWorker() {
+    return isNamedOrRuns(Words.WORKER) && !isNamedOrRuns(Words.SCHEDULER);
+  }
+
+  /** Whether it may answer the requests of users or services. */
+  boolean isServer() {
+    return !component.listener().hosts().isEmpty()
+        && !isAuxiliary()
+        && !isNamedOrRuns(Words.WORKER)
+        && !isNamedOrRuns(Words.SCHEDULER);
+  }
+
+  /** The options of a command and their values say nothing, as in {@code --workers 4}. */
+  private boolean isNamedOrRuns(Words words) {
+    String command =
+        component.settings().stream()
+            .filter(each -> each.origin() == Setting.Origin.ARGUMENTS)
+            .map(
+                each ->
+                    each.value().substring(0, Math.min(each.value().length(), MAX_COMMAND_LENGTH)))
+            .findFirst()
+            .orElse("");
+    return words.areIn(name)
+        || (command.length() < MAX_COMMAND_LENGTH
+            && words.areIn(
+                command.replaceAll("\\s-(?!c\\s)(\\S*=\\S*|\\S+(\\s+[^-\\s]\\S*)?)|\\S*/", " ")));
   }
 
   /** Whether a platform runs it. Queues and data stores need machines. */
@@ -105,8 +192,18 @@ final class Node {
     return component.container().isPresent() && role != Role.QUEUE && role != Role.SYSTEM;
   }
 
+  boolean hasOutsidePublishers() {
+    return role == Role.QUEUE && isEntry;
+  }
+
   int instances() {
     return role == Role.QUEUE ? 1 : replicas;
+  }
+
+  /** With those that an autoscaler and a rollout can add. */
+  int mostInstances() {
+    return Math.max(
+        replicas, component.container().map(Component.Container::mostReplicas).orElse(0));
   }
 
   boolean calls(Node other) {
@@ -114,18 +211,25 @@ final class Node {
   }
 
   /**
-   * Adds a call, unless it has one to that node or is that node. Its own address replaces a listed
-   * one.
+   * Adds a call, unless it has one with evidence that is as strong. Returns the one that counts.
    */
   Call call(Node to, Basis basis, String evidence) {
-    if (basis == Basis.ADDRESS) {
-      calls.removeIf(each -> each.to == to && each.basis == Basis.DIRECTORY);
-    }
     Call call = new Call(to, basis, evidence);
-    if (to != this && !calls(to)) {
+    for (int i = 0; i < calls.size(); i++) {
+      if (calls.get(i).to == to) {
+        calls.set(i, basis.compareTo(calls.get(i).basis) < 0 ? call : calls.get(i));
+        return calls.get(i);
+      }
+    }
+    if (to != this && !to.isRemoved && !excluded.contains(to)) {
       calls.add(call);
     }
     return call;
+  }
+
+  /** The subject of a correction of a call, as in {@code web:stock}. */
+  String pair(Node to) {
+    return name + ":" + to.name;
   }
 
   /** This node and all that it calls, directly or not. */

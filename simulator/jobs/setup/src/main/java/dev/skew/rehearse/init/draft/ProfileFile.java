@@ -209,6 +209,42 @@ final class ProfileFile {
     return copy;
   }
 
+  /**
+   * Gives the series of an ingress the names and the namespace of the objects that define its
+   * routes.
+   */
+  void nameRoutes(Node ingress) {
+    Map<String, String> names = new LinkedHashMap<>();
+    ingress.calls.forEach(each -> names.putAll(each.paths));
+    names.values().removeIf(name -> !name.matches("[a-z0-9.-]{1,253}"));
+    Map<String, Object> service = section(services, ingress.name);
+    List<Object> steps = new ArrayList<>();
+    if (service.get("metric_relabel_configs") instanceof List<?> adopted) {
+      steps.addAll(adopted);
+    } else if (!names.isEmpty() && ingress.namespace.matches("[a-z0-9-]{1,63}")) {
+      steps.add(relabel(List.of("exported_namespace"), ".+", ingress.namespace));
+    }
+    if (Set.copyOf(names.values()).size() == 1) {
+      steps.add(relabel(List.of("ingress"), ".+", names.values().iterator().next()));
+    } else {
+      names.forEach(
+          (path, name) -> steps.add(relabel(List.of("ingress", "path"), ".+;" + path, name)));
+    }
+    service.putAll(Entries.of("metric_relabel_configs", steps));
+  }
+
+  private static Object relabel(List<String> labels, String regex, String value) {
+    return Entries.of(
+        "source_labels",
+        labels,
+        "regex",
+        regex,
+        "target_label",
+        labels.get(0),
+        "replacement",
+        value);
+  }
+
   String text() {
     jobs.values().removeIf(Map::isEmpty);
     services.values().removeIf(Map::isEmpty);

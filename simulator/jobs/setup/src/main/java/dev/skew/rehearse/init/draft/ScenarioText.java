@@ -103,16 +103,34 @@ final class ScenarioText {
                 Entries.of("timeout", 3 * graph.timeoutSeconds() + "s")));
       }
     }
+    for (Node node : order) {
+      if (node.hasOutsidePublishers()) {
+        workloads.add(
+            Entries.of(
+                "name",
+                node.name + "-publishers",
+                "target",
+                "services",
+                "entry",
+                node.name,
+                "start",
+                "5s",
+                "open",
+                ServiceGraph.load(Units.rate(Load.OUTSIDE_RATE), null)));
+      }
+    }
     yaml.blankLine().begin("workloads").source(YamlText.compactItems(workloads)).end();
   }
 
   private void failure() {
     Node broken = victim();
     String command =
-        Plugins.of(InitSupport.class).stream()
-            .flatMap(each -> each.failure(broken.name).stream())
-            .findFirst()
-            .orElseThrow();
+        broken.role == Node.Role.SYSTEM
+            ? "chaos node crash --kind kill --nodes %s-0".formatted(broken.name)
+            : Plugins.of(InitSupport.class).stream()
+                .flatMap(each -> each.failure(broken.name).stream())
+                .findFirst()
+                .orElseThrow();
     yaml.blankLine().comment("One failure to start with. skew chaos --help lists the others.");
     yaml.begin("timeline")
         .source(
@@ -121,7 +139,9 @@ final class ScenarioText {
 
     double usual = load.impact(null);
     String healthy = percent(1 - usual - noise(usual, HEALTHY_SECONDS) - 0.01);
-    double impact = load.impact(broken);
+    double published =
+        Load.OUTSIDE_RATE * order.stream().filter(Node::hasOutsidePublishers).count();
+    double impact = load.impact(broken) * simulatedRate() / (simulatedRate() + published);
     String failing = percent(1 - 0.8 * impact + noise(impact, FAILING_SECONDS));
     List<Object> expectations =
         List.of(
@@ -136,7 +156,11 @@ final class ScenarioText {
   private Node victim() {
     List<Node> candidates =
         order.stream()
-            .filter(each -> each.role == Node.Role.APPLICATION || each.role == Node.Role.STAND_IN)
+            .filter(
+                each ->
+                    each.role == Node.Role.APPLICATION
+                        || each.role == Node.Role.STAND_IN
+                        || recoversAtOnce(each))
             .toList();
     Map<Node, Long> percents = new HashMap<>(); // never iterated
     candidates.forEach(each -> percents.put(each, Math.round(100 * load.impact(each))));
@@ -152,6 +176,16 @@ final class ScenarioText {
                 .thenComparing(each -> order.stream().filter(caller -> caller.calls(each)).count())
                 .thenComparing(each -> -order.indexOf(each)))
         .orElseThrow();
+  }
+
+  /** A failover, or a health check that calls the database, would make the outcome uncertain. */
+  private boolean recoversAtOnce(Node node) {
+    return node.role == Node.Role.SYSTEM
+        && Pools.isPooled(node.name)
+        && node.instances() == 1
+        && order.stream()
+            .noneMatch(
+                each -> each.isUsedBySystem || (each.calls(node) && each.runtime.isPresent()));
   }
 
   /** Four standard deviations of a fraction of the requests in a window. */

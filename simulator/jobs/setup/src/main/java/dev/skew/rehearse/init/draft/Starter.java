@@ -15,20 +15,36 @@ import dev.skew.rehearse.init.metrics.Program;
 import dev.skew.rehearse.init.metrics.Traffic;
 import dev.skew.rehearse.init.read.Inputs;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import java.util.HashMap;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The files that {@code skew init --from} writes. Both have been read back. */
-public record Starter(String scenario, String profile, DraftGraph graph) {
+/**
+ * The files that {@code skew init --from} writes. Both have been read back.
+ *
+ * @param isHealthy whether the users' requests succeed in a run until the fault
+ */
+public record Starter(String scenario, String profile, DraftGraph graph, boolean isHealthy) {
 
   public static final String SCENARIO_FILE = "scenario.yaml";
   public static final String PROFILE_FILE = "profile.yml";
 
+  public static final String CORRECTIONS_FILE = "corrections.txt";
+
+  /** Where a project keeps the schema and, for the next draft, the files as they were drafted. */
+  public static final String STATE_DIRECTORY = ".skew/";
+
+  public static final String SCHEMA_FILE = STATE_DIRECTORY + "scenario.schema.json";
   private static final int MAX_LISTED_PREFIXES = 12;
 
   /**
@@ -48,17 +64,43 @@ public record Starter(String scenario, String profile, DraftGraph graph) {
     }
     Optional<Starter> planned =
         inventory.components().isEmpty() ? fromRules(inputs.rules(), notes) : Optional.empty();
-    Starter bare = planned.orElseGet(() -> fromInventory(inventory, inputs, measurements, notes));
+    Starter bare =
+        planned.orElseGet(() -> fromInventory(inventory, inputs, measurements, corrections, notes));
     measurements.unknownPrefixes().stream()
         .limit(MAX_LISTED_PREFIXES)
         .forEach(each -> notes.omit("Metrics without a signal, among them some or all of", each));
+    Scenario scenario = read(bare.scenario, bare.profile);
+    boolean isHealthy = planned.isPresent() || isHealthy(scenario, notes);
     YamlWriter head =
         new YamlWriter().comment("Drafted by skew init from " + inputs.summary() + ".");
-    String profile =
-        head + YamlText.comment("What the metrics of " + SCENARIO_FILE + " are called.") + "\n";
-    notes.writeTo(head);
-    return new Starter(head.blankLine() + bare.scenario, profile + bare.profile, bare.graph)
-        .verified();
+    YamlWriter end = new YamlWriter();
+    notes.writeTo(end);
+    return new Starter(
+        "# yaml-language-server: $schema=%s\n%s# Its assumptions are listed at the end.\n\n%s\n%s"
+            .formatted(SCHEMA_FILE, head, bare.scenario, end),
+        head
+            + YamlText.comment("What the metrics of " + SCENARIO_FILE + " are called.")
+            + "\n"
+            + bare.profile,
+        bare.graph,
+        isHealthy);
+  }
+
+  /** Runs it until its fault. */
+  private static boolean isHealthy(Scenario scenario, Notes notes) {
+    long end = scenario.timeline().get(0).window().from().toNanos();
+    Scenario quiet = scenario.withTimeline(List.of()).withExpect(scenario.expect().subList(0, 1));
+    Report.ExpectationResult result =
+        new Simulation()
+            .run(new RunRequest(quiet, 1, List.of(), OptionalLong.of(end)), RunListener.NONE)
+            .expectations()
+            .get(0);
+    if (!result.met()) {
+      notes.report(
+          "The draft is not healthy before any fault: %s, but %s. skew run shows what fails."
+              .formatted(result.what(), result.detail()));
+    }
+    return result.met();
   }
 
   private static Optional<Starter> fromRules(List<RuleGroup> rules, Notes notes) {
@@ -83,25 +125,30 @@ public record Starter(String scenario, String profile, DraftGraph graph) {
                           return new Starter(
                               scenario,
                               profile.isBlank() ? "metrics: []\n" : profile,
-                              DraftGraph.EMPTY);
+                              DraftGraph.EMPTY,
+                              true);
                         }));
   }
 
   private static Starter fromInventory(
-      Inventory inventory, Inputs inputs, Measurements measurements, Notes notes) {
-    Nodes nodes = new Nodes();
+      Inventory inventory,
+      Inputs inputs,
+      Measurements measurements,
+      Corrections corrections,
+      Notes notes) {
+    Nodes nodes = new Nodes(corrections, notes);
     Dependencies stated = new Dependencies(inventory, nodes, notes);
-    nodes.completeSystems(notes);
-    List<Node> ingresses = FrontEnds.find(inventory, stated, nodes, notes);
-    List<Node> order = CallTree.build(ingresses, nodes, notes);
-    Node main = ingresses.get(0).calls.get(0).to;
+    Map<Node, Traffic> traffic =
+        new MeasuredCalls(inventory, nodes, stated.outside(), notes).apply(measurements.calls());
+    List<Node> order = connect(inventory, stated, nodes, corrections, notes);
+    Node main = order.get(0).calls.get(0).to;
     Map<Node, Program> programs =
         MeasuredServices.match(measurements, nodes.with(Node.Role.APPLICATION), main, notes);
     MeasuredServices.chooseRuntimes(
         measurements, nodes.with(Node.Role.APPLICATION), programs, notes);
-    Map<Node, Traffic> traffic = new HashMap<>(); // never iterated
+
     programs.forEach((node, program) -> traffic.put(node, program.traffic().orElseThrow()));
-    Load load = new Load(order, traffic, notes);
+    Load load = new Load(order, traffic, corrections.rate(), notes);
 
     ProfileFile profile = new ProfileFile(notes);
     profile.add(measurements, programs);
@@ -136,8 +183,30 @@ public record Starter(String scenario, String profile, DraftGraph graph) {
           order.stream().filter(each -> each.name.equals(group.name())).findFirst().orElse(main);
       profile.adopt(adoption.orElseThrow().profileText(group), order, named);
     }
+    nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
     return new Starter(
-        ScenarioText.of(order, load, layout, notes), profile.text(), DraftGraph.of(order));
+        ScenarioText.of(order, load, layout, notes), profile.text(), DraftGraph.of(order), true);
+  }
+
+  /** All nodes, each before those that it calls, starting with an ingress. */
+  private static List<Node> connect(
+      Inventory inventory, Dependencies stated, Nodes nodes, Corrections corrections, Notes notes) {
+    List<String> unused = new ArrayList<>(nodes.addCorrected());
+    nodes.completeSystems();
+    CorrectedCalls corrected = new CorrectedCalls(corrections, nodes);
+    corrected.apply(true);
+    List<Node> order =
+        CallTree.build(
+            FrontEnds.find(inventory, stated, nodes, corrected, notes), nodes, corrected, notes);
+    unused.addAll(corrected.unused());
+    unused.forEach(
+        each ->
+            notes.ask(
+                95,
+                "Corrections that fit nothing in the draft",
+                "--set %s= withdraws one".formatted(each),
+                each));
+    return order;
   }
 
   private static boolean isNamespace(AlertGroup group) {
@@ -182,11 +251,15 @@ public record Starter(String scenario, String profile, DraftGraph graph) {
     }
   }
 
-  private Starter verified() {
+  /**
+   * Reads the texts of a scenario and its profile.
+   *
+   * @throws InitException if either is invalid
+   */
+  public static Scenario read(String scenario, String profile) {
     try {
-      ScenarioReader.read(SCENARIO_FILE, scenario);
       MonitoringProfile.read(PROFILE_FILE, profile);
-      return this;
+      return ScenarioReader.read(SCENARIO_FILE, scenario);
     } catch (ScenarioException | BadFileException e) {
       throw new InitException(
           Stream.concat(

@@ -108,7 +108,6 @@ final class PodDraft {
                     .map(each -> copy(each, "name", "containerPort"))
                     .toList(),
             "env", referenced.variables(workload, given, addresses),
-            "envFrom", referenced.imports(workload, given),
             "resources",
                 Entries.ifAny(
                     "requests", amounts(given, "requests"), "limits", amounts(given, "limits")),
@@ -152,7 +151,7 @@ final class PodDraft {
       String handler = given.at("grpc") == null ? "tcpSocket" : "grpc";
       probe.put(handler, copy(given.at(handler), "port"));
     } else {
-      probe.put("exec", Entries.of("command", List.of(ReferencedObjects.PLACEHOLDER)));
+      probe.put("exec", Entries.of("command", List.of("healthcheck")));
     }
     probe.putAll(copy(given, TIMING));
     probe.values().removeIf(Long.valueOf(0)::equals); // which stands for the default

@@ -51,6 +51,7 @@ final class PodSettings {
       Optional<Source> source = sources.find(kind(isSecret), name, workload);
       if (source.isEmpty()) {
         notes.omit("Missing objects, whose addresses are unknown", kind(isSecret) + " " + name);
+        settings.add(new Setting("", name, Setting.Origin.MISSING));
       }
       source
           .map(Source::data)
@@ -84,7 +85,9 @@ final class PodSettings {
         .find(kind(isSecret), from.textAt("name"), workload)
         .map(source -> source.data().get(from.textAt("key")))
         .map(value -> new Setting(name, value, origin(isSecret)))
-        .orElse(new Setting(name, "", Setting.Origin.MISSING));
+        .orElse(
+            new Setting(
+                name, from.textAt("name") + " " + from.textAt("key"), Setting.Origin.MISSING));
   }
 
   /** A text that includes a secret is one. */
@@ -95,7 +98,9 @@ final class PodSettings {
     Matcher reference = REFERENCE.matcher(text);
     for (int i = 0; i < MAX_EXPANSIONS && reference.find(); i++) {
       Setting known = variables.get(reference.group(1));
-      if (known != null && known.value().length() <= MAX_EXPANDED_LENGTH) {
+      if (known != null
+          && known.origin() != Setting.Origin.MISSING
+          && known.value().length() <= MAX_EXPANDED_LENGTH) {
         isSecret |= known.origin() == Setting.Origin.SECRET;
         reference.appendReplacement(value, Matcher.quoteReplacement(known.value()));
       }

@@ -6,20 +6,24 @@ import dev.skew.rehearse.init.InitSupport;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The config maps, secrets and claims that drafted pods need, with placeholders for all values. */
+/** The variables of drafted pods, and the secrets and claims that they need. */
 final class ReferencedObjects {
 
-  static final String PLACEHOLDER = "placeholder";
+  private static final Pattern CREDENTIAL = Pattern.compile("(?i)pass|secret|token|key");
 
   private static final Pattern KEY = Pattern.compile("[\\w.-]{1,100}");
+
+  private record Credential(String variable, String secret, String key) {}
 
   private record Key(String kind, String namespace, String name) {}
 
@@ -36,58 +40,62 @@ final class ReferencedObjects {
     this.namespaces = namespaces;
   }
 
-  /** The variables of a container that are plain addresses, or that refer to other objects. */
+  /**
+   * The variables of a container that are plain addresses, and one that comes from a secret, so
+   * that a fault can rotate that.
+   */
   List<Object> variables(Source workload, YamlValue container, Map<String, String> addresses) {
     Map<String, Object> variables = new LinkedHashMap<>();
-    for (YamlValue variable : container.itemsAt("env")) {
-      String name = variable.textAt("name");
-      boolean isSecret = variable.at("valueFrom", "secretKeyRef") != null;
-      String field = isSecret ? "secretKeyRef" : "configMapKeyRef";
-      YamlValue from = variable.at("valueFrom", field);
-      if (!isFree(name)) {
-        continue;
-      }
-      if (from != null && KEY.matcher(from.textAt("key")).matches()) {
-        entries(isSecret, workload, from.textAt("name"))
-            .put(
-                from.textAt("key"),
-                isSecret ? PLACEHOLDER : addresses.getOrDefault(name, PLACEHOLDER));
-        Object reference = Entries.of("name", from.textAt("name"), "key", from.textAt("key"));
-        variables.put(name, Entries.of("name", name, "valueFrom", Entries.of(field, reference)));
-      } else if (addresses.containsKey(name)) {
-        variables.put(name, Entries.of("name", name, "value", addresses.get(name)));
-      }
+    addresses.forEach(
+        (name, value) -> variables.put(name, Entries.of("name", name, "value", value)));
+    variables.keySet().removeIf(name -> !isFree(name));
+    if (container.equals(workload.containers().get(0)) && !workload.kind().equals("CronJob")) {
+      credentials(workload, container)
+          .filter(
+              each ->
+                  isFree(each.variable)
+                      && KEY.matcher(each.key).matches()
+                      && !variables.containsKey(each.variable))
+          .min(Comparator.comparing(each -> !CREDENTIAL.matcher(each.variable).find()))
+          .ifPresent(
+              each -> {
+                data.computeIfAbsent(
+                        new Key("Secret", namespaces.apply(workload.namespace()), each.secret),
+                        key -> new TreeMap<>())
+                    .put(each.key, "redacted");
+                Object reference =
+                    Entries.of("secretKeyRef", Entries.of("name", each.secret, "key", each.key));
+                variables.put(
+                    each.variable, Entries.of("name", each.variable, "valueFrom", reference));
+              });
     }
     return List.copyOf(variables.values());
   }
 
-  /** The {@code envFrom} of a container. */
-  List<Object> imports(Source workload, YamlValue container) {
-    List<Object> imports = new ArrayList<>();
-    for (YamlValue from : container.itemsAt("envFrom")) {
-      boolean isSecret = from.at("secretRef") != null;
-      String field = isSecret ? "secretRef" : "configMapRef";
-      String name = from.textAt(field, "name");
-      Map<String, Object> entries = entries(isSecret, workload, name);
-      sources.find(PodSettings.kind(isSecret), name, workload).stream()
-          .flatMap(source -> source.data().keySet().stream())
-          .filter(ReferencedObjects::isFree)
-          .forEach(key -> entries.putIfAbsent(key, PLACEHOLDER));
-      imports.add(Entries.of("prefix", from.textAt("prefix"), field, Entries.of("name", name)));
-    }
-    return imports;
+  private Stream<Credential> credentials(Source workload, YamlValue container) {
+    Stream<Credential> single =
+        container.itemsAt("env").stream()
+            .map(
+                each ->
+                    new Credential(
+                        each.textAt("name"),
+                        each.textAt("valueFrom", "secretKeyRef", "name"),
+                        each.textAt("valueFrom", "secretKeyRef", "key")));
+    Stream<Credential> imported =
+        container.itemsAt("envFrom").stream()
+            .flatMap(
+                each -> sources.find("Secret", each.textAt("secretRef", "name"), workload).stream())
+            .flatMap(
+                secret ->
+                    secret.data().keySet().stream()
+                        .map(key -> new Credential(key, secret.name(), key)));
+    return Stream.concat(single, imported).filter(each -> !each.secret.isEmpty());
   }
 
-  /** A placeholder in a variable that a simulated server reads would stop it. */
+  /** A foreign value in a variable that a simulated server reads would stop it. */
   private static boolean isFree(String variable) {
     return KEY.matcher(variable).matches()
         && Plugins.of(InitSupport.class).stream().noneMatch(each -> each.readsVariable(variable));
-  }
-
-  private Map<String, Object> entries(boolean isSecret, Source workload, String name) {
-    return data.computeIfAbsent(
-        new Key(PodSettings.kind(isSecret), namespaces.apply(workload.namespace()), name),
-        key -> new TreeMap<>());
   }
 
   void claim(Source workload, String name) {
@@ -104,9 +112,7 @@ final class ReferencedObjects {
 
   List<Map<String, Object>> objects() {
     List<Map<String, Object>> objects = new ArrayList<>();
-    data.forEach(
-        (key, entries) ->
-            objects.add(object(key, key.kind.equals("Secret") ? "stringData" : "data", entries)));
+    data.forEach((key, entries) -> objects.add(object(key, "stringData", entries)));
     claims.forEach((key, spec) -> objects.add(object(key, "spec", spec)));
     return objects;
   }

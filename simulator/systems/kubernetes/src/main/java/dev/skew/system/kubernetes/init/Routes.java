@@ -87,7 +87,14 @@ final class Routes {
     if (!backend.isEmpty()) {
       YamlValue tls = spec.at("tls");
       boolean hasTls = tls != null && (tls.isMap() || !tls.itemsAt().isEmpty());
-      inventory.add(new Inventory.Route(host, path, backend, source.namespace(), hasTls));
+      inventory.add(
+          new Inventory.Route(
+              host,
+              path,
+              backend,
+              source.namespace(),
+              hasTls,
+              source.kind().equals("Ingress") ? source.name() : ""));
     }
   }
 }

@@ -1,0 +1,219 @@
+package dev.skew.rehearse.init.draft;
+
+import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Product;
+import dev.skew.rehearse.init.Products;
+import dev.skew.rehearse.init.Setting;
+import dev.skew.rehearse.init.draft.References.Reference;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the dependencies that no component runs, and those whose address the inputs lack. */
+final class OutsideHosts {
+
+  /** Variables in which a program is told its own public name. */
+  private static final Pattern OWN_ADDRESS =
+      Pattern.compile("(?i)((app|server|site|web|frontend|.*external)_?)?(host|hostname|url)");
+
+  private final Inventory inventory;
+  private final Nodes nodes;
+  private final Notes notes;
+  private final Map<String, Node> added = new HashMap<>(); // never iterated
+
+  OutsideHosts(Inventory inventory, Nodes nodes, Notes notes) {
+    this.inventory = inventory;
+    this.nodes = nodes;
+    this.notes = notes;
+  }
+
+  /** A managed data store or another organization's service, for an address of no component. */
+  Optional<Node> behind(Node caller, Reference reference) {
+    Address address = reference.address();
+    Setting setting = reference.setting();
+    String key = setting.key();
+    String host = inventory.canonical(address.host());
+    Optional<Product> product = productOf(reference, host);
+    boolean isInFile = setting.origin() == Setting.Origin.FILE;
+    boolean isStore = product.filter(each -> each.kind().holdsData()).isPresent();
+    if (!address.isCertain()
+        || product.filter(each -> each.kind() == Product.Kind.TELEMETRY).isPresent()
+        || (!isStore
+            && (OWN_ADDRESS.matcher(key).matches() || setting.origin() == Setting.Origin.ARGUMENTS))
+        || (isInFile && Products.byScheme(address.scheme()).isEmpty())
+        || inventory.routes().stream().anyMatch(route -> route.host().equals(host))) {
+      return Optional.empty();
+    }
+    boolean isPrivate = address.isPrivate() || isInFile;
+    String shown = Inventory.isInternal(host) ? host.split("\\.", -1)[0] : host;
+    if (product.isEmpty() && Words.LINK.areIn(key) && !nodes.isCorrected(shown)) {
+      notes.assume("Links for browsers, and no calls", key);
+      return Optional.empty();
+    }
+    if (product.isEmpty()
+        && (isPrivate || (Inventory.isInternal(host) && !nodes.isCorrected(shown)))) {
+      askFor(caller, isPrivate ? key : host, isPrivate ? "NAME" : Nodes.plain(shown));
+      return Optional.empty();
+    }
+    boolean isNamedAfterHost = !isPrivate && (product.isEmpty() || Inventory.isInternal(host));
+    String name = isNamedAfterHost ? shown : product.orElseThrow().title();
+    return Optional.of(add(caller, name, product, isStore ? Words.stem(shown) : shown, key));
+  }
+
+  /** A word in the address of a web API does not make it a database. */
+  private static Optional<Product> productOf(Reference reference, String host) {
+    boolean isWeb = reference.address().scheme().startsWith("http");
+    List<Product> named = Products.allByWord(host + " " + reference.setting().key()).toList();
+    Optional<Product> shown = References.shownBy(reference);
+    return shown
+        .filter(each -> !each.isUnspecified())
+        .or(() -> Products.byPort(reference.address().port()))
+        .or(() -> named.stream().filter(each -> !isWeb || !each.isDatabase()).findFirst())
+        .filter(
+            each ->
+                each.kind().holdsData()
+                    || each.kind() == Product.Kind.TELEMETRY
+                    || each.kind() == Product.Kind.AUXILIARY);
+  }
+
+  /**
+   * Adds a dependency once.
+   *
+   * @param identity tells it from others of its product
+   * @param evidence the variable that names it
+   */
+  Node add(Node caller, String name, Optional<Product> stated, String identity, String evidence) {
+    Optional<Product> product =
+        stated.map(each -> each.isUnspecified() ? engineOf(caller).orElse(each) : each);
+    boolean isAssumed = product.filter(Product::isUnspecified).isPresent();
+    Optional<Product> chosen =
+        isAssumed ? Products.byScheme(product.orElseThrow().system()) : product;
+    Node.Role role =
+        chosen.filter(each -> each.kind().holdsData()).isEmpty()
+            ? Node.Role.EXTERNAL
+            : Nodes.roleOf(chosen);
+    Node node =
+        added.computeIfAbsent(
+            chosen.map(Product::title).orElse("") + " " + identity,
+            absent -> nodes.add(Component.named(name, 1), chosen, role, identity));
+    if (isAssumed && node.product.equals(chosen) && !nodes.isCorrected(node.name)) {
+      notes.ask(
+          85,
+          "No input names the product of a database, so it is taken for "
+              + chosen.orElseThrow().title(),
+          "--set %s=PRODUCT, or --set %1$s=none".formatted(node.name),
+          evidence + " of " + caller.name);
+    }
+    notes.assume("Known only from an address, and added with one instance", node.name);
+    return node;
+  }
+
+  /** The product that a variable such as DB_TYPE or MYSQL_USER names. */
+  private static Optional<Product> engineOf(Node caller) {
+    Stream<Product> byValue =
+        caller.settings.stream()
+            .filter(each -> each.value().length() < 64 && Words.ENGINE.areIn(each.key()))
+            .filter(each -> Products.allByWord(each.key()).anyMatch(Product::isUnspecified))
+            .flatMap(each -> Products.allByWord(each.value()));
+    Stream<Product> byName =
+        caller.settings.stream()
+            .flatMap(each -> Products.allByWord(namesOf(each)))
+            .filter(each -> Pools.isPooled(each.system()));
+    return Stream.concat(byValue, byName)
+        .filter(each -> each.isDatabase() && !each.isUnspecified())
+        .findFirst();
+  }
+
+  /** Its key and, if its value is missing, the name of the object that has that. */
+  private static String namesOf(Setting setting) {
+    return setting.key()
+        + (setting.origin() == Setting.Origin.MISSING ? " " + setting.value() : "");
+  }
+
+  /** Adds the data stores that only the names of a caller's variables and secrets show. */
+  void addUnaddressed(Node caller) {
+    for (Setting setting : caller.component.settings()) {
+      boolean isMissing = setting.origin() == Setting.Origin.MISSING;
+      boolean isAddress =
+          isMissing
+              && (setting.key().isEmpty()
+                  || Address.isAddressKey(setting.key())
+                  || setting.key().matches("(?i).*queue_name"));
+      Optional<Product> product =
+          Products.byWord(setting.key())
+              .filter(each -> !each.isUnspecified())
+              .or(() -> Products.byWord(namesOf(setting)));
+      if (product.filter(each -> each.kind().holdsData()).isPresent()) {
+        addStore(caller, setting, product.get(), isAddress);
+      } else if (isAddress
+          && product.isEmpty()
+          && !setting.key().isEmpty()
+          && !Words.LINK.areIn(setting.key())) {
+        askFor(caller, setting.key(), "NAME");
+      }
+    }
+  }
+
+  /**
+   * A credential shows that the caller uses a store, but only an address that another one exists.
+   */
+  private void addStore(Node caller, Setting setting, Product product, boolean isAddress) {
+    Predicate<Node> fits =
+        node ->
+            node.product
+                .filter(
+                    each ->
+                        each.equals(product)
+                            || each.isSimulatedWith(product)
+                            || (product.isUnspecified() && each.isDatabase()))
+                .isPresent();
+    List<Node> deployed =
+        nodes.all().stream().filter(fits).filter(each -> !added.containsValue(each)).toList();
+    boolean isSatisfied =
+        caller.calls.stream()
+            .anyMatch(
+                each ->
+                    fits.test(each.to) && (!isAddress || !each.evidence.startsWith("by the name")));
+    String evidence = setting.key().isEmpty() ? setting.value() : setting.key();
+    boolean isCredential =
+        setting.bundle().isEmpty() && setting.key().matches("(?i).*(user(name)?|pass(word)?)");
+    if (isSatisfied || !(isAddress || isCredential)) {
+      return;
+    }
+    String owner =
+        Products.allByWord(setting.value()).anyMatch(Product::isDatabase) && isAddress
+            ? Words.stem(setting.value().split(" ", 2)[0])
+            : "";
+    Optional<Node> store =
+        deployed.stream()
+            .filter(each -> deployed.size() == 1 || Words.stem(each.component.name()).equals(owner))
+            .findFirst();
+    // An empty variable in a Compose file more often turns a feature off.
+    boolean isSet =
+        !setting.value().isEmpty() || product.isDatabase() && Pools.isPooled(product.system());
+    if (store.isEmpty() && deployed.isEmpty() && isAddress && isSet) {
+      String name =
+          product.isDatabase() && !owner.isEmpty()
+              ? setting.value().split(" ", 2)[0]
+              : product.title();
+      store =
+          Optional.of(
+              add(caller, name, Optional.of(product), product.isDatabase() ? owner : "", evidence));
+    }
+    store.ifPresent(each -> caller.call(each, Node.Basis.ADDRESS, "by the name " + evidence));
+  }
+
+  private void askFor(Node caller, String what, String name) {
+    notes.ask(
+        45,
+        "Left out, because the inputs do not say what is behind these addresses",
+        "--set %s=external --set %s:%1$s=required".formatted(name, caller.name),
+        what + " of " + caller.name);
+  }
+}

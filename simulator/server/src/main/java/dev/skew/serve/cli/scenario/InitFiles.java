@@ -1,0 +1,116 @@
+package dev.skew.serve.cli.scenario;
+
+import dev.skew.kernel.text.LineMerge;
+import dev.skew.rehearse.init.draft.Starter;
+import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.serve.cli.input.InputFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Writes the files of a project. A new draft is merged with the edits of the previous one. */
+final class InitFiles {
+
+  private final Path directory;
+  private final Console console;
+
+  /** The texts to write, by their paths in the project. */
+  private final Map<String, String> texts = new LinkedHashMap<>();
+
+  private final List<String> remarks = new ArrayList<>();
+
+  InitFiles(Path directory, Console console) {
+    this.directory = directory;
+    this.console = console;
+  }
+
+  /** Refuses files that exist, unless an earlier draft wrote them. */
+  void requireWritable(Collection<String> names, boolean isDraft) {
+    List<String> conflicts =
+        names.stream()
+            .filter(name -> exists(name) && !(isDraft && exists(Starter.STATE_DIRECTORY + name)))
+            .map(
+                name ->
+                    directory.resolve(name)
+                        + ": already exists; remove it or specify another directory")
+            .toList();
+    if (!conflicts.isEmpty()) {
+      throw new BadInputException(conflicts);
+    }
+  }
+
+  private boolean exists(String name) {
+    return Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /** The text of a file; empty if there is none. */
+  String read(String name) {
+    return exists(name) ? InputFiles.anyText(directory.resolve(name)) : "";
+  }
+
+  void put(String name, String text) {
+    texts.put(name, text);
+  }
+
+  /** Returns the draft of a file with the user's edits, as it will be written. */
+  String putDraft(String name, String draft) {
+    String base = read(Starter.STATE_DIRECTORY + name);
+    String edited = read(name);
+    String text = draft;
+    if (exists(name) && !edited.equals(base)) {
+      try {
+        LineMerge merge = LineMerge.of(base, edited, draft);
+        text = merge.text();
+        remarks.add("kept your edits of " + directory.resolve(name));
+        merge.dropped().stream()
+            .filter(line -> !line.strip().startsWith("#"))
+            .forEach(line -> remarks.add("  instead of: " + Console.printable(line.strip())));
+      } catch (IllegalArgumentException e) {
+        throw new BadInputException(
+            directory.resolve(name) + ": has too many edits to merge; specify another directory");
+      }
+    }
+    put(name, text);
+    put(Starter.STATE_DIRECTORY + name, draft);
+    return text;
+  }
+
+  boolean hasEdits() {
+    return !remarks.isEmpty();
+  }
+
+  /** Replaces each file at once, and only after all texts are on the disk. */
+  void write() {
+    Map<String, Path> staged = new LinkedHashMap<>();
+    try {
+      for (Map.Entry<String, String> each : texts.entrySet()) {
+        Path file = directory.resolve(each.getKey()).toAbsolutePath();
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Path copy = file.resolveSibling("." + file.getFileName() + ".new");
+        Files.deleteIfExists(copy);
+        staged.put(each.getKey(), Files.writeString(copy, each.getValue()));
+      }
+      for (Map.Entry<String, Path> each : staged.entrySet()) {
+        Path file = directory.resolve(each.getKey());
+        String verb = exists(each.getKey()) ? "updated " : "created ";
+        Files.move(each.getValue(), file, StandardCopyOption.REPLACE_EXISTING);
+        if (!each.getKey().startsWith(Starter.STATE_DIRECTORY)) {
+          console.println(verb + file);
+        }
+      }
+    } catch (IOException e) {
+      throw new BadInputException(
+          "cannot create " + e.getMessage() + "; specify a writable directory");
+    }
+    remarks.forEach(console::println);
+  }
+}
