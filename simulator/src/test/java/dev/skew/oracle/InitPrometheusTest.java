@@ -50,6 +50,46 @@ class InitPrometheusTest {
     return dump + "# EOF\n";
   }
 
+  /** Three minutes of a service with a sidecar. */
+  private static String youngDump() {
+    String mesh =
+        "istio_requests_total{job=\"envoy\",instance=\"a\",namespace=\"mesh\",source_workload=\"web\","
+            + "source_workload_namespace=\"prod\",destination_workload=\"api\",reporter=\"%s\"}";
+    String own = "shop_request_seconds_%s{job=\"web\",instance=\"a\"%s}";
+    Map<String, Integer> perSecond = new LinkedHashMap<>();
+    perSecond.put(mesh.formatted("source"), 15);
+    perSecond.put(mesh.formatted("destination"), 15);
+    perSecond.put(own.formatted("bucket", ",le=\"0.1\""), 0);
+    perSecond.put(own.formatted("bucket", ",le=\"0.3\""), 30);
+    perSecond.put(own.formatted("bucket", ",le=\"+Inf\""), 30);
+    perSecond.put(own.formatted("count", ""), 30);
+    perSecond.put(own.formatted("sum", ""), 6);
+    long start = Instant.now().getEpochSecond() - 180;
+    StringBuilder dump = new StringBuilder();
+    perSecond.forEach(
+        (series, rate) -> {
+          for (int second = 0; second <= 180; second += 15) {
+            dump.append(series + " " + rate * (1000 + second) + " " + (start + second) + "\n");
+          }
+        });
+    return dump + "# EOF\n";
+  }
+
+  @Test
+  void aYoungServerGivesTheFullRates() throws Exception {
+    RealTools.require("prometheus", "promtool");
+    InitProject project = new InitProject(directory.resolve("young"));
+    Path dump = Files.writeString(directory.resolve("dump.om"), youngDump());
+
+    try (RealPrometheus server = RealPrometheus.startOnDump(dump, directory)) {
+      project.init(server.url(), "--match", "namespace=prod");
+    }
+
+    assertThat(project.scenario())
+        .contains("rate: 30/s", "p50: 200ms", "only time with samples: istio_* (3m), web (3m)")
+        .doesNotContain("envoy");
+  }
+
   @Test
   void readsItsApiAndItsPage() throws Exception {
     RealTools.require("prometheus", "promtool");

@@ -19,7 +19,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
@@ -35,6 +35,9 @@ public final class MetricsSurvey {
   private final Measurements into;
   private final Notes notes;
   private final Instant now = Instant.now();
+  private final long end = now.getEpochSecond() * 1000;
+  private final TimeRange window = new TimeRange(end - WINDOW_MILLIS, end);
+  private int queries;
 
   public MetricsSurvey(PrometheusClient client, Measurements into, Notes notes) {
     this.client = client;
@@ -66,28 +69,57 @@ public final class MetricsSurvey {
     setInterval("evaluation_interval", settings.intervalMillis());
     setInterval("scrape_interval", settings.scrapeMillis());
     client.types().forEach(into::declare);
-    long end = now.getEpochSecond() * 1000;
-    List<String> names = client.metricNames(new TimeRange(end - WINDOW_MILLIS, end));
-    int queries = 0;
-    for (String name : into.select(names)) {
-      if (++queries > MAX_QUERIES || Instant.now().isAfter(now.plus(TIME_LIMIT))) {
+    PageSummary summary = new PageSummary(into, "", OptionalDouble.empty());
+    for (String name : into.select(client.metricNames(window))) {
+      if (queries >= MAX_QUERIES || Instant.now().isAfter(now.plus(TIME_LIMIT))) {
         notes.omit(
             "Metrics beyond the limit of 300 queries or 3 minutes; select fewer with --match");
         break;
       }
-      try {
-        client
-            .range(query(name), new TimeRange(end, end), 1000)
-            .series()
-            .forEach((labels, samples) -> add(labels.with(Labels.NAME, name), samples));
-      } catch (QueryLimitException e) {
-        notes.omit("Metrics that exceed a limit of the server; select fewer with --match", name);
+      boolean isCounted = into.isKept(name) && into.isCounter(name) && !name.endsWith("_bucket");
+      if (!((isCounted || name.equals("up")) && readSamples(name, summary))) {
+        readSums(name);
       }
     }
-    if (into.programs().isEmpty()) {
+    summary.finish(WINDOW_MILLIS / 1000.0);
+    if (into.programs().isEmpty() && into.calls().isEmpty()) {
       throw new HistoryException(
           client.endpoint()
               + ": no series of a service or an exporter in the last 15m; check the URL and --match");
+    }
+  }
+
+  /** Unlike the result of rate(), samples show which part of the window has data. */
+  private boolean readSamples(String name, PageSummary summary) {
+    try {
+      queries++;
+      Map<Labels, Samples> series = client.samples(selector(name), window).series();
+      if (summary.hasRoomFor(series.size())) {
+        series.forEach(
+            (labels, samples) -> {
+              Labels named = labels.with(Labels.NAME, name);
+              for (int i = 0; i < samples.size(); i++) {
+                summary.sample(named, samples.valueAt(i), samples.millisAt(i) / 1000.0);
+              }
+            });
+        return true;
+      }
+    } catch (QueryLimitException e) {
+      // The sums are smaller.
+    }
+    notes.assume("Too many samples to check for gaps, so the last 15m count as complete", name);
+    return false;
+  }
+
+  private void readSums(String name) {
+    try {
+      queries++;
+      client
+          .range(query(name), new TimeRange(end, end), 1000)
+          .series()
+          .forEach((labels, samples) -> add(labels.with(Labels.NAME, name), samples));
+    } catch (QueryLimitException e) {
+      notes.omit("Metrics that exceed a limit of the server; select fewer with --match", name);
     }
   }
 
@@ -103,16 +135,19 @@ public final class MetricsSurvey {
         .ifPresent(each -> into.set(key, Durations.format(each)));
   }
 
+  private String selector(String name) {
+    return into.matchers(name).stream()
+        .map(LabelMatcher::toString)
+        .collect(Collectors.joining(",", name + "{", "}"));
+  }
+
   private String query(String name) {
-    String selector =
-        into.matchers().stream()
-            .map(LabelMatcher::toString)
-            .collect(Collectors.joining(",", name + "{", "}"));
+    String selector = selector(name);
     if (!into.isKept(name)) {
       return name.equals("up") ? selector : "count by (job) (" + selector + ")";
     }
-    String window = Durations.format(WINDOW_MILLIS);
-    return "sum without (instance, pod) (%s)"
-        .formatted(into.isCounter(name) ? "rate(" + selector + "[" + window + "])" : selector);
+    // A series with a single sample has no rate, but its labels matter.
+    String rate = "rate(%s[%s]) or 0 * %1$s".formatted(selector, Durations.format(WINDOW_MILLIS));
+    return "sum without (instance, pod) (%s)".formatted(into.isCounter(name) ? rate : selector);
   }
 }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
@@ -192,12 +193,33 @@ class InitMetricsTest {
       assertThat(project.init("http://" + server.address()))
           .contains("beyond the limit of 300 queries");
       assertThat(server.requests())
-          .filteredOn(each -> each.getRequestURI().getPath().endsWith("/query_range"))
-          .hasSize(300);
+          .filteredOn(each -> each.getRequestURI().getPath().contains("/query"))
+          .hasSize(301); // the first checks the access
       assertThat(server.requests())
           .filteredOn(each -> each.getRequestURI().getPath().endsWith("/config"))
           .hasSize(1);
     }
+  }
+
+  @Test
+  void aServerThatRefusesSamplesIsAskedForRates() throws IOException {
+    String names = "{\"status\":\"success\",\"data\":[\"shop_requests_total\"]}";
+    String rate =
+        ScriptedServer.EMPTY.replace(
+            "[]", "[{\"metric\":{\"job\":\"web\"},\"values\":[[1,\"7\"]]}]");
+    AtomicInteger queries = new AtomicInteger();
+    try (ScriptedServer server =
+        new ScriptedServer(
+            call -> {
+              String path = call.getRequestURI().getPath();
+              boolean isRefused = path.endsWith("/query") && queries.incrementAndGet() > 1;
+              ScriptedServer.reply(isRefused ? 413 : 200, path.endsWith("/values") ? names : rate)
+                  .handle(call);
+            })) {
+      project.init("http://" + server.address());
+    }
+
+    assertThat(project.scenario()).contains("rate: 7/s", "Too many samples to check for gaps");
   }
 
   @Test

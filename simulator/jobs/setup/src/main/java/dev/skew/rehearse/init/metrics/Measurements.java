@@ -1,8 +1,10 @@
 package dev.skew.rehearse.init.metrics;
 
+import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.monitor.ReferenceSeries;
@@ -23,11 +25,15 @@ import java.util.stream.Stream;
 /** The series of real metrics that have a meaning for Skew, and the names of the others. */
 public final class Measurements {
 
-  private static final int MAX_SERIES = 200_000;
+  static final int MAX_SERIES = 200_000;
 
   /** A job of this kind scrapes many programs, which other labels tell apart. */
   private static final Pattern SHARED_JOB =
       Pattern.compile("|kubernetes.*|.*(pods|endpoints|services|containers)|docker|consul");
+
+  /** A job of this kind passes on the metrics of other programs. */
+  private static final Pattern COLLECTOR =
+      Pattern.compile(".*(otel|opentelemetry|collector|alloy).*");
 
   private static final List<String> PROGRAM_LABELS =
       List.of("app_kubernetes_io_name", "app", "application", "service_name", "service");
@@ -38,11 +44,21 @@ public final class Measurements {
   private final Map<String, Use> uses = new TreeMap<>();
   private final Map<String, Program> programs = new TreeMap<>();
   private final Map<String, Object> settings = new LinkedHashMap<>();
+  private final List<Calls.Series> calls = new ArrayList<>();
+
+  /** The proxies and collectors that report the calls of others, by their job or page. */
+  private final Map<String, Program> reporters = new TreeMap<>();
+
+  /** The seconds with samples, of the programs that lack them for a part of the window. */
+  final Map<Program, Double> shortTimes = new LinkedHashMap<>();
+
   private int series;
 
   /** What the series of a name tell. */
   private record Use(
       boolean isKept,
+      boolean isCall,
+      boolean isThirdParty,
       Optional<Product> product,
       Optional<String> exporter,
       Optional<String> sign) {}
@@ -72,8 +88,18 @@ public final class Measurements {
     this.matchers = matchers;
   }
 
-  public List<LabelMatcher> matchers() {
-    return matchers;
+  /** Those for a metric. The namespace of a proxy or a collector is not that of its calls. */
+  public List<LabelMatcher> matchers(String metric) {
+    boolean isThirdParty = use(metric).isThirdParty;
+    return matchers.stream().filter(each -> !isThirdParty || !isNamespace(each)).toList();
+  }
+
+  private static boolean isNamespace(LabelMatcher matcher) {
+    return matcher.name().equals("namespace");
+  }
+
+  private boolean isSelected(String namespace) {
+    return matchers.stream().allMatch(each -> !isNamespace(each) || each.matches(namespace));
   }
 
   public void declare(String family, String type) {
@@ -96,18 +122,21 @@ public final class Measurements {
 
   /** Whether the values of its series matter. */
   public boolean isKept(String sample) {
-    return use(sample).isKept;
+    return use(sample).isKept || use(sample).isCall;
   }
 
-  /** Of a server's metrics, those to ask for: the kept ones, and one of each exporter and sign. */
+  /**
+   * Of a server's metrics, those to ask for: calls, the kept ones, one of each exporter and sign.
+   */
   public List<String> select(List<String> names) {
     Set<Object> seen = new HashSet<>();
     List<String> selected = new ArrayList<>(List.of("up"));
+    names.stream().filter(name -> use(name).isCall).forEach(selected::add);
     for (String name : names) {
       Use use = use(name);
       boolean isFirst = use.product.filter(seen::add).isPresent();
       isFirst |= use.sign.filter(seen::add).isPresent();
-      if (use.exporter.filter(seen::add).isPresent() || isFirst || use.isKept) {
+      if ((use.exporter.filter(seen::add).isPresent() || isFirst || use.isKept) && !use.isCall) {
         selected.add(name);
       }
     }
@@ -120,7 +149,11 @@ public final class Measurements {
         sample,
         name ->
             new Use(
-                Labels.isLegacyName(name) && Family.isOfInterest(name),
+                Labels.isLegacyName(name)
+                    && Family.isOfInterest(name)
+                    && !CallSource.isThirdParty(name),
+                CallSource.of(name).isPresent(),
+                CallSource.isThirdParty(name),
                 Products.byMetric(name),
                 Optional.ofNullable(Exporters.BY_METRIC.get(name))
                     .filter(job -> !Family.isOfInterest(name)),
@@ -149,16 +182,30 @@ public final class Measurements {
    * @param page the name of the program if the labels do not identify a target
    */
   Optional<Program> programOf(Labels labels, String page) {
-    if (!matchers.stream().allMatch(each -> each.matches(labels))) {
+    Use use = use(labels.metric());
+    if (!matchers(labels.metric()).stream().allMatch(each -> each.matches(labels))
+        || !(use.isThirdParty || isSelected(labels.get("k8s_namespace_name")))) {
       return Optional.empty();
     }
-    String job = labels.has("instance") || page.isEmpty() ? labels.get("job") : "";
+    boolean hasJob = labels.has("instance") || labels.has("otel_scope_name") || page.isEmpty();
+    String job = hasJob ? labels.get("job") : "";
+    if (use.isThirdParty) {
+      requireRoom(reporters.size());
+      return Optional.of(
+          reporters.computeIfAbsent(
+              job + page,
+              key -> new Program(labels.metric().replaceFirst("_.*", "_*"), "", types)));
+    }
     Stream<String> names =
         SHARED_JOB.matcher(job).matches()
             ? PROGRAM_LABELS.stream()
                 .filter(label -> !job.isEmpty() || label.equals("application"))
                 .map(labels::get)
             : Stream.empty();
+    if (COLLECTOR.matcher(job).matches() || labels.has("exported_instance")) {
+      String origin = labels.get("exported_job").replaceFirst(".*/", "");
+      names = Stream.concat(Stream.of(origin, labels.get("service_name")), names);
+    }
     String name =
         Stream.concat(names, Stream.of(job.substring(job.lastIndexOf('/') + 1), page))
             .filter(NAME.asMatchPredicate())
@@ -168,7 +215,6 @@ public final class Measurements {
     Program program =
         programs.computeIfAbsent(
             name, key -> new Program(key, NAME.matcher(job).matches() ? job : "", types));
-    Use use = use(labels.metric());
     use.product.ifPresent(program.products::add);
     use.exporter.ifPresent(program.exporters::add);
     use.sign.ifPresent(any -> program.signs.add(labels.metric()));
@@ -189,22 +235,48 @@ public final class Measurements {
   }
 
   void add(Program program, Labels labels, double value) {
-    if (isKept(labels.metric())) {
+    double amount = Double.isFinite(value) ? Math.max(0, value) : 0;
+    if (use(labels.metric()).isCall) {
+      requireRoom(calls.size());
+      calls.add(new Calls.Series(program, labels, amount));
+    }
+    if (use(labels.metric()).isKept) {
       requireRoom(series++);
       program
           .samples
           .computeIfAbsent(labels.metric(), key -> new LinkedHashMap<>())
-          .merge(labels, Double.isFinite(value) ? Math.max(0, value) : 0, Double::sum);
+          .merge(labels, amount, Double::sum);
     }
+  }
+
+  /** Says which rates rest on little data. All series must have been added. */
+  public void explain(Notes notes) {
+    shortTimes.forEach(
+        (program, seconds) -> {
+          if (program.traffic().isEmpty() && !reporters.containsValue(program)) {
+            return;
+          }
+          if (program.hasRates) {
+            notes.assume(
+                "Rates are the mean over the only time with samples",
+                program.name() + " (" + Durations.format(Math.round(seconds) * 1000) + ")");
+          } else {
+            notes.assume("Too few samples for a rate; run again in a few minutes", program.name());
+          }
+        });
   }
 
   public List<Program> programs() {
     return List.copyOf(programs.values());
   }
 
-  /** One for each caller and callee. */
+  /**
+   * One for each caller, callee and kind, with the better sources first. If two entries turn out to
+   * have names of the same services, add them if their evidence is equal, and else take the first.
+   * Each invocation computes them anew.
+   */
   public List<ObservedCall> calls() {
-    return List.of();
+    return Calls.of(calls, this::isSelected);
   }
 
   public boolean isEmpty() {

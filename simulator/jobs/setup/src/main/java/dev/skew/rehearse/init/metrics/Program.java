@@ -28,6 +28,9 @@ public final class Program {
   /** Its metrics that are signs of a stack. */
   final Set<String> signs = new TreeSet<>();
 
+  /** How many of its instances ran at the same time; 0 if that is unknown. */
+  int concurrent;
+
   boolean hasRates = true;
   private boolean isAnalyzed;
   private Optional<Traffic> traffic = Optional.empty();
@@ -48,7 +51,7 @@ public final class Program {
   }
 
   public int instances() {
-    return Math.max(1, instances.size());
+    return concurrent > 0 ? concurrent : Math.max(1, instances.size());
   }
 
   public List<String> namespaces() {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -59,17 +60,7 @@ public record Traffic(
 
   /** Empty if no metric counts the requests that the program answers. */
   static Optional<Traffic> of(List<Family> families, boolean hasRates) {
-    List<Family> requests =
-        families.stream()
-            .filter(
-                family ->
-                    family
-                        .meaning()
-                        .filter(each -> each.signal() == Signal.REQUEST_DURATION)
-                        .filter(each -> each.where().isEmpty())
-                        .isPresent())
-            .sorted(Comparator.comparing(family -> label(family, "status").isEmpty()))
-            .toList();
+    List<Family> requests = requests(families);
     if (requests.isEmpty()) {
       return Optional.empty();
     }
@@ -77,12 +68,62 @@ public record Traffic(
     String status = label(counted, "status");
     double total = sum(counted.counts(), each -> true);
     double failed = sum(counted.counts(), each -> FAILURE.matcher(each.get(status)).matches());
+    String method = label(counted, "method");
+    String route = label(counted, "route");
     return Optional.of(
         new Traffic(
             hasRates && total > 0 ? OptionalDouble.of(total) : OptionalDouble.empty(),
             total > 0 ? failed / total : 0,
-            requests.stream().flatMap(each -> latency(each).stream()).findFirst(),
-            endpoints(counted, total)));
+            requests.stream()
+                .flatMap(
+                    each ->
+                        latency(each, each.meaning().orElseThrow().unit() == Binding.Unit.SECONDS)
+                            .stream())
+                .findFirst(),
+            endpoints(
+                counted.counts(),
+                each -> method.isEmpty() ? "GET" : each.get(method),
+                each -> route.isEmpty() && !method.isEmpty() ? "/" : each.get(route))));
+  }
+
+  /** The traffic in the series of one call, which are given by their names. */
+  static Traffic ofCalls(
+      CallSource source, Map<String, Map<Labels, Double>> samples, boolean hasRates) {
+    Map<Labels, Double> counts = samples.getOrDefault(source.counter(), Map.of());
+    double total = sum(counts, each -> true);
+    double failed =
+        source.has("failures")
+            ? sum(samples.getOrDefault(source.get("failures").get(0), Map.of()), each -> true)
+            : sum(counts, each -> source.is("failed", each));
+    return new Traffic(
+        hasRates && total > 0 ? OptionalDouble.of(total) : OptionalDouble.empty(),
+        total > 0 ? Math.min(1, failed / total) : 0,
+        Family.of(samples, Map.of()).stream()
+            .flatMap(each -> latency(each, each.name().endsWith("_seconds")).stream())
+            .findFirst(),
+        endpoints(
+            counts, each -> source.value("method", each), each -> source.value("route", each)));
+  }
+
+  /** The number or the rate of the requests that a program answers. */
+  static double countOf(List<Family> families) {
+    return requests(families).stream()
+        .limit(1)
+        .mapToDouble(each -> sum(each.counts(), any -> true))
+        .sum();
+  }
+
+  private static List<Family> requests(List<Family> families) {
+    return families.stream()
+        .filter(
+            family ->
+                family
+                    .meaning()
+                    .filter(each -> each.signal() == Signal.REQUEST_DURATION)
+                    .filter(each -> each.where().isEmpty())
+                    .isPresent())
+        .sorted(Comparator.comparing(family -> label(family, "status").isEmpty()))
+        .toList();
   }
 
   /** The label that stands for an attribute; empty if there is none. */
@@ -105,12 +146,16 @@ public record Traffic(
   }
 
   /** A summary has only a mean. */
-  private static Optional<Latency> latency(Family family) {
-    double unit = family.meaning().orElseThrow().unit() == Binding.Unit.SECONDS ? 1 : 1e-3;
+  private static Optional<Latency> latency(Family family, boolean isSeconds) {
+    double unit = isSeconds ? 1 : 1e-3;
     double count = sum(family.part("_count"), each -> true);
     double mean = sum(family.part("_sum"), each -> true) / count;
-    List<Double> bounds = family.bounds();
-    BucketQuantile buckets = buckets(family, count);
+    // A server's buckets and its count can cover different times.
+    double all =
+        sum(family.part("_bucket"), each -> Double.isInfinite(Family.bound(each.get("le"))));
+    List<Double> bounds =
+        sum(family.part("_bucket"), each -> true) > 0 ? family.bounds() : List.of();
+    BucketQuantile buckets = buckets(family, all > 0 ? all : count);
     Latency latency =
         bounds.isEmpty()
             ? new Latency(mean, mean)
@@ -138,22 +183,20 @@ public record Traffic(
     return buckets;
   }
 
-  private static Map<String, Double> endpoints(Family family, double total) {
-    String method = label(family, "method");
-    String route = label(family, "route");
+  private static Map<String, Double> endpoints(
+      Map<Labels, Double> counts, Function<Labels, String> method, Function<Labels, String> route) {
+    double total = sum(counts, each -> true);
     Map<String, Double> shares = new TreeMap<>();
-    family
-        .counts()
-        .forEach(
-            (series, value) -> {
-              String verb = method.isEmpty() ? "GET" : series.get(method).toUpperCase(Locale.ROOT);
-              String path = route.isEmpty() && !method.isEmpty() ? "/" : series.get(route);
-              if (verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE")
-                  && ROUTE.matcher(path).matches()
-                  && !CheckRequests.areCountedBy(series)) {
-                shares.merge(verb + " " + path, value / total, Double::sum);
-              }
-            });
+    counts.forEach(
+        (series, value) -> {
+          String verb = method.apply(series).toUpperCase(Locale.ROOT);
+          String path = route.apply(series);
+          if (verb.matches("GET|HEAD|POST|PUT|PATCH|DELETE")
+              && ROUTE.matcher(path).matches()
+              && !CheckRequests.areCountedBy(series)) {
+            shares.merge(verb + " " + path, value / total, Double::sum);
+          }
+        });
     Map<String, Double> top = new LinkedHashMap<>();
     shares.entrySet().stream()
         .filter(each -> each.getValue() >= MIN_ENDPOINT_SHARE)
