@@ -113,8 +113,10 @@ public final class Products {
 
   private static Pattern pattern(List<String> globs) {
     return Pattern.compile(
-        globs.stream()
-            .map(glob -> Pattern.quote(glob).replace("*", "\\E[^/]{0,63}\\Q"))
-            .collect(Collectors.joining("|", "(?:.*/)?(?:", ")")));
+        globs.isEmpty()
+            ? "(?!)"
+            : globs.stream()
+                .map(glob -> Pattern.quote(glob).replace("*", "\\E[^/]{0,63}\\Q"))
+                .collect(Collectors.joining("|", "(?:.*/)?(?:", ")")));
   }
 }

@@ -66,12 +66,14 @@ class InitComposeTest {
     String out = project.init(shop());
 
     assertThat(out)
-        .contains("nginx -> web\n", "web -> db, cache, orders\n", "bus -> mailer\n")
-        .contains("orders -> bus, api-pay-example, bus-audit\n", "bus-audit -> audit\n")
+        .contains("nginx -> web\n", "web -> db, cache?, orders\n", "bus -> mailer, audit\n")
+        .contains("orders -> bus, api-pay-example\n")
         .contains("close a cycle: orders -> web", "profile starts: debug", "run once: migrate")
         .contains("do not depend on: collector", "workloads replace: users");
     assertThat(project.scenario())
         .contains("service: web, count: 2", "cachedIn: cache", "stands in for MongoDB")
+        .contains(
+            "{ from: orders, to: bus, share: 50% }", "{ from: orders, to: bus-audit, share: 50% }")
         .contains("# - Calls that would close a cycle: orders -> web");
     assertThat(out + project.scenario() + project.profile()).doesNotContain("hunter2", "ann");
     project.assertPasses();

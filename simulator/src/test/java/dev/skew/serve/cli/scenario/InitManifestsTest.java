@@ -154,7 +154,7 @@ class InitManifestsTest {
     assertThat(project.scenario())
         .contains("host: shop.example.com", "replicas: 3", "cores: 16, memory: 64GiB")
         .contains("averageUtilization: 70", "minAvailable: 50%", "schedule: '*/2 * * * *'")
-        .contains("stringData: { url: placeholder }", "storage: 5Gi", "path: /up,");
+        .contains("stringData: { url: redacted }", "storage: 5Gi", "path: /up,");
     assertThat(out + project.scenario()).doesNotContain("hunter2", "bXlz", "docs.example");
     assertThat(project.profile()).contains("extends: kube-prometheus");
     project.assertPasses();

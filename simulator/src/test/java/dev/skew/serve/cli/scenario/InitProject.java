@@ -25,11 +25,11 @@ public record InitProject(Path directory) {
                 .toArray(String[]::new));
   }
 
-  /** What it prints. */
-  public String init(String... sources) {
+  /** What it prints, followed by the notes in the scenario, each on one line. */
+  public String init(String... sources) throws IOException {
     Terminal.Answer answer = tryInit(sources);
     assertThat(answer.exitCode()).as(answer.err()).isZero();
-    return answer.out();
+    return answer.out() + scenario().replaceFirst("(?s).*?\n#\n", "").replace("\n#   ", " ");
   }
 
   public String scenario() throws IOException {

@@ -95,7 +95,7 @@ class InitRuntimesTest {
   @Test
   void anUnknownNumberOfProcessesIsAnAssumption() throws IOException {
     assertThat(draft(compose("command: gunicorn --env TOKEN=hunter2 app:app")))
-        .contains("follows from its command", "concurrency: 4", "correct concurrency: shop (4)")
+        .contains("follows from its command", "concurrency: 4", "do not state: shop (4)")
         .doesNotContain("hunter2");
     project.assertPasses();
   }

@@ -77,7 +77,7 @@ final class InitInputs {
     for (String source : sources) {
       opened.add(source);
     }
-    measurements.explain(notes);
+
     InitManifest manifest = InitManifest.of(inputs, sources, notes);
     return new Read(
         inputs,

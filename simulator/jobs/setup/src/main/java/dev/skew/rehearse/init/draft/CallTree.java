@@ -28,6 +28,9 @@ final class CallTree {
   /** With more applications, a guess at the users of a data store is mostly wrong. */
   private static final int MAX_GUESSED_CALLERS = 3;
 
+  /** The edges to the queues of one broker. */
+  private static final int MAX_PUBLICATIONS = 300;
+
   private final Nodes nodes;
   private final Notes notes;
 
@@ -141,16 +144,22 @@ final class CallTree {
   /** The users of a broker that requests reach publish, and the others consume. */
   private void connectQueues() {
     Set<Node> done = new HashSet<>(); // never iterated
-    for (boolean isLast = false; !isLast; ) {
+    while (true) {
       Optional<Node> next =
           Stream.concat(
                   reached.stream(),
                   nodes.all().stream().flatMap(each -> each.subscriptions.stream()))
               .filter(
-                  each -> each.carriesMessages() && each.role != Node.Role.QUEUE && done.add(each))
-              .findFirst();
-      next.ifPresent(this::connect);
-      isLast = next.isEmpty();
+                  each ->
+                      each.carriesMessages()
+                          && each.role != Node.Role.QUEUE
+                          && !done.contains(each))
+              .min(Comparator.comparing(each -> !each.is(Product.Kind.BROKER)));
+      if (next.isEmpty()) {
+        return;
+      }
+      done.add(next.get());
+      connect(next.get());
     }
   }
 
@@ -173,7 +182,11 @@ final class CallTree {
             .filter(
                 each ->
                     consumes(each, broker) && producers.stream().noneMatch(each.reach()::contains))
-            .limit(1 + Application.MAX_SERVICES - nodes.all().size())
+            .limit(
+                1
+                    + Math.min(
+                        Application.MAX_SERVICES - nodes.all().size(),
+                        MAX_PUBLICATIONS / (1 + producers.size())))
             .toList();
     for (Node consumer : consumers) {
       pending(consumer).removeIf(call -> call.to == broker);
@@ -185,6 +198,7 @@ final class CallTree {
                   broker.product,
                   Node.Role.QUEUE);
       queue.role = Node.Role.QUEUE;
+      queue.broker = broker;
       queue.isEntry = producers.isEmpty();
       queue.call(consumer, Node.Basis.ADDRESS, "");
       reached.add(queue);
@@ -194,7 +208,7 @@ final class CallTree {
             40,
             "Consumers of queues, which no request reaches",
             "--set %s=none".formatted(broker.pair(consumer)),
-            queue.arrow(consumer));
+            broker.arrow(consumer));
       }
       if (queue.isEntry) {
         notes.assume("Publishers outside the system send a message per second to", queue.name);
@@ -206,10 +220,7 @@ final class CallTree {
   private static void publish(Node producer, Node broker, Node queue, int queues) {
     Node.Call first = producer.call(broker, Node.Basis.ASSUMED, "");
     Node.Call call = producer.call(queue, first.basis, "as " + broker.name);
-    int parts = call == first ? queues : 1;
-    call.share = first.share / parts;
-    call.perSecond = first.perSecond / parts;
-    call.isOptional = first.isOptional;
+    call.take(first, call == first ? 1.0 / queues : 1);
   }
 
   /** Starts with the applications that nothing calls, so that only they need a schedule. */

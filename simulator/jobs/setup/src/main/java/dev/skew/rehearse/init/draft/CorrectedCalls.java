@@ -65,14 +65,16 @@ final class CorrectedCalls {
     Optional<Node.Call> old = from.calls.stream().filter(each -> each.to == to).findFirst();
     Node.Call call = from.call(to, Node.Basis.CORRECTION, "corrected");
     old.ifPresent(each -> call.paths.putAll(each.paths));
-    if (use.endsWith("%")) {
+    old.filter(
+            each -> !use.endsWith("%") && (each.isMeasured() || use.equals(Corrections.OPTIONAL)))
+        .ifPresent(each -> call.take(each, 1));
+    call.hasShare = use.endsWith("%");
+    if (call.hasShare) {
       call.share = Double.parseDouble(use.replace("%", "")) / 100;
       call.isOptional = old.map(each -> each.isOptional).orElse(call.isOptional);
-      call.hasShare = true;
     } else {
       call.isOptional = use.equals(Corrections.OPTIONAL);
-      call.share = call.isOptional ? old.map(each -> each.share).orElse(call.share) : 1;
-      old.ifPresent(each -> call.perSecond = each.perSecond);
+      call.share = call.isOptional ? call.share : 1;
     }
     return true;
   }

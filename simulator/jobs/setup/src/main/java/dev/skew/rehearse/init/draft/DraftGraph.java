@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The services of a draft and their calls, under the names that {@link Corrections} take.
+ * The services of a draft and their calls, under the names that {@link Corrections} take. The
+ * queues of a broker are one part.
  *
  * @param parts each before those that it calls
  */
@@ -36,10 +37,26 @@ public record DraftGraph(List<Part> parts, List<Edge> edges) {
     List<Edge> edges = new ArrayList<>();
     for (Node node : order) {
       String role = node.role.name().toLowerCase(Locale.ROOT).replace('_', '-');
-      parts.add(
-          new Part(node.name, role, node.product.map(Product::title).orElse(""), node.instances()));
+      if (node.broker == node) {
+        parts.add(
+            new Part(
+                node.name, role, node.product.map(Product::title).orElse(""), node.instances()));
+      }
       for (Node.Call call : node.calls) {
-        edges.add(new Edge(node.name, call.to.name, call.isOptional, call.share, call.evidence));
+        if (call.to.broker == call.to) {
+          double share =
+              node.calls.stream()
+                  .filter(each -> each.to.broker == call.to)
+                  .mapToDouble(each -> each.share)
+                  .sum();
+          edges.add(
+              new Edge(
+                  node.broker.name,
+                  call.to.name,
+                  call.isOptional,
+                  Math.min(1, share),
+                  call.evidence));
+        }
         if (call.cache != null) {
           edges.add(
               new Edge(node.name, call.cache.name, true, call.share, "caches " + call.to.name));

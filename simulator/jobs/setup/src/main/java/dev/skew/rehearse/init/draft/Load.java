@@ -171,7 +171,7 @@ final class Load {
             caller.role == Node.Role.INGRESS
                 || caller.role == Node.Role.QUEUE
                 || call.hasShare
-                || call.perSecond > 0;
+                || call.isMeasured();
         if (call.cache == node || (call.to == node && isFixed)) {
           fixed += rate(caller) * call.share;
         } else if (call.to == node) {
@@ -190,13 +190,14 @@ final class Load {
     } else if (scale * measuredRate(node).orElse(0) > 1.5 * rate(node)) {
       notes.omit("The part of the measured rate that known callers do not explain", node.name);
     }
-    node.calls.stream()
-        .filter(each -> each.perSecond > 0)
-        .forEach(each -> measureShare(node, each));
+    node.calls.stream().filter(Node.Call::isMeasured).forEach(each -> measureShare(node, each));
   }
 
   private void measureShare(Node caller, Node.Call call) {
-    double calls = call.perSecond / measuredRate(caller).orElse(rate(caller) / scale);
+    double calls =
+        call.perRequest > 0
+            ? call.perRequest
+            : call.perSecond / measuredRate(caller).orElse(rate(caller) / scale);
     call.share = Math.max(MIN_SHARE, Math.min(1, calls));
     if (calls > 1.5) {
       notes.omit("Repetitions of a call within one request", caller.arrow(call.to));

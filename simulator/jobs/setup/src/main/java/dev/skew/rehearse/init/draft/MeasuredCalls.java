@@ -64,7 +64,7 @@ final class MeasuredCalls {
     return inventory.resolve(inventory.canonical(host), namespace).stream()
         .flatMap(each -> nodes.find(each.name()).stream())
         .findFirst()
-        .or(() -> nodes.find(Inventory.isInternal(host) ? host.split("\\.", -1)[0] : host));
+        .or(() -> nodes.find(OutsideHosts.nameOf(host)));
   }
 
   private void add(Node caller, ObservedCall observed) {
@@ -103,8 +103,14 @@ final class MeasuredCalls {
         .or(() -> unknown(caller, observed, product))
         .ifPresent(
             each -> {
-              caller.call(each, Node.Basis.TRAFFIC, observed.evidence()).perSecond +=
-                  observed.traffic().perSecond().orElse(0);
+              Node.Call call = caller.call(each, Node.Basis.TRAFFIC, observed.evidence());
+              if (!call.evidence.equals(observed.evidence())) {
+                return; // another source has shown it under another name
+              }
+              call.perSecond += observed.traffic().perSecond().orElse(0);
+              observed
+                  .perRequest()
+                  .ifPresent(own -> call.perRequest += Math.max(own, Double.MIN_NORMAL));
               if (!each.holdsData()) {
                 received.computeIfAbsent(each, key -> new ArrayList<>()).add(observed.traffic());
               }
@@ -114,13 +120,14 @@ final class MeasuredCalls {
   /** Empty for telemetry, and for a component that has been left out. */
   private Optional<Node> unknown(Node caller, ObservedCall call, Optional<Product> product) {
     String host = call.callee();
-    String name = Inventory.isInternal(host) ? host.split("\\.", -1)[0] : host;
+    String name = OutsideHosts.nameOf(host);
     Optional<Product> known =
-        product.or(
-            () ->
-                call.kind() == ObservedCall.Kind.QUERY
-                    ? Products.byName("database")
-                    : Products.byName(name));
+        product
+            .or(() -> Products.byName(name))
+            .or(
+                () ->
+                    Products.byName("database")
+                        .filter(any -> call.kind() == ObservedCall.Kind.QUERY));
     boolean isLeftOut =
         !inventory.resolve(host, caller.component.namespace()).isEmpty()
             || known
@@ -130,7 +137,11 @@ final class MeasuredCalls {
         ? Optional.empty()
         : Optional.of(
             outside.add(
-                caller, name, known, known.isPresent() ? Words.stem(name) : name, call.evidence()));
+                caller,
+                name,
+                known,
+                known.isPresent() ? Words.stem(host.split("\\.", -1)[0]) : host,
+                call.evidence()));
   }
 
   private void dropUnobserved(Node caller) {

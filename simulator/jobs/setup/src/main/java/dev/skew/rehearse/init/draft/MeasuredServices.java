@@ -4,14 +4,19 @@ import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
+import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.metrics.Measurements;
+import dev.skew.rehearse.init.metrics.ObservedCall;
 import dev.skew.rehearse.init.metrics.Program;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Connects the programs in real metrics with the services of a draft. */
 final class MeasuredServices {
@@ -41,7 +46,18 @@ final class MeasuredServices {
     products.forEach(
         (product, servers) ->
             inventory.add(Component.running(product, Math.min(servers, MAX_INSTANCES))));
-    if (services.size() > 1) {
+    Set<String> names = new HashSet<>(); // never iterated
+    inventory.components().forEach(each -> names.add(Nodes.plain(each.name())));
+    measurements.calls().stream()
+        .flatMap(
+            each ->
+                Stream.of(
+                    each.caller(), each.kind() == ObservedCall.Kind.QUERY ? "" : each.callee()))
+        .filter(name -> !name.isEmpty() && !name.contains("."))
+        .filter(name -> Products.byName(name).filter(each -> each.kind().holdsData()).isEmpty())
+        .filter(name -> names.add(Nodes.plain(name)))
+        .forEach(name -> inventory.add(Component.named(name, 2)));
+    if (services.size() > 1 && measurements.calls().isEmpty()) {
       notes.omit("Calls between services; add manifests or Compose files for them");
     }
   }

@@ -58,6 +58,9 @@ final class Node {
     /** The measured requests per second; 0 if they are unknown. */
     double perSecond;
 
+    /** The measured calls for each request of the caller; 0 if they are unknown. */
+    double perRequest;
+
     /** The paths of a route, each with the name of the object that defines it. */
     final Map<String, String> paths = new LinkedHashMap<>();
 
@@ -69,6 +72,19 @@ final class Node {
       this.evidence = evidence;
       this.isOptional = to.isAuxiliary();
       this.share = to.is(Product.Kind.AUXILIARY) ? OCCASIONAL_SHARE : 1;
+    }
+
+    boolean isMeasured() {
+      return perSecond > 0 || perRequest > 0;
+    }
+
+    /** Takes a part of the share and the measurements of another call. */
+    void take(Call other, double part) {
+      share = other.share * part;
+      perSecond = other.perSecond * part;
+      perRequest = other.perRequest * part;
+      isOptional = other.isOptional;
+      hasShare = other.hasShare;
     }
 
     /** Whether a guess must not change it. */
@@ -116,6 +132,9 @@ final class Node {
   boolean isUsedBySystem;
 
   Optional<RuntimeDraft> runtime = Optional.empty();
+
+  /** For a queue, the node of its broker, which is also the queue of the first consumer. */
+  Node broker = this;
 
   Role role;
   int replicas;

@@ -9,6 +9,7 @@ import dev.skew.rehearse.init.Setting;
 import dev.skew.rehearse.init.draft.References.Reference;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -51,7 +52,7 @@ final class OutsideHosts {
       return Optional.empty();
     }
     boolean isPrivate = address.isPrivate() || isInFile;
-    String shown = Inventory.isInternal(host) ? host.split("\\.", -1)[0] : host;
+    String shown = nameOf(host);
     if (product.isEmpty() && Words.LINK.areIn(key) && !nodes.isCorrected(shown)) {
       notes.assume("Links for browsers, and no calls", key);
       return Optional.empty();
@@ -63,7 +64,16 @@ final class OutsideHosts {
     }
     boolean isNamedAfterHost = !isPrivate && (product.isEmpty() || Inventory.isInternal(host));
     String name = isNamedAfterHost ? shown : product.orElseThrow().title();
-    return Optional.of(add(caller, name, product, isStore ? Words.stem(shown) : shown, key));
+    return Optional.of(
+        add(caller, name, product, isStore ? Words.stem(host.split("\\.", -1)[0]) : host, key));
+  }
+
+  /** A name in a cluster, or a long one, without its domain. */
+  static String nameOf(String host) {
+    String[] labels = host.split("\\.", -1);
+    return Inventory.isInternal(host) || (labels.length > 3 && labels[0].length() > 3)
+        ? labels[0]
+        : host;
   }
 
   /** A word in the address of a web API does not make it a database. */
@@ -107,11 +117,24 @@ final class OutsideHosts {
           85,
           "No input names the product of a database, so it is taken for "
               + chosen.orElseThrow().title(),
-          "--set %s=PRODUCT, or --set %1$s=none".formatted(node.name),
+          "--set %s=%s, another product, or none"
+              .formatted(node.name, alternativeTo(chosen.orElseThrow())),
           evidence + " of " + caller.name);
     }
     notes.assume("Known only from an address, and added with one instance", node.name);
     return node;
+  }
+
+  private static String alternativeTo(Product product) {
+    return Products.dataStores().stream()
+        .filter(
+            each ->
+                each.kind() == Product.Kind.SIMULATED
+                    && Pools.isPooled(each.system())
+                    && !each.isSimulatedWith(product))
+        .map(each -> each.title().toLowerCase(Locale.ROOT))
+        .findFirst()
+        .orElse(Corrections.EXTERNAL);
   }
 
   /** The product that a variable such as DB_TYPE or MYSQL_USER names. */

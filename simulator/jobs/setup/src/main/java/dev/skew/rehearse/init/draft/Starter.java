@@ -55,6 +55,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
   public static Starter draft(
       Inputs inputs, Measurements measurements, Corrections corrections, Notes notes) {
     Inventory inventory = inputs.inventory();
+    measurements.explain(notes);
     if (inventory.components().isEmpty()) {
       MeasuredServices.describe(measurements, inventory, notes);
     }

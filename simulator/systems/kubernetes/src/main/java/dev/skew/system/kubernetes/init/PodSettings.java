@@ -111,19 +111,24 @@ final class PodSettings {
 
   private void addFiles(YamlValue volume) {
     String secret = volume.textAt("secret", "secretName") + volume.textAt("secret", "name");
-    Stream.of(
-            sources.find(kind(false), volume.textAt("configMap", "name"), workload),
-            sources.find(kind(true), secret, workload))
-        .flatMap(Optional::stream)
-        .forEach(
-            source ->
-                source
-                    .data()
-                    .values()
-                    .forEach(
-                        text ->
-                            settings.add(
-                                new Setting(source.toString(), text, Setting.Origin.FILE))));
+    List<String> keys =
+        Stream.of("configMap", "secret")
+            .flatMap(kind -> volume.itemsAt(kind, "items").stream())
+            .map(each -> each.textAt("key"))
+            .toList();
+    for (Source source :
+        Stream.of(
+                sources.find(kind(false), volume.textAt("configMap", "name"), workload),
+                sources.find(kind(true), secret, workload))
+            .flatMap(Optional::stream)
+            .toList()) {
+      source.data().entrySet().stream()
+          .filter(each -> keys.isEmpty() || keys.contains(each.getKey()))
+          .forEach(
+              each ->
+                  settings.add(
+                      new Setting(source.toString(), each.getValue(), Setting.Origin.FILE)));
+    }
   }
 
   static String kind(boolean isSecret) {

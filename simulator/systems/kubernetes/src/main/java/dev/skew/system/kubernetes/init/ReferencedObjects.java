@@ -49,7 +49,8 @@ final class ReferencedObjects {
     addresses.forEach(
         (name, value) -> variables.put(name, Entries.of("name", name, "value", value)));
     variables.keySet().removeIf(name -> !isFree(name));
-    if (container.equals(workload.containers().get(0)) && !workload.kind().equals("CronJob")) {
+    if (container.textAt("name").equals(workload.containers().get(0).textAt("name"))
+        && !workload.kind().equals("CronJob")) {
       credentials(workload, container)
           .filter(
               each ->
