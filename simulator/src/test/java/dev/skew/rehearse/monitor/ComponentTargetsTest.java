@@ -19,7 +19,7 @@ class ComponentTargetsTest {
       monitoring:
         scrape_interval: 5s
         jobs: { service: "${service}" }
-        metrics: [micrometer, prometheus, grpc, haproxy]
+        metrics: [micrometer, prometheus, grpc, kafka, rabbitmq, sqs, sidekiq, celery, redis, haproxy]
       topology:
         nodes:
           - { role: service, service: ingress }
@@ -89,6 +89,8 @@ class ComponentTargetsTest {
             MetricPresets.NAMES.stream()
                 .filter(name -> !name.equals("haproxy-exporter"))
                 .flatMap(name -> MetricPresets.bindingsOf(name).stream())
+                .filter(
+                    each -> !each.name().matches(".*sidekiq.*failed.*")) // with their first event
                 .flatMap(each -> each.sampleNames().stream()))
         .isSubsetOf(names);
   }

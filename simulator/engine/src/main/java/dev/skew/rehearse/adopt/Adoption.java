@@ -150,10 +150,13 @@ public final class Adoption {
     }
   }
 
+  /** A product has several exporters with similar names, so a near miss of one is no mistake. */
   private static Set<String> withPresets(Set<String> metrics) {
     Set<String> all = new TreeSet<>(metrics);
-    MetricPresets.NAMES.forEach(
-        name -> MetricPresets.bindingsOf(name).forEach(each -> all.addAll(each.sampleNames())));
+    MetricPresets.NAMES.stream()
+        .filter(name -> !MetricPresets.PRODUCTS.contains(name))
+        .forEach(
+            name -> MetricPresets.bindingsOf(name).forEach(each -> all.addAll(each.sampleNames())));
     return all;
   }
 

@@ -107,6 +107,7 @@ final class KnownSeries {
   /** Whether many programs have the metric, so that it does not identify a data store that does. */
   static boolean isOfLibrary(String metric) {
     return MetricPresets.RECOGNIZED.stream()
+        .filter(name -> !MetricPresets.PRODUCTS.contains(name))
         .flatMap(name -> MetricPresets.bindingsOf(name).stream())
         .anyMatch(each -> prefixOf(each.name()).equals(prefixOf(metric)));
   }

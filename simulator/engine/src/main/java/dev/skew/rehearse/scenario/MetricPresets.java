@@ -17,9 +17,18 @@ public final class MetricPresets {
   /** The preset with Skew's own names. */
   public static final String GENERIC = "generic";
 
-  /** The other presets whose metric names identify a library or a program. */
+  /** The presets of message brokers. A queue is in at most one of them. */
+  public static final List<String> BROKERS = List.of("kafka", "rabbitmq", "sqs");
+
+  /** The presets of queues and caches, which have only a part of their exporters' metrics. */
+  public static final List<String> PRODUCTS =
+      Stream.concat(BROKERS.stream(), Stream.of("sidekiq", "celery", "redis")).toList();
+
+  /** The presets besides the defaults whose metric names identify a library or a program. */
   public static final List<String> RECOGNIZED =
-      List.of("micrometer", "grpc", "haproxy", "haproxy-exporter");
+      Stream.concat(
+              Stream.of("micrometer", "grpc", "haproxy", "haproxy-exporter"), PRODUCTS.stream())
+          .toList();
 
   public static final List<String> NAMES =
       Stream.of(DEFAULTS, RECOGNIZED, List.of("prometheus")).flatMap(List::stream).toList();
