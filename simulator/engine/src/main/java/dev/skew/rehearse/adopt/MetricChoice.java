@@ -8,10 +8,12 @@ import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.monitor.ExampleSignals;
 import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.world.application.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -82,7 +84,8 @@ final class MetricChoice {
     Map<MetricGuess, List<Selection>> guesses = new LinkedHashMap<>();
     unknown.forEach(
         (metric, uses) ->
-            MetricGuess.of(metric)
+            MetricGuess.ofRelabeled(metric, uses)
+                .or(() -> MetricGuess.of(metric))
                 .or(() -> MetricGuess.ofStatuses(metric).filter(guess -> picksErrors(guess, uses)))
                 .filter(guess -> !isMisspelled.test(metric))
                 .ifPresent(
@@ -160,11 +163,32 @@ final class MetricChoice {
           buckets.addAll(Objects.requireNonNull(unknown.get(each.name() + "_bucket")));
         }
       }
+      samples.removeIf(
+          each -> MetricGuess.ofRelabeled(each, unknown.getOrDefault(each, List.of())).isPresent());
       if (samples.stream().anyMatch(unknown::containsKey)) {
-        add(buckets.isEmpty() ? name : withBuckets(name, buckets));
+        add(buckets.isEmpty() ? withServices(name) : withBuckets(name, buckets));
         samples.forEach(unknown::remove);
       }
     }
+  }
+
+  /** Keeps the preset of a broker off the services that the profile gives to another one. */
+  private String withServices(String preset) {
+    List<String> taken =
+        declared.metrics().entries().stream()
+            .filter(each -> MetricPresets.BROKERS.contains(each.preset()))
+            .flatMap(each -> each.services().orElse(List.of()).stream())
+            .toList();
+    if (taken.isEmpty() || !MetricPresets.BROKERS.contains(preset) || known.system().isEmpty()) {
+      return preset;
+    }
+    CallGraph graph = known.system().get().machinery().services();
+    List<String> queues =
+        graph.serviceNames().stream()
+            .filter(each -> graph.application().kindOf(each) instanceof Kind.MessageQueue)
+            .filter(each -> !taken.contains(each))
+            .toList();
+    return new YamlFlow().put("preset", preset).list("services", queues).toString();
   }
 
   private static String withBuckets(String preset, List<Selection> uses) {
@@ -256,12 +280,17 @@ final class MetricChoice {
     MetricSettings earlier = new MetricSettings(entries);
     if (entry.bindings().stream()
         .flatMap(each -> each.sampleNames().stream())
-        .anyMatch(sample -> earlier.entryOf(sample).isPresent())) {
+        .flatMap(sample -> earlier.entryOf(sample).stream())
+        .anyMatch(other -> !replaces(entry, other) && !replaces(other, entry))) {
       return false;
     }
     entries.add(entry);
     lines.put(entry, yaml);
     return true;
+  }
+
+  private static boolean replaces(MetricSettings.Entry binding, MetricSettings.Entry preset) {
+    return binding.isOwn() && MetricPresets.PRODUCTS.contains(preset.preset());
   }
 
   /** The declared profile with the chosen entries. */

@@ -2,11 +2,13 @@ package dev.skew.rehearse.adopt;
 
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.binding.Binding;
+import dev.skew.rehearse.scenario.MetricPresets;
 import dev.skew.world.meter.Signal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -59,6 +61,29 @@ public record MetricGuess(
   /** The guess for a metric that is the team's own, although a library has one of its name. */
   static Optional<MetricGuess> ofNamesake(String sample) {
     return firstOf(ROWS.stream().filter(row -> !row.signal.equals(UNCLEAR)).toList(), sample);
+  }
+
+  /** The guess for a metric of a product's preset that has other labels than the preset's. */
+  static Optional<MetricGuess> ofRelabeled(String sample, List<Selection> uses) {
+    for (String preset : MetricPresets.PRODUCTS) {
+      for (Binding each : MetricPresets.bindingsOf(preset)) {
+        if (each.sampleNames().contains(sample)
+            && each.labels().values().stream().anyMatch(rule -> rule.variables().contains("queue"))
+            && uses.stream()
+                .flatMap(use -> use.labels().stream())
+                .filter(label -> !each.labels().containsKey(label))
+                .flatMap(LabelKinds::attributes)
+                .anyMatch("queue"::equals)) {
+          Map<String, String> where = new TreeMap<>();
+          each.where().forEach((attribute, regex) -> where.put(attribute, regex.pattern()));
+          String meaning = "as in the preset " + preset + ", with another label for the queue";
+          return Optional.of(
+              new MetricGuess(
+                  each.name(), each.signal(), each.form(), each.unit(), where, meaning));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** The guess for a counter whose name says nothing, but which rules select by HTTP status. */

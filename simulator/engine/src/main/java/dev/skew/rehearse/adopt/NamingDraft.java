@@ -37,8 +37,7 @@ final class NamingDraft {
           "route", "path", "host", "backend", "service", "queue", "name", "pool", "cache", "peer");
 
   /** No signal measures the depth of a queue of dead letters. */
-  private static final Pattern BACKLOG_QUEUE_EXCLUDED =
-      Pattern.compile("(?i).*(dlq|dead|poison|parking|[-_.]dl$).*");
+  private static final String DEAD_LETTERS = "(?i).*(dlq|dead|poison|parking|[-_.]dl$).*";
 
   private final KnownSeries known;
   private final Evidence evidence;
@@ -253,12 +252,12 @@ final class NamingDraft {
       Source source,
       Selection use,
       String label,
-      WantedValue wanted,
+      WantedValue selected,
       List<KnownSeries.Example> examples) {
     String own = label.startsWith(EXPORTED) ? label.substring(EXPORTED.length()) : label;
     List<String> values =
         ofSameKind(
-            wanted,
+            selected,
             examples.stream()
                 .map(each -> each.labels().get(each.labels().has(label) ? label : own))
                 .filter(each -> !each.isEmpty())
@@ -267,6 +266,13 @@ final class NamingDraft {
     Optional<Subjects> listed =
         Subjects.of(source, use.metric(), own).filter(each -> !each.isTargetLabel());
     if (listed.isEmpty() && !isNamed(use.metric(), own)) {
+      return;
+    }
+    boolean needsQueue = isQueue(use) && values.stream().noneMatch(selected::accepts);
+    WantedValue wanted = needsQueue ? selected.without(label, DEAD_LETTERS) : selected;
+    if (wanted.constant().isEmpty() && selected.constant().isPresent()) {
+      refusals.add(
+          selected.constant().get() + " seems to hold dead letters, whose number is not simulated");
       return;
     }
     String any = values.stream().map(Pattern::quote).collect(Collectors.joining("|"));
@@ -289,10 +295,6 @@ final class NamingDraft {
         subject.groupCount() == 0
             ? wanted.constant()
             : wanted.withSuffix(subjects.stream().map(each -> each.group(1)).toList());
-    if (name.filter(each -> isQueue(use) && BACKLOG_QUEUE_EXCLUDED.matches(each)).isPresent()) {
-      refusals.add(name.get() + " seems to hold dead letters, whose number is not simulated");
-      return;
-    }
     List<Source> renamed =
         listed
             .filter(each -> each.jobs().size() > 1)

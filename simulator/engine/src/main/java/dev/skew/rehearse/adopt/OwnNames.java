@@ -314,12 +314,13 @@ final class OwnNames {
         : Subjects.Origin.DERIVED;
   }
 
-  /** Whether the system leaves out the routes or the host name of a service. */
+  /** Whether the system leaves out the routes or host name of a service, or a broker's queues. */
   private boolean areDefaults(
       Selection use, List<Source> sources, String label, List<String> values) {
     List<String> attributes = attributes(use, label);
     return values.equals(List.of("/"))
         || (attributes.contains("host") && values.stream().anyMatch(services::contains))
+        || (attributes.contains("queue") && values.stream().allMatch(LabelKinds::isInfrastructure))
         || (attributes.contains("route")
             && sources.stream()
                 .map(Source::service)
@@ -340,7 +341,7 @@ final class OwnNames {
     List<String> open =
         applications.isEmpty() ? values : applications().size() == 1 ? applications : List.of();
     return values.stream()
-        .filter(each -> containsWords(name, each))
+        .filter(each -> containsWords(name, each) || isConsumer(name, each))
         .max(Comparator.comparing(String::length))
         .or(
             () ->
@@ -348,6 +349,13 @@ final class OwnNames {
                     .filter(each -> open.size() == 1 && !services.contains(name))
                     .filter(each -> applications.isEmpty() || !isInfrastructure(name))
                     .findFirst());
+  }
+
+  /** Whether a name, such as that of a consumer group, contains that of a queue's consumer. */
+  private boolean isConsumer(String name, String queue) {
+    return services.contains(queue)
+        && application.kindOf(queue) instanceof Kind.MessageQueue settings
+        && containsWords(name, settings.consumer());
   }
 
   /** Says what the system lacks if none of its targets exports a metric. */

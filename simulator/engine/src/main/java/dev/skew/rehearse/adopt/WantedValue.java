@@ -32,6 +32,12 @@ record WantedValue(List<LabelMatcher> matchers) {
     return matchers.stream().allMatch(each -> each.matches(value));
   }
 
+  /** Also excludes the values that an expression matches. */
+  WantedValue without(String label, String regex) {
+    LabelMatcher excluded = LabelMatcher.of(LabelMatcher.Kind.NO_MATCH, label, regex);
+    return new WantedValue(Stream.concat(matchers.stream(), Stream.of(excluded)).toList());
+  }
+
   /** A single value. */
   Optional<String> constant() {
     return examples()

@@ -220,6 +220,19 @@ class TuningPlanTest {
         .contains("lb:checkout", "checkout:mysql", "orders:payments");
   }
 
+  @Test
+  void theServiceOfAWorkersPresetConsumesTheQueue() throws BadFileException {
+    TuningPlan plan =
+        TuningPlan.of(
+            ruleSet("rate(sidekiq_jobs_failed_total[5m]) > 0.1", "1m"),
+            Optional.empty(),
+            MonitoringProfile.read("p.yml", "metrics: [{ preset: sidekiq, services: [worker] }]"),
+            Model.DEFAULT);
+
+    assertThat(plan.experiments().get(0).scenario().machinery().services().edgeNames())
+        .contains("emails:worker");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

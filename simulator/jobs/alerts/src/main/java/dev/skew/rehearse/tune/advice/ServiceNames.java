@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.world.application.Kind;
+import dev.skew.world.meter.Signal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,7 +57,15 @@ final class ServiceNames {
         continue;
       }
       Class<? extends Kind> kind = kindOf(name, profile, planned.model());
+      boolean consumes =
+          ownBindings(name, profile, planned.model()).stream()
+              .map(Binding::signal)
+              .distinct()
+              .toList()
+              .equals(List.of(Signal.MESSAGE_DURATION));
       free.stream()
+          .filter(
+              each -> !consumes || each.equals(ExampleSignals.componentOf(Signal.MESSAGE_DURATION)))
           .filter(each -> !names.containsKey(each))
           .filter(each -> kind.isInstance(graph.application().kindOf(each)))
           .findFirst()
@@ -70,10 +79,15 @@ final class ServiceNames {
     return SystemSchema.all().stream().anyMatch(system -> system.name().equals(name));
   }
 
-  private static Class<? extends Kind> kindOf(
-      String service, MonitoringProfile profile, Model model) {
+  private static List<Binding> ownBindings(String service, MonitoringProfile profile, Model model) {
     List<Binding> own = new ArrayList<>(profile.metrics().bindingsOf(service, model));
     own.removeAll(profile.metrics().bindingsOf("", model));
+    return own;
+  }
+
+  private static Class<? extends Kind> kindOf(
+      String service, MonitoringProfile profile, Model model) {
+    List<Binding> own = ownBindings(service, profile, model);
     String signal = own.isEmpty() ? "" : own.get(0).signal().name();
     return switch (signal.split("_", -1)[0]) {
       case "INGRESS" -> Kind.Ingress.class;
