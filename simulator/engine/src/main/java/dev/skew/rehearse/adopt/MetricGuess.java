@@ -63,6 +63,14 @@ public record MetricGuess(
     return firstOf(ROWS.stream().filter(row -> !row.signal.equals(UNCLEAR)).toList(), sample);
   }
 
+  /** The meaning that a binding states. */
+  public static MetricGuess of(Binding binding, String meaning) {
+    Map<String, String> where = new TreeMap<>();
+    binding.where().forEach((attribute, regex) -> where.put(attribute, regex.pattern()));
+    return new MetricGuess(
+        binding.name(), binding.signal(), binding.form(), binding.unit(), where, meaning);
+  }
+
   /** The guess for a metric of a product's preset that has other labels than the preset's. */
   static Optional<MetricGuess> ofRelabeled(String sample, List<Selection> uses) {
     for (String preset : MetricPresets.PRODUCTS) {
@@ -74,12 +82,8 @@ public record MetricGuess(
                 .filter(label -> !each.labels().containsKey(label))
                 .flatMap(LabelKinds::attributes)
                 .anyMatch("queue"::equals)) {
-          Map<String, String> where = new TreeMap<>();
-          each.where().forEach((attribute, regex) -> where.put(attribute, regex.pattern()));
-          String meaning = "as in the preset " + preset + ", with another label for the queue";
           return Optional.of(
-              new MetricGuess(
-                  each.name(), each.signal(), each.form(), each.unit(), where, meaning));
+              of(each, "as in the preset " + preset + ", with another label for the queue"));
         }
       }
     }

@@ -140,6 +140,7 @@ final class Dependencies {
         own.stream()
             .filter(each -> nodesOf(each.targets()).contains(caller))
             .map(each -> each.setting().bundle())
+            .filter(bundle -> isShared(bundle, caller.component))
             .collect(Collectors.toSet()); // never iterated
     for (Reference reference : own) {
       Setting setting = reference.setting();
@@ -174,6 +175,13 @@ final class Dependencies {
         }
       }
     }
+  }
+
+  private boolean isShared(String bundle, Component owner) {
+    return inventory.components().stream()
+        .filter(each -> !each.equals(owner))
+        .anyMatch(
+            each -> each.settings().stream().anyMatch(setting -> setting.bundle().equals(bundle)));
   }
 
   /** Only a consumer has a dead-letter queue or a consumer group. */

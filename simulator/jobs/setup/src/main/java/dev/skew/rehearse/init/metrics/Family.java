@@ -92,7 +92,7 @@ record Family(String name, Binding.Form form, Map<String, Map<Labels, Double>> s
     return presetsOf(name)
         .flatMap(preset -> bindingIn(preset, name).stream())
         .findFirst()
-        .map(each -> new MetricGuess(name, each.signal(), each.form(), each.unit(), Map.of(), ""))
+        .map(each -> MetricGuess.of(each, ""))
         .or(() -> MetricGuess.of(isDistribution ? name + "_sum" : name))
         .filter(
             each ->
