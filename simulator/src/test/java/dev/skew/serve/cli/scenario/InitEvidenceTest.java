@@ -217,6 +217,17 @@ class InitEvidenceTest {
     assertThat(manifests(deployment("web", 2, env("SQS_QUEUE_NAME<events SQS_DLQ_NAME<events"))))
         .contains("sqs -> web\n");
     assertThat(project.scenario()).contains("entry: sqs");
+    String rules =
+        "groups: [{ name: a, rules: [{ alert: A, expr: 'aws_sqs_approximate_age_of_oldest_message_maximum{queue_name=\"events\"} > 9' }] }]";
+    assertThat(
+            Terminal.real()
+                .type(
+                    "check",
+                    project.write("rules.yml", rules),
+                    "--system",
+                    project.directory() + "/out/scenario.yaml")
+                .out())
+        .contains("1 of 1 alert can be exercised");
     project.assertPasses();
   }
 
@@ -279,7 +290,7 @@ class InitEvidenceTest {
         """;
 
     assertThat(project.init(project.write("tempo.prom", page)))
-        .contains("ingress -> shop\n", "cart -> redis\n", "queue -> mailer\n");
-    assertThat(project.scenario()).contains("to: cart, share: 40%", "to: queue, share: 10%");
+        .contains("ingress -> shop\n", "cart -> redis\n", "broker -> mailer\n");
+    assertThat(project.scenario()).contains("to: cart, share: 40%", "to: broker, share: 10%");
   }
 }

@@ -86,7 +86,7 @@ final class MeasuredCalls {
                       Optional.of(
                           outside.add(
                               caller,
-                              "queue",
+                              "broker",
                               product.or(() -> Products.byName("queue")),
                               "",
                               observed.evidence())));

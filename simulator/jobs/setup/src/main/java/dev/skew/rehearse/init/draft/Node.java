@@ -208,7 +208,10 @@ final class Node {
 
   /** Whether a platform runs it. Queues and data stores need machines. */
   boolean isHosted() {
-    return component.container().isPresent() && role != Role.QUEUE && role != Role.SYSTEM;
+    return component.container().isPresent()
+        && role != Role.QUEUE
+        && role != Role.SYSTEM
+        && role != Role.EXTERNAL;
   }
 
   boolean hasOutsidePublishers() {

@@ -166,7 +166,10 @@ final class ProfileFile {
     if (fields.containsKey("job_name") && !section(services, node.name).containsKey("job_name")) {
       notes.assume("Jobs that rules select", node.name + " is " + fields.get("job_name"));
     }
-    adopt(fields, section(services, node.name), node.isHosted());
+    // In a cluster, every target has a namespace, which moves that of an ingress's series aside.
+    boolean isExported =
+        fields.containsKey("metric_relabel_configs") && order.stream().anyMatch(Node::isHosted);
+    adopt(fields, section(services, node.name), node.isHosted() || isExported);
   }
 
   private static void adopt(Map<String, Object> from, Map<String, Object> into, boolean isHosted) {

@@ -57,20 +57,14 @@ final class ScenarioText {
   private void topology(Optional<Platform.Layout> layout) {
     List<Object> groups = new ArrayList<>();
     layout.ifPresent(each -> groups.add(Entries.of("role", each.role(), "count", each.nodes())));
-    int needed = groups.size();
     for (Node node : order) {
       Integer count = node.instances() == 1 ? null : node.instances();
       if (node.role == Node.Role.SYSTEM) {
         groups.add(Entries.of("role", node.name, "count", count));
-      } else if (!node.isHosted()) {
+      } else if (!node.isHosted() && (node.role != Node.Role.EXTERNAL || count != null)) {
         groups.add(ServiceGraph.nodes(node.name, count));
       }
-      if (!node.isHosted() && (node.role != Node.Role.EXTERNAL || count != null)) {
-        needed = groups.size();
-      }
     }
-    // The reader appends the nodes of external services itself.
-    groups.subList(needed, groups.size()).clear();
     yaml.begin("topology").begin("nodes").source(YamlText.compactItems(groups)).end().end();
   }
 
