@@ -24,6 +24,10 @@ public final class PageReader {
       Pattern.compile(
           "([a-zA-Z_][\\w:]*+(?<!:)|(?=\\{[\\w\"]))(\\{.*})?\\s+([-+\\d.eE]+|NaN|[-+]?Inf)(\\s.*)?");
 
+  /** A line that {@code curl -i} prints before the page. */
+  private static final Pattern HEADER =
+      Pattern.compile("\\uFEFF?(HTTP/[\\d.]+ \\d{3}\\b|[\\w-]+: ).*");
+
   /** Receives the content of a page. */
   public interface Sink {
     void type(String family, String type);
@@ -40,10 +44,12 @@ public final class PageReader {
 
   /** Whether the beginning of a text is that of a page. */
   public static boolean isPage(String start) {
+    boolean hasHeaders = start.replace("\uFEFF", "").startsWith("HTTP/");
     return start
         .replace("\uFEFF", "")
         .lines()
         .map(String::strip)
+        .dropWhile(line -> hasHeaders && (line.isEmpty() || HEADER.matcher(line).matches()))
         .filter(line -> !line.isEmpty() && (!line.startsWith("#") || line.startsWith("# TYPE ")))
         .findFirst()
         .filter(line -> TYPE.matcher(line).matches() || SAMPLE.matcher(line).matches())
@@ -61,11 +67,13 @@ public final class PageReader {
     StringBuilder line = new StringBuilder();
     char[] buffer = new char[1 << 13];
     int number = 1;
+    boolean isInHeaders = true;
     try {
       for (int count = text.read(buffer); count >= 0; count = text.read(buffer)) {
         for (int i = 0; i < count; i++) {
           if (buffer[i] == '\n' || buffer[i] == '\r') {
-            read(line.toString(), sink);
+            isInHeaders = isInHeaders && (line.isEmpty() || HEADER.matcher(line).matches());
+            read(isInHeaders ? "" : line.toString(), sink);
             line.setLength(0);
             number += buffer[i] == '\n' ? 1 : 0;
           } else if (line.append(buffer[i]).length() > MAX_LINE_LENGTH) {
