@@ -9,7 +9,6 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.HistoryConnection;
 import dev.skew.serve.cli.input.MatchOption;
-import dev.skew.serve.cli.input.Project;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +36,7 @@ final class InitInputs {
       paramLabel = "PATH_OR_URL",
       arity = "1..*",
       description =
-          "Files or directories with manifests, rendered Helm output, Compose files, rules, an"
+          "Files or directories with manifests, charts, kustomizations, Compose files, rules, an"
               + " Alertmanager configuration, Grafana"
               + " dashboards, /metrics pages or OpenMetrics dumps; or the URL of a /metrics page or"
               + " a Prometheus server.")
@@ -49,6 +48,31 @@ final class InitInputs {
       description = "Ignore series that have this label with another value. Repeatable.")
   private List<String> matches = new ArrayList<>();
 
+  @Option(
+      names = "--env",
+      paramLabel = "NAME",
+      description =
+          "The environment to read, such as staging (default: the nearest to production).")
+  private String environment = "";
+
+  @Option(
+      names = "--render",
+      description =
+          "Render charts and kustomizations with your helm or kustomize, without downloads.")
+  private boolean renders;
+
+  @Option(
+      names = "--values",
+      paramLabel = "FILE",
+      description = "Further values for the charts. Repeatable.")
+  private List<Path> values = new ArrayList<>();
+
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "The namespace of the charts (default: the name of the first).")
+  private String namespace = "";
+
   @Mixin private HistoryConnection connection = new HistoryConnection();
 
   /** Whether there is anything to read. Refuses options that need {@code --from} without it. */
@@ -58,6 +82,12 @@ final class InitInputs {
     }
     if (sources.isEmpty() && !matches.isEmpty()) {
       throw new BadInputException("--match requires --from with metrics");
+    }
+    if (sources.isEmpty() && (renders || !environment.isEmpty())) {
+      throw new BadInputException("--env and --render require --from");
+    }
+    if (!renders && !(values.isEmpty() && namespace.isEmpty())) {
+      throw new BadInputException("--values and --namespace require --render");
     }
     return !sources.isEmpty();
   }
@@ -69,7 +99,10 @@ final class InitInputs {
    * @throws InitException if they are invalid
    */
   Read read(Path directory, Notes notes, Console console) throws BadFileException {
-    Inputs inputs = new Inputs(notes);
+    String path = System.getenv().getOrDefault("PATH", "");
+    Inputs inputs =
+        new Inputs(
+            notes, environment, renders ? new InitRenderer(path, values, namespace, notes) : null);
     Measurements measurements = new Measurements(MatchOption.parse(matches));
     InitSources opened =
         new InitSources(
@@ -77,12 +110,8 @@ final class InitInputs {
     for (String source : sources) {
       opened.add(source);
     }
-
+    opened.finish(directory);
     InitManifest manifest = InitManifest.of(inputs, sources, notes);
-    return new Read(
-        inputs,
-        measurements,
-        manifest.isEmpty() ? Map.of() : Map.of(Project.MANIFEST, manifest.text(directory)),
-        !manifest.rules().isEmpty());
+    return new Read(inputs, measurements, manifest.files(directory), !inputs.ruleFiles().isEmpty());
   }
 }

@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.read.Documents;
 import dev.skew.rehearse.init.read.Inputs;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.input.InputFiles;
@@ -10,18 +11,35 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** The rules and the routing among the inputs of {@code skew init --from}, which a project uses. */
-record InitManifest(List<Path> rules, Optional<Path> routing) {
+/**
+ * The rules and the routing among the inputs of {@code skew init --from}, which a project uses.
+ *
+ * @param copiedRules the rules of the inputs that other commands cannot read
+ */
+record InitManifest(List<Path> rules, String copiedRules, Optional<Path> routing) {
+
+  static final String COPIED_RULES = "copied-rules.yml";
 
   static InitManifest of(Inputs inputs, List<String> sources, Notes notes) {
-    List<Path> rules = new ArrayList<>(lasting(inputs.ruleFiles(), notes));
+    List<Path> rules = new ArrayList<>();
+    StringBuilder copied = new StringBuilder();
+    for (String name : inputs.ruleFiles()) {
+      if (canBeReadAgain(Path.of(name))) {
+        rules.add(Path.of(name));
+      } else {
+        copied.append(inputs.ruleText(name));
+      }
+    }
     for (String source : sources) {
       // A directory of nothing but rules is recorded whole, so that later files count too.
       if (!InitSources.isUrl(source) && Files.isDirectory(Path.of(source))) {
-        List<Path> files = RuleDirectory.files(Path.of(source));
+        List<Path> files =
+            RuleDirectory.files(Path.of(source)).stream().map(Path::normalize).toList();
         if (!files.isEmpty() && rules.containsAll(files)) {
           rules.removeAll(files);
           rules.add(Path.of(source));
@@ -33,7 +51,7 @@ record InitManifest(List<Path> rules, Optional<Path> routing) {
         .skip(1)
         .forEach(
             each -> notes.omit("Alertmanager configurations after the first", each.toString()));
-    return new InitManifest(rules, routing.stream().findFirst());
+    return new InitManifest(rules, copied.toString(), routing.stream().findFirst());
   }
 
   private static List<Path> lasting(List<String> names, Notes notes) {
@@ -43,34 +61,38 @@ record InitManifest(List<Path> rules, Optional<Path> routing) {
         files.add(Path.of(name));
       } else {
         notes.omit(
-            "Rules and routing that the project lacks; save them as rules.yml or alertmanager.yml"
-                + " in plain UTF-8",
-            name);
+            "Routing that the project lacks; save it as alertmanager.yml in plain UTF-8", name);
       }
     }
     return files;
   }
 
-  /** A pipe is gone afterward, and other commands read neither gzip nor UTF-16. */
+  /** A pipe is gone afterward, and other commands read neither gzip, UTF-16 nor Helm's messages. */
   private static boolean canBeReadAgain(Path file) {
     try {
       return Files.isRegularFile(file)
           && !file.toString().matches("/dev/(stdin|fd/.*)|/proc/.*")
-          && !InputFiles.anyText(file).isEmpty();
+          && Documents.isPlain(InputFiles.anyText(file));
     } catch (BadInputException e) {
       return false;
     }
   }
 
-  boolean isEmpty() {
-    return rules.isEmpty() && routing.isEmpty();
-  }
-
-  /** The text for a directory, which need not exist. */
-  String text(Path directory) {
-    return Project.manifest(
-        rules.stream().map(each -> relative(directory, each)).toList(),
-        routing.map(each -> relative(directory, each)));
+  /** The texts of the files by their names, for a directory that need not exist. */
+  Map<String, String> files(Path directory) {
+    Map<String, String> files = new LinkedHashMap<>();
+    List<Path> paths =
+        new ArrayList<>(rules.stream().map(each -> relative(directory, each)).toList());
+    if (!copiedRules.isEmpty()) {
+      paths.add(Path.of(COPIED_RULES));
+      files.put(COPIED_RULES, "# Copied by skew init from its inputs.\n" + copiedRules);
+    }
+    if (!paths.isEmpty() || routing.isPresent()) {
+      files.put(
+          Project.MANIFEST,
+          Project.manifest(paths, routing.map(each -> relative(directory, each))));
+    }
+    return files;
   }
 
   /** The real path of a directory whose last parts may not exist yet. */

@@ -44,7 +44,16 @@ final class InitSources {
 
   private static final Pattern URL = Pattern.compile("(?is)[a-z][a-z0-9+.-]+://.*");
   private static final Pattern CANDIDATE =
-      Pattern.compile("(?i)(\\.(ya?ml|json|rules?|alerts?|prom|om|txt)|metrics)(\\.gz)?$");
+      Pattern.compile(
+          "(?i)(\\.(ya?ml|json|rules?|alerts?|prom|om|txt|gotmpl)|metrics|Kustomization)(\\.gz)?$");
+  private static final List<String> OWN_FILES =
+      List.of(
+          "scenario.yaml",
+          "profile.yml",
+          "skew-project.yaml",
+          "corrections.txt",
+          "scenario.schema.json",
+          InitManifest.COPIED_RULES);
   private static final int PEEK_BYTES = 1 << 16;
   private static final long MAX_DUMP_BYTES = 1L << 30;
 
@@ -54,6 +63,7 @@ final class InitSources {
   private final Function<String, PrometheusClient> clients;
   private final Map<Path, SourceFile> texts = new HashMap<>(); // never iterated
   private final Set<Path> added = new HashSet<>();
+  private final List<Path> directories = new ArrayList<>();
   private long characters;
 
   private final class Text implements SourceFile {
@@ -68,6 +78,23 @@ final class InitSources {
     @Override
     public String name() {
       return path.toString();
+    }
+
+    /** The name of a searched directory counts only if it is that of an environment. */
+    @Override
+    public String path() {
+      Path root =
+          directories.stream()
+              .map(InitSources::key)
+              .filter(key(path)::startsWith)
+              .findFirst()
+              .orElse(key(path).resolveSibling(""));
+      boolean counts =
+          String.valueOf(root.getFileName()).matches("prod(uction)?|staging|dev(elopment)?");
+      return (counts ? root.resolveSibling("") : root)
+          .relativize(key(path))
+          .toString()
+          .replace('\\', '/');
     }
 
     @Override
@@ -108,7 +135,9 @@ final class InitSources {
     }
     Path path = Path.of(argument);
     if (Files.isDirectory(path)) {
-      addDirectory(path);
+      directories.add(path);
+    } else if (path.endsWith("Chart.yaml") && Files.exists(path)) {
+      directories.add(path.resolveSibling("."));
     } else if (Files.notExists(path)) {
       throw new BadInputException(
           argument.replaceFirst("(?s).*@", "")
@@ -122,22 +151,28 @@ final class InitSources {
     }
   }
 
-  private void addDirectory(Path directory) {
+  /** Reads the directories, except what {@code skew init} writes in that of the project. */
+  void finish(Path project) {
+    OWN_FILES.forEach(each -> added.add(key(project.resolve(each))));
     List<SourceFile> files = new ArrayList<>();
-    boolean isAnyKnown = false;
-    for (Path file : RuleDirectory.files(directory, CANDIDATE)) {
-      try {
-        Optional<SourceFile> text = added.add(key(file)) ? tryOpen(file, true) : Optional.empty();
-        text.filter(Inputs::mayBeKnown).ifPresent(each -> files.add(keep(file, each)));
-        isAnyKnown |= text.isEmpty();
-      } catch (IOException e) {
-        notes.omit("Files that cannot be read", String.valueOf(e.getMessage()));
+    for (Path directory : directories) {
+      for (Path file : RuleDirectory.files(directory, CANDIDATE)) {
+        try {
+          if (added.add(key(file))) {
+            Optional<SourceFile> text = tryOpen(file.normalize(), true);
+            text.filter(each -> each.text().isBlank() && each.name().matches(".*(\\.prom|metrics)"))
+                .ifPresent(each -> notes.omit("Empty files", each.name()));
+            text.filter(Inputs::mayBeKnown).ifPresent(each -> files.add(keep(file, each)));
+          }
+        } catch (IOException e) {
+          notes.omit("Files that cannot be read", String.valueOf(e.getMessage()));
+        }
       }
     }
-    if (!inputs.addAll(files) && !isAnyKnown) {
+    if (!inputs.addAll(files) && !directories.isEmpty() && inputs.summary().isEmpty()) {
       List<String> problems = new ArrayList<>();
       problems.add(
-          directory
+          RuleDirectory.listing(directories)
               + ": no manifests, Compose files, rules, dashboards or metrics; the directory to write"
               + " to comes before --from");
       notes.sections().values().forEach(problems::addAll);

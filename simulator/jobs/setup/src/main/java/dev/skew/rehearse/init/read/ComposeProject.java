@@ -54,13 +54,8 @@ public final class ComposeProject {
                 .allMatch(key -> key.matches("include|name|version|networks|volumes|x-.*")));
   }
 
-  /** The number of services and included projects in a document. */
-  static int size(YamlValue document) {
-    return definitions(document).size() + document.itemsAt("include").size();
-  }
-
   /** The first version of the format has its services at the top level. */
-  private static Map<String, YamlValue> definitions(YamlValue document) {
+  static Map<String, YamlValue> definitions(YamlValue document) {
     YamlValue section = document.at("services");
     if (section != null) {
       return section.peekEntries();
@@ -72,18 +67,59 @@ public final class ComposeProject {
         : Map.of();
   }
 
-  /** Adds the services that the files start. The first file locates {@code .env}. */
-  public static void describe(
-      List<SourceFile> files, Documents documents, Inventory inventory, Notes notes) {
+  /**
+   * Adds the services that the files start. The first file locates {@code .env}.
+   *
+   * @param onlyCompletes whether to add only the calls between the components of the inventory
+   */
+  static void describe(
+      List<SourceFile> files,
+      Documents documents,
+      boolean onlyCompletes,
+      Inventory inventory,
+      Notes notes) {
     ComposeProject project = new ComposeProject(documents, notes);
-    project.load(files, new Variables(notes), files.get(0).sibling(".env").stream().toList());
-    project.services.forEach((name, service) -> project.describe(name, service, inventory));
+    Variables variables = new Variables(notes).over(files.get(0).sibling(".env").stream().toList());
+    project.load(files, variables, List.of());
+    project.applyProfiles(variables.get("COMPOSE_PROFILES").orElse(""), files.get(0));
+    Set<String> known = new HashSet<>();
+    inventory.components().forEach(each -> known.add(each.name()));
+    inventory.components().forEach(each -> known.addAll(each.listener().hosts()));
+    project.services.forEach(
+        (name, service) -> {
+          boolean isMock = !known.isEmpty() && Manifests.isMock(service.component().image());
+          if ((onlyCompletes || isMock) && !known.contains(name.replace('_', '-'))) {
+            notes.omit("Services that only the Compose files have", name);
+          } else if (onlyCompletes) {
+            inventory.merge(service.callsTo(known));
+          } else {
+            project.describe(name, service, inventory);
+          }
+        });
+  }
+
+  private void applyProfiles(String active, SourceFile file) {
+    List<String> profiles = List.of(active.strip().split("\\s*,\\s*"));
+    List<String> off =
+        services.entrySet().stream()
+            .filter(each -> !each.getValue().isIn(profiles))
+            .map(Map.Entry::getKey)
+            .toList();
+    for (String name : off) {
+      services.remove(name);
+      notes.omit("Services that only a Compose profile starts", name);
+    }
+    for (String name : off) {
+      if (services.values().stream().anyMatch(each -> each.requires(name))) {
+        throw new InitException(
+            "%s: a service depends on %s, whose profile is off; add that to COMPOSE_PROFILES in .env"
+                .formatted(file.name(), name));
+      }
+    }
   }
 
   private void describe(String name, ComposeService service, Inventory inventory) {
-    if (service.hasProfile()) {
-      notes.omit("Services that only a Compose profile starts", name);
-    } else if (services.values().stream().anyMatch(each -> each.awaitsCompletionOf(name))) {
+    if (services.values().stream().anyMatch(each -> each.awaitsCompletionOf(name))) {
       notes.omit("Tasks that run once", name);
     } else {
       inventory.merge(service.component());
@@ -140,6 +176,11 @@ public final class ComposeProject {
   }
 
   private void define(String name, ComposeService.Definition definition) {
+    if (definition.value().isEmpty()
+        && !definition.value().hasTag("!reset")
+        && !services.containsKey(name)) {
+      definition.value().reject("is empty; give it an image, or remove it");
+    }
     if (definition.value().hasTag("!reset") || definition.value().hasTag("!override")) {
       services.remove(name);
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -70,7 +71,11 @@ final class ComposeService {
           texts(value, variables).forEach(each -> entries.put(each, ""));
       case "ports" -> value.items().forEach(each -> entries.put(port(each, variables), ""));
       case "depends_on" -> {
-        value.peekEntries().forEach((to, each) -> entries.put(to, each.textAt("condition")));
+        value
+            .peekEntries()
+            .forEach(
+                (to, each) ->
+                    entries.put(to, each.textAt("condition") + " " + each.textAt("required")));
         value.itemsAt().forEach(each -> entries.putIfAbsent(variables.expand(each.text()), ""));
       }
       case "networks" ->
@@ -156,13 +161,31 @@ final class ComposeService {
     }
   }
 
-  boolean hasProfile() {
-    return !attribute("profiles").isEmpty();
+  boolean isIn(List<String> profiles) {
+    return attribute("profiles").isEmpty()
+        || profiles.contains("*")
+        || keys("profiles").anyMatch(profiles::contains);
+  }
+
+  boolean requires(String other) {
+    return !attribute("depends_on").getOrDefault(other, "false").endsWith("false");
+  }
+
+  /** The component with only the settings and dependencies that name one of some hosts. */
+  Component callsTo(Set<String> hosts) {
+    Component all = component();
+    List<Setting> settings =
+        all.settings().stream()
+            .filter(
+                each -> Stream.of(each.value().split("\\w+://|[^\\w-]")).anyMatch(hosts::contains))
+            .toList();
+    List<String> dependsOn = all.dependsOn().stream().filter(hosts::contains).toList();
+    return new Component(name, "", "", 1, all.listener(), settings, dependsOn, Optional.empty());
   }
 
   /** Whether it waits until another service has exited. */
   boolean awaitsCompletionOf(String other) {
-    return "service_completed_successfully".equals(attribute("depends_on").get(other));
+    return attribute("depends_on").getOrDefault(other, "").startsWith("service_completed");
   }
 
   boolean hasLimitsOrChecks() {

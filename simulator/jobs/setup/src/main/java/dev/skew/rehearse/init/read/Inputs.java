@@ -1,6 +1,8 @@
 package dev.skew.rehearse.init.read;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlData;
+import dev.skew.kernel.text.YamlText;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.HelmTemplate;
 import dev.skew.observe.alert.RuleDocument;
@@ -16,12 +18,12 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,11 +33,14 @@ import org.jspecify.annotations.Nullable;
 /** Tells the kinds of input files apart by their content, and collects what they describe. */
 public final class Inputs {
 
-  private static final Pattern COMPOSE_NAME = Pattern.compile("(?i).*compose[^/\\\\]*");
   private static final Pattern KNOWN_KEY =
       Pattern.compile(
           "\\b(kind|services|include|image|groups|rules|panels|rows|receivers)[\"']? *:");
-  private static final String TEMPLATE =
+  private static final String KNOWN_NAME =
+      "(.*/)?(Chart|kustomization|helmfile|.*(compose|values|env|prod|stag|dev).*)\\.ya?ml|.*Kustomization|.*gotmpl";
+  private static final Pattern NO_TEMPLATE =
+      Pattern.compile("(?m)# Source: |^kind: (HelmRelease|Application)");
+  static final String TEMPLATE =
       "an unrendered Helm template; run helm template CHART > manifests.yaml and pass that file";
 
   private final Notes notes;
@@ -46,17 +51,39 @@ public final class Inputs {
   private final List<RuleGroup> groups = new ArrayList<>();
   private final List<RuleGroup> queries = new ArrayList<>();
   private final List<String> routingFiles = new ArrayList<>();
-  private final List<String> templates = new ArrayList<>();
+  private final Map<String, List<RuleDocument>> ruleDocuments = new TreeMap<>();
+  private final Map<YamlValue, SourceFile> objects = new LinkedHashMap<>();
+  private final List<String> paths = new ArrayList<>();
+  private final Unread unread = new Unread();
+  private final Environments environments;
+  private final @Nullable Renderer renderer;
+  private String environment = Environments.DEFAULT;
+  private boolean hasNamedWorkloads;
+  private boolean isComposeFound;
+  private boolean isSettled;
   private final Map<String, Integer> counts = new LinkedHashMap<>();
   private @Nullable Platform platform;
 
   public Inputs(Notes notes) {
+    this(notes, "", null);
+  }
+
+  /**
+   * Creates inputs with options.
+   *
+   * @param environment the one to read; empty for production, or else the nearest to it
+   * @param renderer null to refuse what must be rendered
+   */
+  public Inputs(Notes notes, String environment, @Nullable Renderer renderer) {
     this.notes = notes;
+    this.environments = new Environments(environment);
+    this.renderer = renderer;
   }
 
   /** A quick test that saves parsing the unrelated files of a repository. */
   public static boolean mayBeKnown(SourceFile file) {
-    return !file.name().endsWith(".txt") && KNOWN_KEY.matcher(file.text()).find();
+    return file.path().matches(KNOWN_NAME)
+        || (!file.name().endsWith(".txt") && KNOWN_KEY.matcher(file.text()).find());
   }
 
   /** Adds a file that the user has named, which must be valid and of a known kind. */
@@ -64,8 +91,12 @@ public final class Inputs {
     if (isTemplate(file)) {
       throw new InitException(file.name() + ": " + TEMPLATE);
     }
-    if (isCompose(file)) {
-      addCompose(file);
+    if (Deployments.isChart(file) || Kustomization.is(file)) {
+      addAll(List.of(file));
+    } else if (documents.isCompose(file)) {
+      composeFiles.add(file);
+      count("Compose file");
+      hasNamedWorkloads = true;
     } else if (!addDocuments(file)) {
       documents.throwIfInvalid();
       if (Routing.isConfiguration(file.text())) {
@@ -78,22 +109,28 @@ public final class Inputs {
     }
   }
 
-  /** Adds the files of a directory, and returns whether any is of a known kind. */
+  /**
+   * Adds one deployment from the files of all directories, with their rules and dashboards. Call it
+   * once, after adding the named files. Returns whether any file is of a known kind.
+   */
   public boolean addAll(List<SourceFile> files) {
-    List<SourceFile> compose = new ArrayList<>();
-    boolean isAnyKnown = false;
-    for (SourceFile file : files) {
-      if (isTemplate(file)) {
-        templates.add(file.name() + ": " + TEMPLATE);
-        notes.omit("Unrendered Helm templates; pass the output of helm template", file.name());
-      } else if (isCompose(file) && !file.name().matches(".*values[^/\\\\]*")) {
-        compose.add(file);
-      } else {
-        isAnyKnown |= addIfValid(file);
-      }
+    hasNamedWorkloads |= !Manifests.applications(objects.keySet()).isEmpty();
+    Deployments found = new Deployments(new Documents(), environments, unread, renderer, notes);
+    found.choose(files, List.copyOf(objects.keySet()));
+    environment = found.environment;
+    files.forEach(each -> paths.add(each.name().replace('\\', '/')));
+    // A named Compose file replaces those that were found, unless it only overrides them.
+    if (!found.compose.isEmpty()
+        && composeFiles.stream().noneMatch(new ComposeFiles(documents, environments)::isWhole)) {
+      isComposeFound = true;
+      composeFiles.addAll(0, found.compose);
+      found.compose.forEach(each -> count("Compose file"));
     }
-    composeProject(compose).forEach(this::addCompose);
-    return isAnyKnown || !compose.isEmpty() || !templates.isEmpty();
+    boolean isAnyKnown = !found.compose.isEmpty() || !unread.isEmpty();
+    for (SourceFile file : found.files) {
+      isAnyKnown |= addIfValid(file);
+    }
+    return isAnyKnown;
   }
 
   private boolean addIfValid(SourceFile file) {
@@ -103,92 +140,41 @@ public final class Inputs {
     } catch (BadFileException e) {
       notes.omit("Invalid rule files; see skew check", file.name());
     }
+    if (file instanceof SourceFile.Rendered && documents.of(file).isEmpty()) {
+      documents.throwIfInvalid();
+    }
     documents.takeProblems(file).stream()
         .limit(1)
         .forEach(each -> notes.omit("Invalid files", file.name() + ":" + each.line()));
     return isKnown;
   }
 
-  /** Those in the top directory that has any, starting with the one that Compose reads first. */
-  private List<SourceFile> composeProject(List<SourceFile> found) {
-    List<SourceFile> sorted =
-        found.stream()
-            .sorted(
-                Comparator.comparing(
-                        (SourceFile each) -> !COMPOSE_NAME.matcher(each.name()).matches())
-                    .thenComparing(each -> each.name().split("[/\\\\]", -1).length)
-                    .thenComparing(each -> !each.name().matches(".*compose\\.ya?ml"))
-                    .thenComparing(each -> -mostServices(each)))
-            .toList();
-    List<SourceFile> project = new ArrayList<>();
-    for (SourceFile file : sorted) {
-      if (project.isEmpty()
-          || (directory(file).equals(directory(project.get(0)))
-              && COMPOSE_NAME.matcher(file.name()).matches())) {
-        project.add(file);
-      } else {
-        notes.omit("Other Compose files, unless the project includes them", file.name());
-      }
-    }
-    if (project.size() > 1) {
-      project.forEach(
-          each -> notes.assume("One Compose project, merged in this order", each.name()));
-    }
-    return project;
-  }
-
-  /** Of several projects, the one with the most services is the whole system. */
-  private int mostServices(SourceFile file) {
-    return file.name().matches(".*compose\\.ya?ml")
-        ? documents.of(file).stream().mapToInt(ComposeProject::size).sum()
-        : 0;
-  }
-
-  private static String directory(SourceFile file) {
-    return file.name().replaceFirst("[^/\\\\]*$", "");
-  }
-
-  /** Helm marks each document that it renders. */
-  private static boolean isTemplate(SourceFile file) {
-    return HelmTemplate.isIn(file.text()) && !file.text().contains("# Source: ");
-  }
-
-  private boolean isCompose(SourceFile file) {
-    return documents.of(file).stream().anyMatch(ComposeProject::isCompose)
-        || (COMPOSE_NAME.matcher(file.name()).matches()
-            && file.text()
-                .lines()
-                .allMatch(line -> line.matches("\\s*(#.*)?|(services|version):.*")));
-  }
-
-  private void addCompose(SourceFile file) {
-    composeFiles.add(file);
-    count("Compose file");
+  /** Helm marks each document that it renders, and the values of a release can be templates. */
+  static boolean isTemplate(SourceFile file) {
+    return HelmTemplate.isIn(file.text()) && !NO_TEMPLATE.matcher(file.text()).find();
   }
 
   private boolean addDocuments(SourceFile file) throws BadFileException {
     Set<String> kinds = new TreeSet<>();
-    boolean isRuleFile = false;
+    List<RuleDocument> rules = new ArrayList<>();
     for (YamlValue document : documents.of(file)) {
       for (YamlValue dashboard : Dashboards.in(document)) {
         queries.add(Dashboards.read(file.name(), dashboard, notes));
         kinds.add("dashboard");
       }
-      boolean hasRules = !RuleDocument.in(document).isEmpty();
-      if (hasRules) {
-        isRuleFile = true;
+      List<RuleDocument> found = RuleDocument.in(document);
+      rules.addAll(found);
+      Manifests.in(document).forEach(each -> objects.put(each, file));
+      if (!found.isEmpty()) {
         kinds.add("rule file");
-      }
-      for (Platform each : platforms) {
-        if ((platform == null || platform == each) && each.accept(document)) {
-          platform = each;
-          kinds.add(hasRules ? "rule file" : "manifest file");
-        }
+      } else if (Manifests.in(document).findAny().isPresent()) {
+        kinds.add("manifest file");
       }
     }
-    if (isRuleFile) {
-      groups.addAll(
-          RuleFile.read(file.name(), file.text(), MonitoringProfile.DEFAULT.dialect()).groups());
+    if (!rules.isEmpty()) {
+      String text = Documents.yaml(file);
+      groups.addAll(RuleFile.read(file.name(), text, MonitoringProfile.DEFAULT.dialect()).groups());
+      ruleDocuments.put(file.name(), rules);
     }
     if (hasValidRouting(file)) {
       routingFiles.add(file.name());
@@ -196,6 +182,16 @@ public final class Inputs {
     }
     kinds.forEach(this::count);
     return !kinds.isEmpty();
+  }
+
+  /** Only the rules, since the rest of an object can hold secrets. */
+  private static String text(RuleDocument rules) {
+    YamlValue object = rules.body().parent();
+    Map<String, Object> copy = new LinkedHashMap<>();
+    Stream.of("apiVersion", "kind").forEach(key -> copy.put(key, object.textAt(key)));
+    copy.put("metadata", Map.of("name", object.textAt("metadata", "name")));
+    copy.put("spec", YamlData.of(rules.body()));
+    return YamlText.block(rules.kind().isEmpty() ? YamlData.of(rules.body()) : copy);
   }
 
   private boolean hasValidRouting(SourceFile file) {
@@ -223,21 +219,82 @@ public final class Inputs {
   public String summary() {
     return counts.entrySet().stream()
         .map(each -> Sentences.count(each.getValue(), each.getKey()))
-        .collect(Collectors.joining(", "));
+        .collect(
+            Collectors.joining(
+                ", ",
+                "",
+                environment.equals(Environments.DEFAULT) ? "" : " (" + environment + ")"));
   }
 
-  /** The components of the manifests, completed by those of the Compose files. */
+  /**
+   * The components of the manifests, completed by those of the Compose files.
+   *
+   * @throws InitException if the application can be among what was not read
+   */
   public Inventory inventory() {
+    if (!isSettled) {
+      settle();
+      isSettled = true;
+    }
     Inventory inventory = new Inventory();
     platform().ifPresent(each -> each.describe(inventory, notes));
     if (!composeFiles.isEmpty()) {
-      ComposeProject.describe(composeFiles, documents, inventory, notes);
+      boolean onlyCompletes = isComposeFound && !Manifests.applications(objects.keySet()).isEmpty();
+      ComposeProject.describe(composeFiles, documents, onlyCompletes, inventory, notes);
     }
     throwIfInvalid();
-    if (inventory.components().isEmpty() && groups.isEmpty() && !templates.isEmpty()) {
-      throw new InitException(templates.get(0));
+    if (inventory.components().isEmpty()
+        && objects.keySet().stream().flatMap(Manifests::images).findAny().isPresent()) {
+      throw new InitException(
+          "the manifests have only workloads that Skew cannot read; name Deployments, or a Prometheus server alone");
     }
     return inventory;
+  }
+
+  private void settle() {
+    chooseNamespaces();
+    environments.requireWanted();
+    List<YamlValue> all = List.copyOf(objects.keySet());
+    objects.forEach((object, file) -> unread.addTargets(file, object, all, paths));
+    boolean hasApplication = !Manifests.applications(all).isEmpty();
+    unread.settle(hasApplication, hasNamedWorkloads || (hasApplication && paths.isEmpty()), notes);
+    if (isComposeFound
+        && !hasApplication
+        && !new ComposeFiles(documents, environments).hasApplication(composeFiles)) {
+      throw new InitException(
+          composeFiles.get(0).name()
+              + ": has only data stores, tools or mocks; add the files that deploy your application to --from, or name this file");
+    }
+    for (YamlValue object : all) {
+      if (!object.textAt("kind").matches("[A-Z]\\w*")) {
+        object.reject("must have a kind that is spelled as in the API, such as Deployment");
+      }
+      for (Platform each : platforms) {
+        if ((platform == null || platform == each) && each.accept(object)) {
+          platform = each;
+        }
+      }
+    }
+  }
+
+  /** Leaves out the namespaces of other environments, if they run the same applications. */
+  private void chooseNamespaces() {
+    Map<String, List<YamlValue>> all = new TreeMap<>(environments.order());
+    for (YamlValue each : objects.keySet()) {
+      all.computeIfAbsent(
+              environments.of(each.textAt("metadata", "namespace")), key -> new ArrayList<>())
+          .add(each);
+    }
+    all.values().removeIf(each -> Manifests.applications(each).isEmpty());
+    String chosen = all.keySet().stream().findFirst().orElse(environment);
+    List<String> names = Manifests.applications(all.getOrDefault(chosen, List.of()));
+    all.values().removeIf(each -> Manifests.applications(each).stream().noneMatch(names::contains));
+    if (all.size() > 1 || !chosen.equals(Environments.DEFAULT)) {
+      environments.report("by namespace", chosen, all.keySet(), List.of(), notes);
+    }
+    all.remove(chosen);
+    all.forEach((name, others) -> objects.keySet().removeIf(others::contains));
+    environment = all.isEmpty() ? environment : chosen;
   }
 
   /** Throws if a reader has rejected a value. */
@@ -257,6 +314,13 @@ public final class Inputs {
   /** The names of the files that have a valid Alertmanager configuration. */
   public List<String> routingFiles() {
     return List.copyOf(routingFiles);
+  }
+
+  /** The rules in one of the {@link #ruleFiles}, as a file without its other objects. */
+  public String ruleText(String file) {
+    return ruleDocuments.getOrDefault(file, List.of()).stream()
+        .map(each -> "---\n" + text(each))
+        .collect(Collectors.joining());
   }
 
   /** The names of the files that have rules. */

@@ -37,7 +37,8 @@ public final class ManifestPlatform implements Platform {
       Pattern.compile(
           "Service|ConfigMap|Secret|CronJob|HorizontalPodAutoscaler|PodDisruptionBudget|Namespace"
               + "|PersistentVolume(Claim)?|ServiceAccount|(Cluster)?Role(Binding)?|Endpoint(s|Slice)"
-              + "|Event|ControllerRevision|Gateway|IngressClass|PrometheusRule|VMRule");
+              + "|Event|ControllerRevision|Gateway|IngressClass|PrometheusRule|VMRule|Kustomization"
+              + "|HelmRelease|(Git|Helm|OCI)Repository");
 
   private final Sources sources = new Sources();
   private int objects;
@@ -45,10 +46,6 @@ public final class ManifestPlatform implements Platform {
   @Override
   public boolean accept(YamlValue document) {
     String kind = document.textAt("kind");
-    if (document.isList() || (kind.endsWith("List") && document.at("items") != null)) {
-      List<YamlValue> items = document.isList() ? document.items() : document.itemsAt("items");
-      return items.stream().filter(this::accept).count() > 0;
-    }
     if (kind.isEmpty() || document.textAt("apiVersion").isEmpty()) {
       return false;
     }
@@ -74,8 +71,6 @@ public final class ManifestPlatform implements Platform {
         all.forEach(each -> describe(each, inventory, notes));
       } else if (Routes.KINDS.contains(kind)) {
         all.forEach(each -> Routes.describe(each, inventory));
-      } else if (kind.equals("Kustomization")) {
-        notes.omit("Kustomizations; to apply one, pass the output of kubectl kustomize");
       } else if (kind.equals("Job") || kind.equals("DaemonSet")) {
         all.forEach(each -> notes.omit("Jobs that run once, and daemon sets", each.name()));
       } else if (!EXPECTED.matcher(kind).matches()) {
