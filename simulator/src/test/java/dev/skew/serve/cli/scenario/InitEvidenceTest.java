@@ -2,6 +2,7 @@ package dev.skew.serve.cli.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.serve.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -157,6 +158,21 @@ class InitEvidenceTest {
     assertThat(out).contains("ingress -> web\n", "web -> postgres, mail?, config-server?\n");
     assertThat(project.scenario()).contains("--nodes postgres-0").doesNotContain("name: grafana");
     project.assertPasses();
+  }
+
+  @Test
+  void mountedFilesAndTheExampleOfAnEnvironmentFileHaveAddresses() throws IOException {
+    project.write("nginx.conf", "location /api { proxy_pass http://api:8080; }");
+    project.write(".env.example", "DATABASE_URL=mysql://db.example.net/shop");
+    String out =
+        compose(
+            """
+            proxy: { image: nginx, ports: ["80:80"], volumes: ["./nginx.conf:/etc/nginx/nginx.conf:ro"], env_file: .env }
+            api: { build: ., env_file: .env }
+            other: { build: . }
+            """);
+
+    assertThat(out).contains("proxy -> api\n", "api -> mysql\n", "Examples stand in for missing");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.skew.serve.cli.scenario;
 
+import static dev.skew.serve.cli.scenario.InitEvidenceTest.deployment;
+import static dev.skew.serve.cli.scenario.InitEvidenceTest.env;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.serve.cli.Terminal;
@@ -50,6 +52,19 @@ class InitSizesTest {
     assertThat(answer.exitCode()).as(answer.out() + answer.err()).isZero();
     assertThat(answer.out()).contains("The draft is healthy").doesNotContain("Findings");
     assertThat(project.scenario()).contains(expected);
+  }
+
+  @Test
+  void theLimitHasRoomForTheAutoscalerAndARollout() throws IOException {
+    String autoscaler =
+        "---\n{ apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: { name: web, namespace: shop }, spec: { scaleTargetRef: { kind: Deployment, name: web }, maxReplicas: 24 } }";
+    project.init(
+        project.write(
+            "app.yaml",
+            deployment("web", 12, env("DATABASE_URL=postgres://db.example.net/shop"))
+                + autoscaler));
+
+    assertThat(project.scenario()).contains("max_connections: 400");
   }
 
   @Test

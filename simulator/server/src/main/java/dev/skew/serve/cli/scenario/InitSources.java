@@ -161,11 +161,17 @@ final class InitSources {
           if (added.add(key(file))) {
             Optional<SourceFile> text = tryOpen(file.normalize(), true);
             text.filter(each -> each.text().isBlank() && each.name().matches(".*(\\.prom|metrics)"))
-                .ifPresent(each -> notes.omit("Empty files", each.name()));
+                .ifPresent(
+                    each ->
+                        notes.ask(68, "Empty files were skipped", "save them again", each.name()));
             text.filter(Inputs::mayBeKnown).ifPresent(each -> files.add(keep(file, each)));
           }
         } catch (IOException e) {
-          notes.omit("Files that cannot be read", String.valueOf(e.getMessage()));
+          notes.ask(
+              68,
+              "Files that cannot be read were skipped",
+              "correct or remove them",
+              String.valueOf(e.getMessage()));
         }
       }
     }
@@ -175,6 +181,7 @@ final class InitSources {
           RuleDirectory.listing(directories)
               + ": no manifests, Compose files, rules, dashboards or metrics; the directory to write"
               + " to comes before --from");
+      notes.questions().forEach(each -> problems.add(each.text()));
       notes.sections().values().forEach(problems::addAll);
       throw new BadInputException(problems);
     }

@@ -211,7 +211,9 @@ final class CallTree {
             broker.arrow(consumer));
       }
       if (queue.isEntry) {
-        notes.assume("Publishers outside the system send a message per second to", queue.name);
+        notes.assume(
+            "Publishers outside the system, which count as users, send a message per second to",
+            queue.name);
       }
     }
     consumers.forEach(this::follow);

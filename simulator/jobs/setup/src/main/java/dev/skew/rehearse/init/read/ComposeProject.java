@@ -79,7 +79,8 @@ public final class ComposeProject {
       Inventory inventory,
       Notes notes) {
     ComposeProject project = new ComposeProject(documents, notes);
-    Variables variables = new Variables(notes).over(files.get(0).sibling(".env").stream().toList());
+    Variables variables =
+        new Variables(notes).over(Variables.file(files.get(0), ".env", notes).stream().toList());
     project.load(files, variables, List.of());
     project.applyProfiles(variables.get("COMPOSE_PROFILES").orElse(""), files.get(0));
     Set<String> known = new HashSet<>();

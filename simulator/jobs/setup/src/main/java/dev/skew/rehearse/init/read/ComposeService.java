@@ -23,6 +23,8 @@ final class ComposeService {
   private static final Pattern PORT = Pattern.compile("(\\d{1,5})(?:-\\d+)?(?:/\\w+)?$");
   private static final Pattern ROUTER =
       Pattern.compile("traefik\\.(http\\.routers\\..+|frontend)\\.rule");
+  private static final Pattern CONFIGURATION =
+      Pattern.compile("\\./.*(Caddyfile|\\.(conf|cfg|cnf|ini|toml|ya?ml|properties|template))");
   private static final Pattern HOST = Pattern.compile("Host(?:\\(.|:)([\\w.-]+)");
   private static final Pattern PATH = Pattern.compile("Path(?:Prefix)?(?:\\(.|:)(/[\\w./-]*)");
 
@@ -82,6 +84,7 @@ final class ComposeService {
           value.peekEntries().values().stream()
               .flatMap(each -> each.itemsAt("aliases").stream())
               .forEach(each -> entries.put(variables.expand(each.text()), ""));
+      case "volumes" -> value.items().forEach(each -> mount(each, definition));
       case "scale" -> setReplicas(value, variables);
       case "deploy" -> {
         Optional.ofNullable(value.at("replicas")).ifPresent(each -> setReplicas(each, variables));
@@ -135,12 +138,25 @@ final class ComposeService {
   private void readFile(YamlValue entry, Definition definition) {
     String path =
         definition.variables().expand(entry.isMap() ? entry.textAt("path") : entry.text());
-    definition
-        .base()
-        .sibling(path)
+    Variables.file(definition.base(), path, notes)
         .ifPresentOrElse(
             file -> attribute("env_file").putAll(definition.variables().read(file)),
             () -> notes.omit("Missing files, whose addresses are unknown", path));
+  }
+
+  /** Keeps a mounted configuration file that is inside the project. */
+  private void mount(YamlValue volume, Definition definition) {
+    String source =
+        definition
+            .variables()
+            .expand(volume.isMap() ? volume.textAt("source") : volume.textAt())
+            .split(":", 2)[0];
+    if (CONFIGURATION.matcher(source).matches() && !source.contains("..")) {
+      definition
+          .base()
+          .sibling(source)
+          .ifPresent(file -> attribute("volumes").put(source, file.text()));
+    }
   }
 
   /** In the short syntax, which has a colon if the port is published under a fixed number. */
@@ -176,6 +192,7 @@ final class ComposeService {
     Component all = component();
     List<Setting> settings =
         all.settings().stream()
+            .filter(each -> each.origin() != Setting.Origin.FILE)
             .filter(
                 each -> Stream.of(each.value().split("\\w+://|[^\\w-]")).anyMatch(hosts::contains))
             .toList();
@@ -207,6 +224,8 @@ final class ComposeService {
                     attribute("environment").containsKey(key) ? "" : "env_file")));
     String command = text("entrypoint") + " " + text("command");
     settings.add(new Setting("command", command, Setting.Origin.ARGUMENTS));
+    attribute("volumes")
+        .forEach((path, text) -> settings.add(new Setting(path, text, Setting.Origin.FILE)));
     List<String> dependsOn =
         keys("depends_on", "links")
             .map(each -> each.split(":", -1)[0].toLowerCase(Locale.ROOT))

@@ -138,14 +138,20 @@ public final class Inputs {
     try {
       isKnown = addDocuments(file);
     } catch (BadFileException e) {
-      notes.omit("Invalid rule files; see skew check", file.name());
+      notes.ask(88, "Invalid rule files were skipped", "skew check shows why", file.name());
     }
     if (file instanceof SourceFile.Rendered && documents.of(file).isEmpty()) {
       documents.throwIfInvalid();
     }
     documents.takeProblems(file).stream()
         .limit(1)
-        .forEach(each -> notes.omit("Invalid files", file.name() + ":" + each.line()));
+        .forEach(
+            each ->
+                notes.ask(
+                    68,
+                    "Invalid files were skipped",
+                    "name one after --from to see why",
+                    file.name() + ":" + each.line()));
     return isKnown;
   }
 
@@ -204,7 +210,11 @@ public final class Inputs {
     } catch (BadFileException e) {
       // The OpenTelemetry Collector has receivers too, but no route.
       if (file.text().contains("route:")) {
-        notes.omit("Invalid Alertmanager configurations; see skew check", file.name());
+        notes.ask(
+            88,
+            "Invalid Alertmanager configurations were skipped",
+            "skew check shows why",
+            file.name());
       }
       return false;
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The variables of a Compose project. The environment of the process is never read. */
 final class Variables {
@@ -28,6 +29,33 @@ final class Variables {
 
   Variables(Notes notes) {
     this.notes = notes;
+  }
+
+  /** An environment file or, since repositories leave those out, the example to copy it from. */
+  static Optional<SourceFile> file(SourceFile beside, String path, Notes notes) {
+    Optional<SourceFile> own = beside.sibling(path);
+    if (own.isPresent()) {
+      return own;
+    }
+    Optional<SourceFile> example =
+        Stream.of("example", "sample", "template", "dist")
+            .flatMap(
+                word ->
+                    Stream.of(
+                        path + "." + word,
+                        path + "-" + word,
+                        path.replaceFirst("\\.env$", "env." + word),
+                        path.replaceFirst("\\.env$", word + ".env")))
+            .flatMap(name -> beside.sibling(name).stream())
+            .findFirst();
+    example.ifPresent(
+        each ->
+            notes.ask(
+                58,
+                "Examples stand in for missing environment files",
+                "add " + path + " with your values",
+                each.name()));
+    return example;
   }
 
   /** The variables of an included project, over which these take precedence. */

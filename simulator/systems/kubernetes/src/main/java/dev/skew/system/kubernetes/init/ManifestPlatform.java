@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the workloads, services and routes of manifests, as written or as kubectl prints them. */
@@ -115,7 +116,8 @@ public final class ManifestPlatform implements Platform {
                     Amounts.of(main).usableCores(autoscaler.isPresent()),
                     PodDraft.PROBES.stream()
                         .map(probe -> main.textAt(probe, "httpGet", "path"))
-                        .toList())));
+                        .toList(),
+                    mostReplicas(workload, autoscaler))));
     inventory.add(component);
   }
 
@@ -126,6 +128,22 @@ public final class ManifestPlatform implements Platform {
         ? 0
         : Math.max(
             given, autoscaler.map(each -> count(each.value().at("spec", "minReplicas"))).orElse(1));
+  }
+
+  /** At the maximum of its autoscaler, during a rollout. */
+  private static int mostReplicas(Source workload, Optional<Source> autoscaler) {
+    int most =
+        Math.max(
+            replicas(workload, autoscaler),
+            autoscaler.map(each -> count(each.value().at("spec", "maxReplicas"))).orElse(0));
+    String surge = workload.value().textAt("spec", "strategy", "rollingUpdate", "maxSurge");
+    if (workload.kind().equals("StatefulSet")
+        || workload.value().textAt("spec", "strategy", "type").equals("Recreate")) {
+      return most;
+    }
+    int percent = surge.matches("\\d{1,3}%") ? Integer.parseInt(surge.replace("%", "")) : 25;
+    return most
+        + (surge.matches("\\d{1,3}") ? Integer.parseInt(surge) : (most * percent + 99) / 100);
   }
 
   static int count(@Nullable YamlValue value) {
@@ -143,8 +161,10 @@ public final class ManifestPlatform implements Platform {
   private Component.Listener listener(Source workload) {
     List<Source> services = sources.servicesOf(workload);
     List<Integer> ports =
-        workload.containers().get(0).itemsAt("ports").stream()
-            .map(each -> each.textAt("containerPort"))
+        Stream.concat(
+                workload.containers().get(0).itemsAt("ports").stream(),
+                services.stream().flatMap(each -> each.value().itemsAt("spec", "ports").stream()))
+            .map(each -> each.textAt("containerPort") + each.textAt("port"))
             .filter(port -> port.matches("\\d{1,5}"))
             .map(Integer::valueOf)
             .toList();
