@@ -31,6 +31,8 @@ final class CallTree {
   /** The edges to the queues of one broker. */
   private static final int MAX_PUBLICATIONS = 300;
 
+  private static final String OUTSIDE = "stands in for other systems";
+
   private final Nodes nodes;
   private final Notes notes;
 
@@ -176,7 +178,7 @@ final class CallTree {
 
   /** Each message goes to one of the consumers, which has a queue of its own. */
   private void connect(Node broker) {
-    List<Node> producers = nodes.callersOf(broker);
+    List<Node> producers = new ArrayList<>(nodes.callersOf(broker));
     List<Node> consumers =
         nodes.with(Node.Role.APPLICATION).stream()
             .filter(
@@ -188,6 +190,9 @@ final class CallTree {
                         Application.MAX_SERVICES - nodes.all().size(),
                         MAX_PUBLICATIONS / (1 + producers.size())))
             .toList();
+    if (producers.isEmpty() && !consumers.isEmpty()) {
+      producers.add(outsidePublishers(broker));
+    }
     for (Node consumer : consumers) {
       pending(consumer).removeIf(call -> call.to == broker);
       Node queue =
@@ -199,7 +204,7 @@ final class CallTree {
                   Node.Role.QUEUE);
       queue.role = Node.Role.QUEUE;
       queue.broker = broker;
-      queue.isEntry = producers.isEmpty();
+
       queue.call(consumer, Node.Basis.ADDRESS, "");
       reached.add(queue);
       producers.forEach(each -> publish(each, broker, queue, consumers.size()));
@@ -210,13 +215,22 @@ final class CallTree {
             "--set %s=none".formatted(broker.pair(consumer)),
             broker.arrow(consumer));
       }
-      if (queue.isEntry) {
-        notes.assume(
-            "Publishers outside the system, which count as users, send a message per second to",
-            queue.name);
-      }
     }
     consumers.forEach(this::follow);
+  }
+
+  /** They are no users, and keep publishing while the consumer is down. */
+  private Node outsidePublishers(Node broker) {
+    Node node =
+        nodes.add(
+            Component.named(broker.name + "-publishers", 1),
+            Optional.empty(),
+            Node.Role.APPLICATION);
+    node.isBackground = true;
+    node.call(broker, Node.Basis.ADDRESS, OUTSIDE);
+    reached.add(node);
+    notes.assume("Added for the other systems that publish to a queue", node.name);
+    return node;
   }
 
   private static void publish(Node producer, Node broker, Node queue, int queues) {
@@ -285,7 +299,8 @@ final class CallTree {
         notes.omit(
             "Possible calls, whose address is in a list of all services", node.arrow(call.to));
       }
-      if (node.isBackground) {
+      if (node.isBackground
+          && node.calls.stream().noneMatch(each -> each.evidence.equals(OUTSIDE))) {
         notes.ask(
             45,
             "No request reaches them, so they make their calls on a schedule",
@@ -325,7 +340,9 @@ final class CallTree {
   }
 
   private boolean isIdle(Node node) {
-    return node.role == Node.Role.APPLICATION && nodes.callersOf(node).isEmpty();
+    return node.role == Node.Role.APPLICATION
+        && !node.isBackground
+        && nodes.callersOf(node).isEmpty();
   }
 
   private List<Node> sorted(List<Node> ingresses) {

@@ -154,7 +154,7 @@ final class GraphText {
       case APPLICATION -> service.putAll(Entries.of("endpoints", endpoints(node, callees)));
       case STAND_IN, SYSTEM -> {}
     }
-    if (node.isBackground) {
+    if (node.isBackground && !callees.isEmpty()) {
       String every = Units.duration(Load.BACKGROUND_SECONDS);
       Object job = Entries.of("name", "poll", "every", every, "work", "10ms", "calls", callees);
       service.put("jobs", List.of(job));

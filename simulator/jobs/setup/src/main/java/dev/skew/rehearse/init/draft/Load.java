@@ -17,9 +17,6 @@ final class Load {
 
   static final double BACKGROUND_SECONDS = 5;
 
-  /** The messages per second of a queue whose publishers are outside the system. */
-  static final double OUTSIDE_RATE = 1;
-
   /** Workers, pools and partitions get this multiple of their mean use. */
   static final int HEADROOM = 4;
 
@@ -161,8 +158,7 @@ final class Load {
   }
 
   private void flow(Node node) {
-    double fixed =
-        node.isBackground ? 1 / BACKGROUND_SECONDS : node.hasOutsidePublishers() ? OUTSIDE_RATE : 0;
+    double fixed = node.isBackground ? 1 / BACKGROUND_SECONDS : 0;
     double adjustable = 0;
     List<Node.Call> calls = new ArrayList<>();
     for (Node caller : order) {

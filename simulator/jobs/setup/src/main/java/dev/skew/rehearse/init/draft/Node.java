@@ -119,7 +119,7 @@ final class Node {
   /** The brokers whose messages it is known to consume. */
   final Set<Node> subscriptions = new LinkedHashSet<>();
 
-  /** Whether users are known to call it or, for a queue, publishers outside the system. */
+  /** Whether users are known to call it. */
   boolean isEntry;
 
   /** Whether the user has left it out. */
@@ -212,10 +212,6 @@ final class Node {
         && role != Role.QUEUE
         && role != Role.SYSTEM
         && role != Role.EXTERNAL;
-  }
-
-  boolean hasOutsidePublishers() {
-    return role == Role.QUEUE && isEntry;
   }
 
   int instances() {

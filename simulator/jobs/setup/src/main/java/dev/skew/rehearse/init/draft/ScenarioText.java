@@ -97,22 +97,6 @@ final class ScenarioText {
                 Entries.of("timeout", 3 * graph.timeoutSeconds() + "s")));
       }
     }
-    for (Node node : order) {
-      if (node.hasOutsidePublishers()) {
-        workloads.add(
-            Entries.of(
-                "name",
-                node.name + "-publishers",
-                "target",
-                "services",
-                "entry",
-                node.name,
-                "start",
-                "5s",
-                "open",
-                ServiceGraph.load(Units.rate(Load.OUTSIDE_RATE), null)));
-      }
-    }
     yaml.blankLine().begin("workloads").source(YamlText.compactItems(workloads)).end();
   }
 
@@ -133,9 +117,7 @@ final class ScenarioText {
 
     double usual = load.impact(null);
     String healthy = percent(1 - usual - noise(usual, HEALTHY_SECONDS) - 0.01);
-    double published =
-        Load.OUTSIDE_RATE * order.stream().filter(Node::hasOutsidePublishers).count();
-    double impact = load.impact(broken) * simulatedRate() / (simulatedRate() + published);
+    double impact = load.impact(broken);
     String failing = percent(1 - 0.8 * impact + noise(impact, FAILING_SECONDS));
     List<Object> expectations =
         List.of(
