@@ -171,7 +171,7 @@ public record Call(
     return request
         .entity()
         .withSizeLimit(limit)
-        .toStrict(BODY_TIMEOUT.toMillis(), materializer())
+        .toStrict(BODY_TIMEOUT.toMillis(), limit, materializer())
         .thenApply(strict -> strict.getData().toArray())
         .exceptionally(
             failure -> {
