@@ -30,6 +30,8 @@ tags:
     description: Runbooks and checklist progress.
   - name: Drills
     description: Diagnoses, hints, scores and debriefs.
+  - name: Drafts
+    description: Draft a scenario from the files that deploy your system, and generate drills on it.
   - name: Incidents
     description: Replay the timeline of a real incident, and test other responses and alert rules against it.
   - name: Sweeps
@@ -2584,6 +2586,106 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
 
+  /api/drafts:
+    post:
+      tags: [Drafts]
+      operationId: draftSystem
+      summary: Draft a system from its files
+      description: |
+        Reads the files as `skew init --from` reads a directory. Nothing is stored, so send them again with
+        each correction. Nothing is rendered or executed, and a path in a file can only lead to another upload.
+      security: [{ server: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [files]
+              properties:
+                files:
+                  description: Each name is a relative path with slashes. A file can have 8 MiB, and all files 32 MiB.
+                  type: array
+                  minItems: 1
+                  maxItems: 5000
+                  items: { $ref: "#/components/schemas/NamedFile" }
+                corrections:
+                  description: "`NAME=KIND`, `CALLER:CALLEE=required|optional|none|20%` or `users=200/s`."
+                  type: array
+                  maxItems: 1000
+                  items: { type: string }
+            examples:
+              compose:
+                summary: A Compose file, with a call that requests can do without
+                value:
+                  files:
+                    - name: compose.yaml
+                      text: |
+                        services:
+                          web: {image: web, ports: ["80:80"], environment: {STOCK_URL: "http://stock"}}
+                          stock: {image: stock}
+                  corrections: ["web:stock=optional"]
+      responses:
+        "200":
+          description: The draft.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SystemDraft" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "429": { $ref: "#/components/responses/TooMany" }
+
+  /api/drafts/drill:
+    post:
+      tags: [Drafts]
+      operationId: generateDrill
+      summary: Generate a drill on a system
+      description: |
+        Simulates faults until one hurts users and can be repaired, as `skew train` does, which can take minutes.
+        To play it, create a sandbox with the result, `drill: true`, and the same rules, routing and profile.
+      security: [{ server: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [scenario]
+              properties:
+                scenario: { type: [string, object], description: A name or the contents of a scenario file. }
+                rules: { $ref: "#/components/schemas/Rules" }
+                routing: { $ref: "#/components/schemas/Routing" }
+                profile: { $ref: "#/components/schemas/Profile" }
+                seed: { type: integer, default: 1, description: Selects the first fault to try. }
+            examples:
+              service:
+                summary: An incident of one service
+                value:
+                  scenario: |
+                    name: shop
+                    duration: 10m
+                    topology: {nodes: [{role: service, service: orders}]}
+                    services: {graph: [{name: orders, endpoints: [{name: POST /orders}]}]}
+                    workloads: [{name: users, target: services, open: {rate: 2/s}}]
+      responses:
+        "200":
+          description: The drill.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [scenario, seed]
+                properties:
+                  scenario: { type: string, description: "The drill file, which names the cause." }
+                  seed: { type: integer, description: The seed with which it was verified. }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "429": { $ref: "#/components/responses/TooMany" }
+
   /api/rules/check:
     post:
       tags: [Sweeps]
@@ -3274,6 +3376,59 @@ components:
         nodes: { type: integer, description: "Number of nodes, excluding clients." }
         detectionExercise: { type: boolean, description: Whether it is a drill whose faults heal by themselves. }
         problem: { type: string, description: Reason the scenario cannot run. }
+    SystemDraft:
+      type: object
+      required: [read, parts, edges, findings, questions, notes, kinds, corrections, scenario, profile, rules, builtInRules, routing, project]
+      properties:
+        read: { type: string, examples: ["1 Compose file, 2 rule files"] }
+        parts:
+          description: The services and data stores. Empty if the files have only rules.
+          type: array
+          items:
+            type: object
+            required: [name, role, product, instances]
+            properties:
+              name: { type: string }
+              role: { type: string, examples: [application, ingress, cache, queue, stand-in, external, system] }
+              product: { type: string, description: The well-known program that it is; otherwise empty. }
+              instances: { type: integer }
+        edges:
+          type: array
+          items:
+            type: object
+            required: [from, to, optional, share, evidence]
+            properties:
+              from: { type: string }
+              to: { type: string }
+              optional: { type: boolean }
+              share: { type: number, description: The fraction of the caller's requests that make the call. }
+              evidence: { type: string }
+        findings: { type: array, items: { type: string }, description: Defects of the system that the files describe. }
+        questions:
+          description: The assumptions that change results, the most important first.
+          type: array
+          items:
+            type: object
+            required: [weight, text, remedy]
+            properties:
+              weight: { type: integer, minimum: 0, maximum: 100 }
+              text: { type: string }
+              remedy: { type: string, description: An edit or an option. A correction follows `--set`. }
+        notes:
+          description: What else was assumed or not modeled, by heading.
+          type: object
+          additionalProperties: { type: array, items: { type: string } }
+        kinds: { type: array, items: { type: string }, description: The values of `NAME=KIND`. }
+        corrections: { type: array, items: { type: string }, description: Those that hold. }
+        scenario: { type: string }
+        profile: { type: string }
+        rules:
+          description: The uploads that have rules, without their other resources.
+          type: array
+          items: { $ref: "#/components/schemas/NamedFile" }
+        builtInRules: { type: array, items: { type: string }, description: The names of the rules that apply if there are none. }
+        routing: { type: string, description: The uploaded Alertmanager configuration without credentials; otherwise empty. }
+        project: { type: string, contentEncoding: base64, description: A zip archive of the project directory. }
     NamedFile:
       type: object
       required: [name, text]

@@ -166,6 +166,15 @@ class PeopleTest {
   }
 
   @Test
+  void draftsAndTheirDrillsCountAsReplays() {
+    String token = server.person("drafter", "trainer");
+
+    assertThat(server.send(token, "POST /api/drafts", "{}").body()).contains("replays-per-person");
+    assertThat(server.send(token, "POST /api/drafts/drill", "{}").body())
+        .contains("replays-per-person");
+  }
+
+  @Test
   void replaysWithASandboxTokenCountIfTheSandboxHasAnOwner() {
     String token = server.person("replayer", "trainer");
     JsonNode owned = server.call(token, "POST /api/sandboxes", TeamServer.sandboxRequest());

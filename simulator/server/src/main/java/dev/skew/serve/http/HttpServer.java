@@ -8,6 +8,7 @@ import dev.skew.serve.http.content.DocsPage;
 import dev.skew.serve.http.content.GrafanaDashboardEndpoints;
 import dev.skew.serve.http.content.OperationsEndpoints;
 import dev.skew.serve.http.content.WebUi;
+import dev.skew.serve.http.draft.DraftEndpoints;
 import dev.skew.serve.http.job.DebtEndpoints;
 import dev.skew.serve.http.job.SearchEndpoints;
 import dev.skew.serve.http.job.SweepEndpoints;
@@ -131,6 +132,7 @@ public final class HttpServer {
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new SearchEndpoints(jobs, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
+                new DraftEndpoints(scenarios, factory, blocking).all(),
                 new RuleFileEndpoints(blocking).all(),
                 new TuningEndpoints(jobs, scenarios, factory, blocking).all(),
                 events.all(),

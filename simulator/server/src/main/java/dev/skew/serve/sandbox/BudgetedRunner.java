@@ -1,12 +1,14 @@
 package dev.skew.serve.sandbox;
 
 import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Runs the replays behind reports, recordings and forks within the server's memory budget. */
 public record BudgetedRunner(MemoryBudget budget) implements SimulationRunner {
@@ -34,6 +36,18 @@ public record BudgetedRunner(MemoryBudget budget) implements SimulationRunner {
         }
         return run.isFinished() ? Optional.of(run.report()) : Optional.empty();
       }
+    }
+  }
+
+  /**
+   * Does work that simulates a scenario by itself, and counts its initial size meanwhile.
+   *
+   * @throws SandboxException at a memory limit
+   */
+  public <T> T withRoomFor(Scenario scenario, Supplier<T> work) {
+    try (MemoryBudget.Lease lease = budget.leaseForReplay()) {
+      reserve(lease, MemoryEstimate.initialBytes(scenario));
+      return work.get();
     }
   }
 

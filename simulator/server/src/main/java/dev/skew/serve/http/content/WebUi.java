@@ -34,6 +34,7 @@ public final class WebUi {
           "/",
           "/course",
           "/scenarios",
+          "/system",
           "/editor",
           "/incidents",
           "/rules",

@@ -1,0 +1,56 @@
+package dev.skew.serve.http.draft;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.skew.rehearse.init.draft.Starter;
+import dev.skew.rehearse.scenario.SourceText;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * A draft with the team's files.
+ *
+ * @param routing empty if there is none
+ */
+record DraftProject(
+    Starter starter, List<SourceText> rules, String routing, List<String> corrections) {
+
+  /** An archive of the files, under the names by which the commands find them. */
+  byte[] zip() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+      for (Map.Entry<String, String> file : files().entrySet()) {
+        zip.putNextEntry(new ZipEntry(file.getKey()));
+        zip.write(file.getValue().getBytes(UTF_8));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private Map<String, String> files() {
+    Map<String, String> files = new LinkedHashMap<>();
+    files.put(Starter.SCENARIO_FILE, starter.scenario());
+    files.put(Starter.PROFILE_FILE, starter.profile());
+    files.put(
+        "corrections.txt",
+        corrections.stream().map(each -> each + "\n").collect(Collectors.joining()));
+    for (int i = 0; i < rules.size(); i++) {
+      // The number keeps names apart, and the rest is valid on any file system.
+      String name = rules.get(i).name().replaceAll(".*/|\\.\\w+$", "").replaceAll("[^\\w-]+", "-");
+      files.put("rules/%d-%.80s.yml".formatted(i + 1, name), rules.get(i).text());
+    }
+    if (!routing.isEmpty()) {
+      files.put("alertmanager.yml", routing);
+    }
+    return files;
+  }
+}

@@ -1,0 +1,131 @@
+package dev.skew.serve.http.draft;
+
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.observe.exposition.OpenMetricsException;
+import dev.skew.observe.exposition.PageReader;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.metrics.Measurements;
+import dev.skew.rehearse.init.metrics.PageSummary;
+import dev.skew.rehearse.init.read.Inputs;
+import dev.skew.rehearse.init.read.SourceFile;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.serve.http.routing.HttpProblem;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The files of a request as one directory. A path leads to another upload, or to nothing. */
+final class Uploads {
+
+  private static final int MAX_FILES = 5_000;
+  private static final int MAX_CHARACTERS = 32 << 20;
+  private static final int PEEK_CHARACTERS = 1 << 16;
+
+  private final Map<String, SourceFile> files = new TreeMap<>();
+
+  private record Upload(String name, String text, Uploads all) implements SourceFile {
+    @Override
+    public Optional<SourceFile> sibling(String path) {
+      return resolve(name.substring(0, name.lastIndexOf('/') + 1), path).map(all.files::get);
+    }
+  }
+
+  Uploads(@Nullable List<@Nullable SourceText> given) {
+    if (given == null || given.isEmpty() || given.size() > MAX_FILES) {
+      throw HttpProblem.badRequest("files must be a list of 1 to %d files".formatted(MAX_FILES));
+    }
+    long characters = 0;
+    for (SourceText file : given) {
+      if (file == null
+          || file.name() == null
+          || file.text() == null
+          || !file.name().matches("\\P{Cc}{1,500}")) {
+        throw HttpProblem.badRequest(
+            "files: each entry requires a text, and a name of 1 to 500 printable characters");
+      }
+      characters += file.text().length();
+      if (file.text().length() > YamlTree.MAX_STREAM_CHARACTERS || characters > MAX_CHARACTERS) {
+        throw invalid(file, "a file can have 8 MiB, and all files 32 MiB; send fewer or split it");
+      }
+      String name =
+          resolve("", file.name())
+              .orElseThrow(() -> invalid(file, "the name must be a path within the upload"));
+      if (files.put(name, new Upload(name, file.text(), this)) != null) {
+        throw invalid(file, "two files have this name");
+      }
+    }
+  }
+
+  private static HttpProblem invalid(SourceText file, String problem) {
+    return HttpProblem.invalid("files", List.of(file.name() + ": " + problem));
+  }
+
+  /** Empty if the path is absolute, or names nothing below the root. */
+  private static Optional<String> resolve(String directory, String path) {
+    Deque<String> parts = new ArrayDeque<>();
+    for (String part : (directory + path).split("/", -1)) {
+      if (part.equals("..")) {
+        if (parts.pollLast() == null) {
+          return Optional.empty();
+        }
+      } else if (!part.isEmpty() && !part.equals(".")) {
+        parts.add(part);
+      }
+    }
+    return Optional.of(String.join("/", parts))
+        .filter(name -> !name.isEmpty() && !path.startsWith("/"));
+  }
+
+  String text(String name) {
+    return Objects.requireNonNull(files.get(name)).text();
+  }
+
+  /**
+   * Reads all but the hidden files, which other files can refer to.
+   *
+   * @throws InitException if none is of a known kind
+   */
+  void addTo(Inputs inputs, Measurements measurements, Notes notes) {
+    List<SourceFile> documents = new ArrayList<>();
+    for (SourceFile file : files.values()) {
+      if (file.name().startsWith(".") || file.name().contains("/.")) {
+        continue;
+      }
+      String start = file.text().substring(0, Math.min(file.text().length(), PEEK_CHARACTERS));
+      if (PageReader.isPage(start)) {
+        addPage(file, inputs, measurements, notes);
+      } else if (Inputs.mayBeKnown(file)) {
+        documents.add(file);
+      }
+    }
+    if (!inputs.addAll(documents) && inputs.summary().isEmpty()) {
+      List<String> problems = new ArrayList<>();
+      problems.add("no manifests, Compose files, rules, dashboards or metrics");
+      notes.sections().values().forEach(problems::addAll);
+      throw new InitException(problems);
+    }
+  }
+
+  private static void addPage(
+      SourceFile file, Inputs inputs, Measurements measurements, Notes notes) {
+    String name = file.name().replaceFirst(".*/", "").replaceFirst("\\..*", "");
+    PageSummary summary = new PageSummary(measurements, name, OptionalDouble.empty());
+    try {
+      PageReader.read(file.name(), new StringReader(file.text()), summary);
+      summary.finish();
+      inputs.count("metrics file");
+    } catch (IOException | OpenMetricsException e) {
+      notes.omit("Files that cannot be read", String.valueOf(e.getMessage()));
+    }
+  }
+}
