@@ -28,6 +28,11 @@ export const PAGES: readonly Page[] = [
     component: lazy(() => import("../views/library/library-view")),
   },
   {
+    path: "/system",
+    title: "Your system",
+    component: lazy(() => import("../views/system/system-view")),
+  },
+  {
     path: "/editor",
     title: "Editor",
     component: lazy(() => import("../views/editor/editor-view")),

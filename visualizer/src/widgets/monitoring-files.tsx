@@ -1,6 +1,7 @@
 import { Button, NativeSelect } from "@mantine/core";
 import { useState } from "react";
-import { type Monitoring, type NamedFile, useBuiltIns, withFiles } from "../state/monitoring";
+import { readText } from "../base/read-text";
+import { type Monitoring, useBuiltIns, withFiles } from "../state/monitoring";
 import styles from "./monitoring-files.module.css";
 import { OpenFile } from "./open-file";
 
@@ -22,12 +23,12 @@ export function MonitoringFiles(props: {
   };
   const addRules = (...files: File[]) => {
     const own = rules.filter((file) => !builtIn.files.some(({ text }) => text === file.text));
-    Promise.all(files.map(read)).then((added) => {
+    Promise.all(files.map((file) => readText(file))).then((added) => {
       change({ rules: withFiles(own, added) });
     }, onError);
   };
   const upload = (part: "routing" | "profile") => (file: File) => {
-    read(file).then(({ name, text }) => {
+    readText(file).then(({ name, text }) => {
       if (text.trim() === "") {
         setProblem(`${name} is empty.`);
       } else {
@@ -106,7 +107,8 @@ export function MonitoringFiles(props: {
   );
 }
 
-function FileChip(props: { name: string; onRemove: () => void }) {
+/** A name that a click removes. */
+export function FileChip(props: { name: string; onRemove: () => void }) {
   return (
     <Button
       size="compact-xs"
@@ -118,18 +120,4 @@ function FileChip(props: { name: string; onRemove: () => void }) {
       {props.name}
     </Button>
   );
-}
-
-/** Unlike File.text(), FileReader detects the UTF-16 that PowerShell writes. */
-function read(file: File): Promise<NamedFile> {
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => {
-      resolve({ name: file.name, text: reader.result as string });
-    };
-    reader.onerror = () => {
-      reject(new Error(`${file.name} cannot be read.`));
-    };
-    reader.readAsText(file);
-  });
 }

@@ -5,6 +5,8 @@ import { type ReactNode, useRef } from "react";
 export function OpenFile(props: {
   onFile: (file: File, ...others: File[]) => void;
   multiple?: boolean;
+  /** Chooses all files below a folder. */
+  folder?: boolean;
   /** File extensions, such as `.yaml,.yml` (default: any). */
   accept?: string;
   /** The accessible name of the input. */
@@ -14,14 +16,14 @@ export function OpenFile(props: {
   loading?: boolean;
   children: ReactNode;
 }) {
-  const { onFile, accept, label, multiple = false, ...buttonProps } = props;
+  const { onFile, accept, label, multiple = false, folder = false, ...buttonProps } = props;
   const reset = useRef<() => void>(null);
   return (
     <FileButton
       resetRef={reset}
       multiple={multiple}
       {...(accept === undefined ? {} : { accept })}
-      {...(label === undefined ? {} : { inputProps: { "aria-label": label } })}
+      inputProps={{ "aria-label": label, ...(folder && { webkitdirectory: "" }) }}
       onChange={(chosen) => {
         const [file, ...others] = [chosen ?? []].flat();
         reset.current?.(); // so that the same file can be chosen again

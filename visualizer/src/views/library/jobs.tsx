@@ -66,6 +66,7 @@ export function ValidateAlerts() {
           Evaluate alert rules
         </Button>
         <StartButton start={{ scenario: STARTER, view: "alerts" }}>Watch alerts fire</StartButton>
+        <Link href="/system">Draft your system</Link>
       </div>
     </Job>
   );

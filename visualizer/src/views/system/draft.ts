@@ -1,0 +1,71 @@
+import { keepPreviousData, useMutation, useQuery } from "@tanstack/react-query";
+import { useEffect, useState } from "react";
+import { callApi } from "../../api/client";
+import type { Problem } from "../../api/problem";
+import { type NamedFile, withFiles } from "../../state/monitoring";
+import { type Draft, savedIn, withCorrections } from "./corrections";
+import { type Picked, readPicked } from "./uploads";
+
+interface Work {
+  readonly files: readonly NamedFile[];
+  /** Changes with the files, and stands for them in the key of a query. */
+  readonly revision: number;
+  readonly corrections: readonly string[];
+}
+
+/** Outlasts a visit to another page. Files can hold secrets, so the browser does not save them. */
+let kept: Work = { files: [], revision: 0, corrections: [] };
+
+/** The user's files and corrections, and the server's draft of them. */
+export function useDraft() {
+  const [work, setWork] = useState(kept);
+  useEffect(() => {
+    kept = work;
+  }, [work]);
+  const { files, revision, corrections } = work;
+  const query = useQuery<Draft, Problem>({
+    queryKey: ["system draft", revision, corrections],
+    queryFn: () => callApi("/api/drafts", { body: { files, corrections } }, "post"),
+    enabled: files.length > 0,
+    staleTime: Infinity,
+    refetchOnWindowFocus: false,
+    placeholderData: keepPreviousData,
+  });
+  const upload = useMutation({
+    mutationFn: async (picked: Picked[] | Promise<Picked[]>) => readPicked(await picked),
+    onSuccess: (added) => {
+      setWork((before) => ({
+        files: withFiles(before.files, added.files),
+        revision: before.revision + 1,
+        corrections: withCorrections(before.corrections, savedIn(added.files)),
+      }));
+    },
+  });
+  return {
+    files,
+    corrections,
+    query,
+    upload,
+    correct: (line: string) => {
+      setWork({ ...work, corrections: withCorrections(corrections, [line]) });
+    },
+    withdraw: (line: string) => {
+      setWork({ ...work, corrections: corrections.filter((each) => each !== line) });
+    },
+    /** Removes a file or a folder. The corrections go with the last one. */
+    remove: (top: string) => {
+      const rest = files.filter(({ name }) => topOf(name) !== top);
+      upload.reset();
+      setWork({
+        files: rest,
+        revision: revision + 1,
+        corrections: rest.length > 0 ? corrections : [],
+      });
+    },
+  };
+}
+
+/** The file or folder that the user chose. */
+export function topOf(path: string): string {
+  return path.replace(/\/.*/, "/");
+}

@@ -1,0 +1,79 @@
+import { Button } from "@mantine/core";
+import { useMutation } from "@tanstack/react-query";
+import { useLocation } from "wouter";
+import { callApi } from "../../api/client";
+import type { Problem } from "../../api/problem";
+import { saveFile } from "../../base/save-file";
+import { requestFields } from "../../state/monitoring";
+import { useStart } from "../../state/start";
+import { ErrorMessage } from "../../widgets/error-message";
+import { Panel } from "../../widgets/panel";
+import type { Draft } from "./corrections";
+import styles from "./system.module.css";
+
+/** Starts a coverage map or a drill on the draft, or downloads it. */
+export function NextSteps({ draft, isStale }: { draft: Draft; isStale: boolean }) {
+  const [, navigate] = useLocation();
+  const { scenario, rules, routing, profile } = draft;
+  const monitoring = { rules, routing, profile };
+  const files = { rules: draft.builtInRules, ...requestFields(monitoring) };
+  const map = useMutation<{ id: string }, Problem>({
+    mutationFn: () => callApi("/api/tunings", { body: { system: scenario, ...files } }, "post"),
+  });
+  const generate = useMutation<{ scenario: string; seed: number }, Problem, number>({
+    mutationFn: (seed) =>
+      callApi("/api/drafts/drill", { body: { scenario, seed, ...files } }, "post"),
+  });
+  const start = useStart();
+  const openMap = () => {
+    generate.reset();
+    map.mutate(undefined, {
+      onSuccess: ({ id }) => {
+        navigate(`/rules?tuning=${id}`);
+      },
+    });
+  };
+  const openDrill = () => {
+    map.reset();
+    generate.mutate(1 + Math.floor(Math.random() * 1e6), {
+      onSuccess: (drill) => {
+        start.mutate({ ...drill, monitoring, drill: true, solo: true, selfPaced: true });
+      },
+    });
+  };
+  const download = () => {
+    const bytes = Uint8Array.from(atob(draft.project), (char) => char.charCodeAt(0));
+    saveFile("skew-project.zip", new Blob([bytes], { type: "application/zip" }));
+  };
+  const problem = map.error ?? generate.error ?? start.error;
+  const isPreparing = generate.isPending || start.isPending;
+  return (
+    <Panel title="Use the draft">
+      <div className={styles.stack}>
+        <div className={styles.row}>
+          <Button size="xs" disabled={isStale} loading={map.isPending} onClick={openMap}>
+            Coverage map
+          </Button>
+          <Button
+            size="xs"
+            variant="default"
+            disabled={isStale}
+            loading={isPreparing}
+            onClick={openDrill}
+          >
+            Start a drill
+          </Button>
+          <Button size="xs" variant="default" disabled={isStale} onClick={download}>
+            Download project
+          </Button>
+        </div>
+        <p className="dim" role="status">
+          {isPreparing
+            ? "Looking for a fault that hurts users. This can take minutes."
+            : `The map shows which failures page nobody, with ${rules.length > 0 ? "your rules" : "the built-in rules until you add yours"}.`}
+        </p>
+        {problem && <ErrorMessage problem={problem} />}
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,197 @@
+import { Button, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { plural } from "../../base/plural";
+import { ErrorMessage } from "../../widgets/error-message";
+import { FileChip } from "../../widgets/monitoring-files";
+import { OpenFile } from "../../widgets/open-file";
+import { Panel } from "../../widgets/panel";
+import { type Draft, splitRemedy } from "./corrections";
+import { topOf, useDraft } from "./draft";
+import { DraftGraph } from "./draft-graph";
+import { NextSteps } from "./next-steps";
+import styles from "./system.module.css";
+import { chosen, dropped, LIMITS } from "./uploads";
+
+type State = ReturnType<typeof useDraft>;
+
+/** Drafts a scenario from the files that deploy a system, as `skew init --from` does. */
+export default function SystemView() {
+  const state = useDraft();
+  const { files, corrections, query, upload, correct } = state;
+  const draft = files.length > 0 ? query.data : undefined;
+  return (
+    <div
+      className={styles.page}
+      aria-busy={query.isFetching || upload.isPending}
+      onDragOver={(event) => {
+        event.preventDefault();
+      }}
+      onDrop={(event) => {
+        if (event.dataTransfer.files.length > 0) {
+          event.preventDefault();
+          upload.mutate(dropped(event.dataTransfer));
+        }
+      }}
+    >
+      <title>Your system · Skew</title>
+      <h1>Draft your system</h1>
+      <Files state={state} />
+      <div className={styles.columns}>
+        <div className={styles.stack}>
+          {query.error && <ErrorMessage problem={query.error} retry={query.refetch} />}
+          {draft && <DraftGraph draft={draft} corrections={corrections} correct={correct} />}
+        </div>
+        <div className={styles.stack}>
+          {draft && <Assumptions draft={draft} correct={correct} />}
+          {(draft !== undefined || corrections.length > 0) && <Corrections state={state} />}
+          {draft && <NextSteps draft={draft} isStale={query.isFetching} />}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function Files({ state: { files, query, upload, remove } }: { state: State }) {
+  const add = (...picked: File[]) => {
+    upload.mutate(chosen(picked));
+  };
+  const skipped = upload.data?.skipped ?? [];
+  const read = query.data && files.length > 0 ? `Read ${query.data.read}.` : "";
+  return (
+    <section
+      className={styles.drop}
+      aria-label="Files"
+      data-empty={files.length === 0 || undefined}
+    >
+      <p>
+        <b>Drop files or a folder here:</b> manifests, Compose files, alert rules, an Alertmanager
+        configuration, dashboards and saved metrics pages.
+      </p>
+      <div className={styles.row}>
+        <OpenFile multiple size="xs" label="Files of your system" onFile={add}>
+          Add files
+        </OpenFile>
+        <OpenFile multiple folder size="xs" label="Folder of your system" onFile={add}>
+          Add a folder
+        </OpenFile>
+        {[...new Set(files.map(({ name }) => topOf(name)))].map((top) => (
+          <FileChip
+            key={top}
+            name={top}
+            onRemove={() => {
+              remove(top);
+            }}
+          />
+        ))}
+        <span role="status">
+          {query.isFetching ? `Drafting from ${plural(files.length, "file")}…` : read}
+        </span>
+      </div>
+      {upload.error && <p role="alert">{upload.error.message}</p>}
+      {skipped.length > 0 && <p role="alert">Too large, or not text: {skipped.join(", ")}</p>}
+      <p className="dim">
+        The files, including <code>.env</code>, go to this server, which does not store, render or
+        run them. For a chart, add the output of <code>helm template</code>. Up to {LIMITS}.
+      </p>
+    </section>
+  );
+}
+
+function Assumptions({ draft, correct }: { draft: Draft; correct: State["correct"] }) {
+  return (
+    <>
+      {draft.findings.length > 0 && (
+        <Panel title="Findings" level="warn">
+          <ul className={styles.list}>
+            {draft.findings.map((finding) => (
+              <li key={finding}>{finding}</li>
+            ))}
+          </ul>
+        </Panel>
+      )}
+      <Panel title="Confirm">
+        <ul className={styles.list}>
+          {draft.questions.length === 0 && <li className="dim">There is nothing to confirm.</li>}
+          {draft.questions.map(({ text, remedy }) => {
+            const { correction, rest } = splitRemedy(remedy);
+            return (
+              <li key={text + remedy}>
+                <p>{text}</p>
+                {correction !== undefined && (
+                  <Button
+                    size="compact-xs"
+                    variant="default"
+                    mr={8}
+                    onClick={() => {
+                      correct(correction);
+                    }}
+                  >
+                    Set {correction}
+                  </Button>
+                )}
+                <span className="dim">{rest}</span>
+              </li>
+            );
+          })}
+          {Object.entries(draft.notes).map(([heading, lines]) => (
+            <li key={heading}>
+              <details>
+                <summary>
+                  {heading} ({lines.length})
+                </summary>
+                {lines.map((line) => (
+                  <p key={line}>{line}</p>
+                ))}
+              </details>
+            </li>
+          ))}
+        </ul>
+      </Panel>
+    </>
+  );
+}
+
+function Corrections({ state: { corrections, correct, withdraw } }: { state: State }) {
+  const [typed, setTyped] = useState("");
+  return (
+    <Panel title="Corrections">
+      <div className={styles.stack}>
+        {corrections.length > 0 && (
+          <div className={styles.row}>
+            {corrections.map((line) => (
+              <FileChip
+                key={line}
+                name={line}
+                onRemove={() => {
+                  withdraw(line);
+                }}
+              />
+            ))}
+          </div>
+        )}
+        <form
+          className={styles.row}
+          onSubmit={(event) => {
+            event.preventDefault();
+            correct(typed.replace(/^\s*--set|\s/g, "").toLowerCase());
+            setTyped("");
+          }}
+        >
+          <TextInput
+            size="xs"
+            flex={1}
+            aria-label="Correction"
+            placeholder="users=200/s or web:search=20%"
+            value={typed}
+            onChange={(event) => {
+              setTyped(event.currentTarget.value);
+            }}
+          />
+          <Button size="xs" variant="default" type="submit" disabled={typed.trim() === ""}>
+            Apply
+          </Button>
+        </form>
+      </div>
+    </Panel>
+  );
+}
