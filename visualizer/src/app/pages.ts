@@ -29,7 +29,7 @@ export const PAGES: readonly Page[] = [
   },
   {
     path: "/system",
-    title: "Your system",
+    title: "System",
     component: lazy(() => import("../views/system/system-view")),
   },
   {

@@ -1,5 +1,6 @@
 import { Button, TextInput } from "@mantine/core";
 import { useState } from "react";
+import type { Problem } from "../../api/problem";
 import { plural } from "../../base/plural";
 import { ErrorMessage } from "../../widgets/error-message";
 import { FileChip } from "../../widgets/monitoring-files";
@@ -33,12 +34,12 @@ export default function SystemView() {
         }
       }}
     >
-      <title>Your system · Skew</title>
+      <title>System · Skew</title>
       <h1>Draft your system</h1>
       <Files state={state} />
       <div className={styles.columns}>
         <div className={styles.stack}>
-          {query.error && <ErrorMessage problem={query.error} retry={query.refetch} />}
+          {query.error && <Refusal problem={query.error} retry={query.refetch} />}
           {draft && <DraftGraph draft={draft} corrections={corrections} correct={correct} />}
         </div>
         <div className={styles.stack}>
@@ -94,6 +95,20 @@ function Files({ state: { files, query, upload, remove } }: { state: State }) {
         run them. For a chart, add the output of <code>helm template</code>. Up to {LIMITS}.
       </p>
     </section>
+  );
+}
+
+function Refusal({ problem, retry }: { problem: Problem; retry: () => unknown }) {
+  return problem.problems.length === 0 ? (
+    <ErrorMessage problem={problem} retry={retry} />
+  ) : (
+    <Panel title="Cannot draft a system" level="alert">
+      <div role="alert" className={styles.list}>
+        {problem.problems.map((each, i) => (
+          <code key={i}>{each}</code>
+        ))}
+      </div>
+    </Panel>
   );
 }
 
