@@ -9,15 +9,18 @@ it("replaces the correction of the same subject", () => {
   ]);
 });
 
+it("withdraws a correction for one without a value", () => {
+  expect(withCorrections(["db=mysql", "web=entry"], ["db="])).toEqual(["web=entry"]);
+});
+
 it.each([
-  ["--set web:mail=required", "web:mail=required", ""],
-  ["--set users=0.5/s, with your rate", "users=0.5/s", "with your rate"],
-  ["--set web:db=12.5% if it is rare", "web:db=12.5%", "if it is rare"],
-  ["--set NAME=KIND", undefined, "--set NAME=KIND"],
-  ["--set web:NAME=required", undefined, "--set web:NAME=required"],
-  ["edit workers", undefined, "edit workers"],
-])("finds the correction in %s", (remedy, correction, rest) => {
-  expect(splitRemedy(remedy)).toEqual({ correction, rest });
+  ["--set users=0.5/s, or add metrics", ["", ["users=0.5/s"], ", or add metrics"]],
+  ["--set a=external --set b:a=12.5%", ["", ["a=external", "b:a=12.5%"], ""]],
+  ["--set db=PRODUCT, or --set db=none", ["--set db=PRODUCT, or", ["db=none"], ""]],
+  ["--set db= withdraws it", ["", ["db="], " withdraws it"]],
+  ["--set CALLER:db=required", ["--set CALLER:db=required"]],
+])("finds the corrections in %s", (remedy, parts) => {
+  expect(splitRemedy(remedy)).toEqual(parts);
 });
 
 it("reads the corrections of a project", () => {

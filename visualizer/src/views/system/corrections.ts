@@ -3,13 +3,24 @@ import type { NamedFile } from "../../state/monitoring";
 
 export type Draft = Schema<"SystemDraft">;
 
-const REMEDY = /^--set ([a-z\d:-]+=[a-z\d.%/-]*[a-z\d%])[,;:.]?(?: (.*))?$/;
+/** Options in a row, without those that have a placeholder such as `NAME`. */
+const OPTIONS = /((?: ?--set [a-z\d:-]+=(?:[a-z\d.%/-]*[a-z\d%])?(?=[ ,;]|$))+)/;
 
 const subjectOf = (line: string) => line.split("=")[0];
 
-/** Adds corrections, replacing those of the same subject. */
+/** Adds corrections, replacing those of the same subject. One without a value only withdraws. */
 export function withCorrections(lines: readonly string[], added: readonly string[]): string[] {
-  return [...new Map([...lines, ...added].map((line) => [subjectOf(line), line])).values()];
+  const all = new Map([...lines, ...added].map((line) => [subjectOf(line), line]));
+  return [...all.values()].filter((line) => !line.endsWith("="));
+}
+
+/** The corrections in a text, with or without `--set`. */
+export function correctionsIn(text: string): string[] {
+  return text
+    .replace(/#.*/g, "")
+    .split(/\n|--set/)
+    .map((line) => line.replace(/\s/g, "").toLowerCase())
+    .filter((line) => line !== "");
 }
 
 export function valueOf(lines: readonly string[], subject: string): string | undefined {
@@ -20,15 +31,12 @@ export function valueOf(lines: readonly string[], subject: string): string | und
 export function savedIn(files: readonly NamedFile[]): string[] {
   return files
     .filter(({ name }) => /(^|\/)corrections\.txt$/.test(name))
-    .flatMap(({ text }) => text.split("\n"))
-    .map((line) => line.replace(/#.*|\s/g, ""))
-    .filter((line) => line !== "");
+    .flatMap(({ text }) => correctionsIn(text));
 }
 
-/** The correction with which the remedy of a question starts, if any, and its further words. */
-export function splitRemedy(remedy: string): { correction: string | undefined; rest: string } {
-  const [, correction, rest = ""] = REMEDY.exec(remedy) ?? [];
-  return { correction, rest: correction === undefined ? remedy : rest };
+/** The words of a remedy, and between them the corrections that belong together. */
+export function splitRemedy(remedy: string): (string | string[])[] {
+  return remedy.split(OPTIONS).map((part, i) => (i % 2 === 0 ? part : correctionsIn(part)));
 }
 
 /** A call as the value of a correction. */

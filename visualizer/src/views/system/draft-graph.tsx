@@ -6,7 +6,14 @@ import { Panel } from "../../widgets/panel";
 import { type Draft, usageOf, valueOf } from "./corrections";
 import styles from "./system.module.css";
 
-const USAGES = ["required", "optional", "50%", "20%", "5%", "none"];
+const SHARES = ["50%", "20%", "5%"];
+
+/** What a call can be, by the role of the caller. The other roles make no calls. */
+const USAGES: Readonly<Record<string, readonly string[]>> = {
+  application: ["required", "optional", ...SHARES, "none"],
+  ingress: [...SHARES, "none"],
+  queue: ["required", "none"],
+};
 
 /** The drafted services and their calls, with the controls that correct them. */
 export function DraftGraph(props: {
@@ -77,6 +84,7 @@ export function DraftGraph(props: {
               size="xs"
               aria-label={`Add a call from ${part.name}`}
               value=""
+              disabled={!(part.role in USAGES)}
               data={[{ value: "", label: "Add a call to…" }, ...callees.map(({ name }) => name)]}
               onChange={(event) => {
                 props.correct(`${part.name}:${event.currentTarget.value}=required`);
@@ -105,7 +113,7 @@ export function DraftGraph(props: {
                     `Call from ${edge.from} to ${edge.to}`,
                     `${edge.from}:${edge.to}`,
                     usageOf(edge),
-                    USAGES,
+                    USAGES[parts.find(({ name }) => name === edge.from)?.role ?? ""] ?? [],
                   )}
                 </td>
                 <td className="dim">{edge.evidence}</td>

@@ -46,8 +46,8 @@ export function useDraft() {
     corrections,
     query,
     upload,
-    correct: (line: string) => {
-      setWork({ ...work, corrections: withCorrections(corrections, [line]) });
+    correct: (...lines: string[]) => {
+      setWork({ ...work, corrections: withCorrections(corrections, lines) });
     },
     withdraw: (line: string) => {
       setWork({ ...work, corrections: corrections.filter((each) => each !== line) });

@@ -6,12 +6,14 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { FileChip } from "../../widgets/monitoring-files";
 import { OpenFile } from "../../widgets/open-file";
 import { Panel } from "../../widgets/panel";
-import { type Draft, splitRemedy } from "./corrections";
+import { correctionsIn, type Draft, splitRemedy } from "./corrections";
 import { topOf, useDraft } from "./draft";
 import { DraftGraph } from "./draft-graph";
 import { NextSteps } from "./next-steps";
 import styles from "./system.module.css";
 import { chosen, dropped, LIMITS } from "./uploads";
+
+const MAX_QUESTIONS = 5;
 
 type State = ReturnType<typeof useDraft>;
 
@@ -113,6 +115,31 @@ function Refusal({ problem, retry }: { problem: Problem; retry: () => unknown })
 }
 
 function Assumptions({ draft, correct }: { draft: Draft; correct: State["correct"] }) {
+  const more = draft.questions.slice(MAX_QUESTIONS);
+  const ask = ({ text, remedy }: Draft["questions"][number]) => (
+    <div key={text}>
+      <p>{text}</p>
+      <p className="dim">
+        {splitRemedy(remedy).map((part, i) =>
+          typeof part === "string" ? (
+            part
+          ) : (
+            <Button
+              key={i}
+              size="compact-xs"
+              variant="default"
+              mx={2}
+              onClick={() => {
+                correct(...part);
+              }}
+            >
+              Set {part.join(", ")}
+            </Button>
+          ),
+        )}
+      </p>
+    </div>
+  );
   return (
     <>
       {draft.findings.length > 0 && (
@@ -125,42 +152,28 @@ function Assumptions({ draft, correct }: { draft: Draft; correct: State["correct
         </Panel>
       )}
       <Panel title="Confirm">
-        <ul className={styles.list}>
-          {draft.questions.length === 0 && <li className="dim">There is nothing to confirm.</li>}
-          {draft.questions.map(({ text, remedy }) => {
-            const { correction, rest } = splitRemedy(remedy);
-            return (
-              <li key={text + remedy}>
-                <p>{text}</p>
-                {correction !== undefined && (
-                  <Button
-                    size="compact-xs"
-                    variant="default"
-                    mr={8}
-                    onClick={() => {
-                      correct(correction);
-                    }}
-                  >
-                    Set {correction}
-                  </Button>
-                )}
-                <span className="dim">{rest}</span>
-              </li>
-            );
-          })}
+        <div className={styles.list}>
+          {draft.questions.length === 0 && <p className="dim">There is nothing to confirm.</p>}
+          {draft.questions.slice(0, MAX_QUESTIONS).map(ask)}
+          {more.length > 0 && (
+            <details>
+              <summary>Less important ({more.length})</summary>
+              {more.map(ask)}
+            </details>
+          )}
           {Object.entries(draft.notes).map(([heading, lines]) => (
-            <li key={heading}>
-              <details>
-                <summary>
-                  {heading} ({lines.length})
-                </summary>
-                {lines.map((line) => (
-                  <p key={line}>{line}</p>
-                ))}
-              </details>
-            </li>
+            <details key={heading}>
+              <summary>
+                {heading} ({lines.length})
+              </summary>
+              {lines.map((line) => (
+                <p key={line} className="dim">
+                  {line}
+                </p>
+              ))}
+            </details>
           ))}
-        </ul>
+        </div>
       </Panel>
     </>
   );
@@ -188,7 +201,7 @@ function Corrections({ state: { corrections, correct, withdraw } }: { state: Sta
           className={styles.row}
           onSubmit={(event) => {
             event.preventDefault();
-            correct(typed.replace(/^\s*--set|\s/g, "").toLowerCase());
+            correct(...correctionsIn(typed));
             setTyped("");
           }}
         >

@@ -125,6 +125,18 @@ class DraftEndpointsTest {
   }
 
   @Test
+  void theCommandLineContinuesFromTheArchive(@TempDir Path directory) throws IOException {
+    Path project = directory.resolve("project");
+    unzip(draft(List.of("web:stock=optional"), COMPOSE), project);
+    Path compose = Files.writeString(directory.resolve("compose.yaml"), COMPOSE.text());
+
+    Terminal.Answer init =
+        Terminal.real().type("init", project.toString(), "--from", compose.toString());
+
+    assertThat(init.out()).as(init.err()).contains("web -> stock?");
+  }
+
+  @Test
   void aChartIsRefusedWithItsCommand() {
     assertRefused(
         "helm template",

@@ -3,6 +3,7 @@ package dev.skew.serve.http.draft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.rehearse.init.draft.Starter;
+import dev.skew.rehearse.scenario.ScenarioSchema;
 import dev.skew.rehearse.scenario.SourceText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -40,8 +41,11 @@ record DraftProject(
     Map<String, String> files = new LinkedHashMap<>();
     files.put(Starter.SCENARIO_FILE, starter.scenario());
     files.put(Starter.PROFILE_FILE, starter.profile());
+    files.put(Starter.STATE_DIRECTORY + Starter.SCENARIO_FILE, starter.scenario());
+    files.put(Starter.STATE_DIRECTORY + Starter.PROFILE_FILE, starter.profile());
+    files.put(Starter.SCHEMA_FILE, ScenarioSchema.json());
     files.put(
-        "corrections.txt",
+        Starter.CORRECTIONS_FILE,
         corrections.stream().map(each -> each + "\n").collect(Collectors.joining()));
     for (int i = 0; i < rules.size(); i++) {
       // The number keeps names apart, and the rest is valid on any file system.
