@@ -5,7 +5,7 @@ import type { Page } from "playwright-core";
 import { expect, onTestFinished } from "vitest";
 import type { ApiResponse } from "../src/api/client";
 import { a11yViolations, screenshot, soakTest, test } from "./browser";
-import { callApi, SERVER } from "./server";
+import { callApi } from "./server";
 
 const SHOP = {
   ".env": "STOCK_HOST=stock\n",
@@ -37,6 +37,8 @@ test("a dropped folder is drafted, corrected, downloaded and mapped", async ({ o
   expect(await page.getByLabel("Call from web to stock").inputValue()).toBe("required");
   await screenshot(page, "system-drafted");
 
+  await page.getByLabel("Correction", { exact: true }).fill("users=2/s");
+  await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Set web:mail=required" }).click();
   await page.getByLabel("Call from web to search").selectOption("none");
   await page.getByLabel("Call from web to search").waitFor({ state: "detached" });
@@ -53,12 +55,17 @@ test("a dropped folder is drafted, corrected, downloaded and mapped", async ({ o
   await page.getByRole("button", { name: "Download project" }).click();
   expect(readFileSync(await (await download).path(), "latin1")).toMatch(/^PK.*corrections\.txt/s);
 
+  // One fault is enough, and much faster than all of them.
+  await page.route("**/api/tunings", (route) => {
+    const order = route.request().postDataJSON() as object;
+    return route.continue({ postData: { ...order, faults: ["app-outage-web"], baseline: "off" } });
+  });
   await page.getByRole("button", { name: "Coverage map" }).click();
-  await page.waitForURL(/tuning=/);
-  const job = `/api/tunings/${new URL(page.url()).searchParams.get("tuning") ?? ""}`;
-  const { order } = await callApi<ApiResponse<"/api/tunings/{tuning}">>(job);
-  await screenshot(page, "system-mapping");
-  await fetch(SERVER + job, { method: "DELETE" });
+  await page.getByRole("button", { name: "web (service): 1 gap" }).waitFor();
+  await screenshot(page, "system-mapped");
+  const { order } = await callApi<ApiResponse<"/api/tunings/{tuning}">>(
+    `/api/tunings/${new URL(page.url()).searchParams.get("tuning") ?? ""}`,
+  );
   expect(order.rules).toMatchObject([{ name: "shop/alerts/<b>down.yml" }]);
   expect(order.profile).toContain("Drafted by");
 
