@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { savedIn, splitRemedy, usageOf, withCorrections } from "./corrections";
+import { fieldsOf, savedIn, splitRemedy, usageOf, withCorrections } from "./corrections";
 
 it("replaces the correction of the same subject", () => {
   expect(withCorrections(["web:db=none", "db=mysql"], ["web:db=20%", "web=entry"])).toEqual([
@@ -17,10 +17,18 @@ it.each([
   ["--set users=0.5/s, or add metrics", ["", ["users=0.5/s"], ", or add metrics"]],
   ["--set a=external --set b:a=12.5%", ["", ["a=external", "b:a=12.5%"], ""]],
   ["--set db=PRODUCT, or --set db=none", ["--set db=PRODUCT, or", ["db=none"], ""]],
+  ["--env staging, or name files", ["", ["--env=staging"], ", or name files"]],
   ["--set db= withdraws it", ["", ["db="], " withdraws it"]],
   ["--set CALLER:db=required", ["--set CALLER:db=required"]],
 ])("finds the corrections in %s", (remedy, parts) => {
   expect(splitRemedy(remedy)).toEqual(parts);
+});
+
+it("sends the environment apart from the corrections", () => {
+  expect(fieldsOf(["--env=qa", "db=none"])).toEqual({
+    environment: "qa",
+    corrections: ["db=none"],
+  });
 });
 
 it("reads the corrections of a project", () => {

@@ -4,7 +4,10 @@ import type { NamedFile } from "../../state/monitoring";
 export type Draft = Schema<"SystemDraft">;
 
 /** Options in a row, without those that have a placeholder such as `NAME`. */
-const OPTIONS = /((?: ?--set [a-z\d:-]+=(?:[a-z\d.%/-]*[a-z\d%])?(?=[ ,;]|$))+)/;
+const OPTIONS = /((?: ?--(?:env [a-z\d-]+|set [a-z\d:-]+=(?:[a-z\d.%/-]*[a-z\d%])?)(?=[ ,;]|$))+)/;
+
+/** The choice of an environment is listed and withdrawn like a correction. */
+const ENVIRONMENT = "--env";
 
 const subjectOf = (line: string) => line.split("=")[0];
 
@@ -18,6 +21,7 @@ export function withCorrections(lines: readonly string[], added: readonly string
 export function correctionsIn(text: string): string[] {
   return text
     .replace(/#.*/g, "")
+    .replace(/--env +/g, `\n${ENVIRONMENT}=`)
     .split(/\n|--set/)
     .map((line) => line.replace(/\s/g, "").toLowerCase())
     .filter((line) => line !== "");
@@ -25,6 +29,14 @@ export function correctionsIn(text: string): string[] {
 
 export function valueOf(lines: readonly string[], subject: string): string | undefined {
   return lines.find((line) => subjectOf(line) === subject)?.slice(subject.length + 1);
+}
+
+/** The fields of a request for a draft. */
+export function fieldsOf(lines: readonly string[]) {
+  return {
+    environment: valueOf(lines, ENVIRONMENT),
+    corrections: lines.filter((line) => subjectOf(line) !== ENVIRONMENT),
+  };
 }
 
 /** The corrections that a downloaded project has kept. */

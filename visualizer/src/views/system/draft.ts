@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { type NamedFile, withFiles } from "../../state/monitoring";
-import { type Draft, savedIn, withCorrections } from "./corrections";
+import { type Draft, fieldsOf, savedIn, withCorrections } from "./corrections";
 import { type Picked, readPicked } from "./uploads";
 
 interface Work {
@@ -25,7 +25,7 @@ export function useDraft() {
   const { files, revision, corrections } = work;
   const query = useQuery<Draft, Problem>({
     queryKey: ["system draft", revision, corrections],
-    queryFn: () => callApi("/api/drafts", { body: { files, corrections } }, "post"),
+    queryFn: () => callApi("/api/drafts", { body: { files, ...fieldsOf(corrections) } }, "post"),
     enabled: files.length > 0,
     staleTime: Infinity,
     refetchOnWindowFocus: false,

@@ -94,7 +94,8 @@ function Files({ state: { files, query, upload, remove } }: { state: State }) {
       {skipped.length > 0 && <p role="alert">Too large, or not text: {skipped.join(", ")}</p>}
       <p className="dim">
         The files, including <code>.env</code>, go to this server, which does not store, render or
-        run them. For a chart, add the output of <code>helm template</code>. Up to {LIMITS}.
+        run them. For a chart, add the output of <code>helm template</code> as{" "}
+        <code>manifests.yaml</code>. Up to {LIMITS}.
       </p>
     </section>
   );

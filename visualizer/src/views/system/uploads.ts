@@ -8,7 +8,8 @@ const MAX_BYTES = 32 << 20;
 export const LIMITS = "5,000 files of 8 MiB each, and 32 MiB in all";
 
 /** What `skew init` searches a directory for, and the usual names of env files. */
-const WANTED = /(\.(ya?ml|json|rules?|alerts?|prom|om|txt|env)|metrics)$|\/\.env[^/]*$/i;
+const WANTED =
+  /(\.(ya?ml|json|rules?|alerts?|prom|om|txt|gotmpl|env)|metrics|Kustomization)$|\/\.env[^/]*$/i;
 const SKIPPED_FOLDER = /\/(\.[^/]*|node_modules)\//;
 
 export interface Picked {

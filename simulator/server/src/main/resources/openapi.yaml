@@ -2609,6 +2609,7 @@ paths:
                   minItems: 1
                   maxItems: 5000
                   items: { $ref: "#/components/schemas/NamedFile" }
+                environment: { type: string, description: "The one to read, such as `staging`. By default, the nearest to production." }
                 corrections:
                   description: "`NAME=KIND`, `CALLER:CALLEE=required|optional|none|20%` or `users=200/s`."
                   type: array
@@ -3423,7 +3424,7 @@ components:
         scenario: { type: string }
         profile: { type: string }
         rules:
-          description: The uploads that have rules, without their other resources.
+          description: The rules of each upload that has any.
           type: array
           items: { $ref: "#/components/schemas/NamedFile" }
         builtInRules: { type: array, items: { type: string }, description: The names of the rules that apply if there are none. }

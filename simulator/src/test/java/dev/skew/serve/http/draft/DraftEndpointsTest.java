@@ -137,13 +137,32 @@ class DraftEndpointsTest {
   }
 
   @Test
-  void aChartIsRefusedWithItsCommand() {
-    assertRefused(
-        "helm template",
-        new SourceText("chart/Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n"),
-        new SourceText(
-            "chart/templates/web.yaml",
-            "kind: Deployment\nmetadata:\n  name: {{ .Release.Name }}\n"));
+  void aChartIsRefusedWithItsCommandUntilItsOutputIsAdded() {
+    SourceText chart =
+        new SourceText("chart/Chart.yaml", "apiVersion: v2\nname: shop\nversion: 1.0.0\n");
+    SourceText template =
+        new SourceText("chart/templates/web.yaml", deployment("{{ .Release.Name }}"));
+
+    assertRefused("helm template", chart, template);
+    JsonNode draft =
+        draft(List.of(), chart, template, new SourceText("manifests.yaml", deployment("web")));
+    assertThat(edge(draft, "ingress", "web").get("share").asDouble()).isEqualTo(1);
+  }
+
+  @Test
+  void productionIsReadUnlessAnotherEnvironmentIsChosen() {
+    List<SourceText> files =
+        List.of(
+            new SourceText("shop-dev/production/app.yaml", deployment("live")),
+            new SourceText("shop-dev/staging/app.yaml", deployment("trial")));
+
+    JsonNode usual = server.post("/api/drafts", JsonText.of(Map.of("files", files)));
+    JsonNode staging =
+        server.post("/api/drafts", JsonText.of(Map.of("files", files, "environment", "staging")));
+
+    assertThat(usual.get("parts").toString()).contains("live").doesNotContain("trial");
+    assertThat(usual.at("/questions/0/remedy").asText()).startsWith("--env staging");
+    assertThat(staging.get("parts").toString()).contains("trial").doesNotContain("live");
   }
 
   @Test
@@ -167,6 +186,21 @@ class DraftEndpointsTest {
     JsonNode problem = server.post("/api/drafts/drill", JsonText.of(Map.of("scenario", system)));
 
     assertThat(problem.get("detail").asText()).contains("cannot generate", "add workloads");
+  }
+
+  private static String deployment(String name) {
+    return """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: %s
+        spec:
+          selector: {matchLabels: {app: a}}
+          template:
+            metadata: {labels: {app: a}}
+            spec: {containers: [{name: a, image: shop/a, ports: [{containerPort: 80}]}]}
+        """
+        .formatted(name);
   }
 
   private JsonNode draft(List<String> corrections, SourceText... files) {

@@ -42,7 +42,9 @@ public record DraftEndpoints(
     ScenarioDirectory scenarios, SandboxFactory factory, Executor blocking) {
 
   record DraftRequest(
-      @Nullable List<@Nullable SourceText> files, @Nullable List<@Nullable String> corrections) {}
+      @Nullable List<@Nullable SourceText> files,
+      @Nullable List<@Nullable String> corrections,
+      @Nullable String environment) {}
 
   record DrillRequest(
       @Nullable JsonNode scenario,
@@ -67,7 +69,7 @@ public record DraftEndpoints(
     DraftRequest request = Bodies.read(body.getBytes(StandardCharsets.UTF_8), DraftRequest.class);
     Uploads uploads = new Uploads(request.files());
     Notes notes = new Notes();
-    Inputs inputs = new Inputs(notes);
+    Inputs inputs = new Inputs(notes, Objects.requireNonNullElse(request.environment(), ""), null);
     Measurements measurements = new Measurements(List.of());
     try {
       Corrections corrections = Corrections.parse(lines(request.corrections()));
@@ -77,7 +79,7 @@ public record DraftEndpoints(
           new DraftProject(
               Starter.draft(inputs, measurements, corrections, notes),
               inputs.ruleFiles().stream()
-                  .map(name -> SourceText.ofRules(name, uploads.text(name)))
+                  .map(name -> new SourceText(name, inputs.ruleText(name)))
                   .toList(),
               routing,
               corrections.lines());

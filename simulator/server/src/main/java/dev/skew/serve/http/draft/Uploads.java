@@ -1,5 +1,6 @@
 package dev.skew.serve.http.draft;
 
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.observe.exposition.PageReader;
@@ -31,9 +32,20 @@ final class Uploads {
   private static final int MAX_CHARACTERS = 32 << 20;
   private static final int PEEK_CHARACTERS = 1 << 16;
 
+  /** The file that a refusal asks for. It counts as named, so it replaces a chart. */
+  private static final String RENDERED = "manifests.yaml";
+
   private final Map<String, SourceFile> files = new TreeMap<>();
 
+  /** The folder that holds all files, whose name says nothing about them; otherwise empty. */
+  private final String root;
+
   private record Upload(String name, String text, Uploads all) implements SourceFile {
+    @Override
+    public String path() {
+      return name.startsWith(all.root) ? name.substring(all.root.length()) : name;
+    }
+
     @Override
     public Optional<SourceFile> sibling(String path) {
       return resolve(name.substring(0, name.lastIndexOf('/') + 1), path).map(all.files::get);
@@ -64,6 +76,13 @@ final class Uploads {
         throw invalid(file, "two files have this name");
       }
     }
+    List<String> folders =
+        files.keySet().stream()
+            .filter(name -> !name.equals(RENDERED))
+            .map(name -> name.substring(0, name.indexOf('/') + 1))
+            .distinct()
+            .toList();
+    root = folders.size() == 1 ? folders.get(0) : "";
   }
 
   private static HttpProblem invalid(SourceText file, String problem) {
@@ -95,14 +114,16 @@ final class Uploads {
    *
    * @throws InitException if none is of a known kind
    */
-  void addTo(Inputs inputs, Measurements measurements, Notes notes) {
+  void addTo(Inputs inputs, Measurements measurements, Notes notes) throws BadFileException {
     List<SourceFile> documents = new ArrayList<>();
     for (SourceFile file : files.values()) {
       if (file.name().startsWith(".") || file.name().contains("/.")) {
         continue;
       }
       String start = file.text().substring(0, Math.min(file.text().length(), PEEK_CHARACTERS));
-      if (PageReader.isPage(start)) {
+      if (file.name().equals(RENDERED)) {
+        inputs.add(file);
+      } else if (PageReader.isPage(start)) {
         addPage(file, inputs, measurements, notes);
       } else if (Inputs.mayBeKnown(file)) {
         documents.add(file);
