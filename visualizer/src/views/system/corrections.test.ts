@@ -1,5 +1,12 @@
 import { expect, it } from "vitest";
-import { fieldsOf, savedIn, splitRemedy, usageOf, withCorrections } from "./corrections";
+import {
+  fieldsOf,
+  forBrowser,
+  savedIn,
+  splitRemedy,
+  usageOf,
+  withCorrections,
+} from "./corrections";
 
 it("replaces the correction of the same subject", () => {
   expect(withCorrections(["web:db=none", "db=mysql"], ["web:db=20%", "web=entry"])).toEqual([
@@ -22,6 +29,16 @@ it.each([
   ["--set CALLER:db=required", ["--set CALLER:db=required"]],
 ])("finds the corrections in %s", (remedy, parts) => {
   expect(splitRemedy(remedy)).toEqual(parts);
+});
+
+it.each([
+  [
+    "add --render, or run helm template a and add that file to --from",
+    "run helm template a and add that file",
+  ],
+  ["--set users=200/s, or add your Prometheus to --from", "--set users=200/s"],
+])("leaves the command line out of %s", (advice, rest) => {
+  expect(forBrowser(advice)).toBe(rest);
 });
 
 it("sends the environment apart from the corrections", () => {

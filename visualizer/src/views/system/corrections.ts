@@ -46,6 +46,14 @@ export function savedIn(files: readonly NamedFile[]): string[] {
     .flatMap(({ text }) => correctionsIn(text));
 }
 
+/** Advice without the parts that only the command line can follow. */
+export function forBrowser(advice: string): string {
+  return advice.replace(
+    /add --render, or |(, and|;) add --render|, or (name|add your) [^,]* --from| to --from/g,
+    "",
+  );
+}
+
 /** The words of a remedy, and between them the corrections that belong together. */
 export function splitRemedy(remedy: string): (string | string[])[] {
   return remedy.split(OPTIONS).map((part, i) => (i % 2 === 0 ? part : correctionsIn(part)));

@@ -6,7 +6,7 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { FileChip } from "../../widgets/monitoring-files";
 import { OpenFile } from "../../widgets/open-file";
 import { Panel } from "../../widgets/panel";
-import { correctionsIn, type Draft, splitRemedy } from "./corrections";
+import { correctionsIn, type Draft, forBrowser, splitRemedy } from "./corrections";
 import { topOf, useDraft } from "./draft";
 import { DraftGraph } from "./draft-graph";
 import { NextSteps } from "./next-steps";
@@ -108,7 +108,7 @@ function Refusal({ problem, retry }: { problem: Problem; retry: () => unknown })
     <Panel title="Cannot draft a system" level="alert">
       <div role="alert" className={styles.list}>
         {problem.problems.map((each, i) => (
-          <code key={i}>{each}</code>
+          <code key={i}>{forBrowser(each)}</code>
         ))}
       </div>
     </Panel>
@@ -121,7 +121,7 @@ function Assumptions({ draft, correct }: { draft: Draft; correct: State["correct
     <div key={text}>
       <p>{text}</p>
       <p className="dim">
-        {splitRemedy(remedy).map((part, i) =>
+        {splitRemedy(forBrowser(remedy)).map((part, i) =>
           typeof part === "string" ? (
             part
           ) : (
