@@ -7,9 +7,9 @@ const MAX_BYTES = 32 << 20;
 
 export const LIMITS = "5,000 files of 8 MiB each, and 32 MiB in all";
 
-/** What `skew init` searches a directory for, and the usual names of env files. */
+/** What `skew init` searches a directory for, and the usual names of env files and mounted files. */
 const WANTED =
-  /(\.(ya?ml|json|rules?|alerts?|prom|om|txt|gotmpl|env)|metrics|Kustomization)$|\/\.env[^/]*$/i;
+  /(\.(ya?ml|json|rules?|alerts?|prom|om|txt|gotmpl|env|conf|cfg|cnf|ini|toml|properties|template|example)|metrics|Kustomization|Caddyfile)$|\/\.env[^/]*$/i;
 const SKIPPED_FOLDER = /\/(\.[^/]*|node_modules)\//;
 
 export interface Picked {

@@ -28,6 +28,6 @@ class LineMergeTest {
   }
 
   private static String lines(String letters) {
-    return letters.replaceAll(".", "$0\n");
+    return letters.replaceAll("\\w", "$0\n");
   }
 }

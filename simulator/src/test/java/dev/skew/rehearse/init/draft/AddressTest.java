@@ -26,6 +26,7 @@ class AddressTest {
           URL          | jdbc:postgresql://db:5432/shop?ssl=true          | db:5432
           URL          | mysql+pymysql://ann:p@s;s/w=rd@db/shop           | db
           URL          | mongodb://ann:secret@a:27017,b:27017/shop        | a:27017 b:27017
+          BROKER_URL   | amqp://ann:secret@bus:5672//                     | bus:5672
           TARGET       | dns:///cart:80                                   | cart:80
           DSN          | ann:secret@tcp(db:3306)/shop                     | db:3306
           DB_CONNECTION_STRING | Host=db;Username=ann;Password=redis:6379 | db

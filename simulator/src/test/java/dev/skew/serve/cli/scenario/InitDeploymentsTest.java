@@ -9,6 +9,7 @@ import dev.skew.rehearse.init.Setting;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -265,6 +266,27 @@ class InitDeploymentsTest {
         """);
 
     assertThat(repository.read().services()).containsExactly(services.split(" "));
+  }
+
+  @Test
+  void theDevelopmentFilesThatAnEnvFileListsAreLeftOut() throws Exception {
+    repository.write(".env", "COMPOSE_FILE=compose.yaml:dev.yml");
+    repository.write("compose.yaml", "services: { web: { image: web, scale: 4 } }");
+    repository.write("dev.yml", "services: { web: { image: web, scale: 1 } }");
+
+    assertThat(repository.read().services()).containsExactly("web*4");
+    assertThat(repository.read("--env", "dev").services()).containsExactly("web*1");
+  }
+
+  @Test
+  void aBaseThatTheOverlayDoesNotIncludeIsNotDeployed() throws Exception {
+    for (String name : List.of("web", "old")) {
+      repository.write("bases/" + name + "/app.yaml", InitRepository.app(name, 2));
+      repository.write("bases/" + name + "/kustomization.yaml", "resources: [app.yaml]");
+    }
+    repository.write("overlays/prod/kustomization.yaml", "resources: [../../bases/web]");
+
+    assertThat(repository.read().services()).containsExactly("web*2");
   }
 
   @Test

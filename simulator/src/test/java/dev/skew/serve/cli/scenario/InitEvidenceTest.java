@@ -176,6 +176,71 @@ class InitEvidenceTest {
   }
 
   @Test
+  void aServiceThatAloneDoesNotRestartIsATask() throws IOException {
+    String out =
+        compose(
+            """
+            web: { build: ., restart: always, ports: ["80:80"], depends_on: [keys, cart, db], environment: [TAX_HOST=tax] }
+            keys: { build: ., command: ./generate }
+            tax: { build: ., command: ./serve }
+            cart: { build: ., restart: always }
+            db: { image: postgres, restart: always }
+            a: { image: prom/prometheus, restart: always }
+            b: { image: grafana/grafana, restart: always }
+            c: { image: grafana/loki, restart: always }
+            """);
+
+    assertThat(out).contains("web -> tax, cart, postgres\n", "only they do not restart: keys\n");
+  }
+
+  @Test
+  void aStaleOrEmptyHostLeadsToTheOnlyServerOfItsProduct() throws IOException {
+    String out =
+        manifests(
+            deployment(
+                "web",
+                1,
+                env(
+                    "MEMCACHED_HOST=old-memcached ELASTICSEARCH_HOST= PLAYER_URL=https://cdn.example.net/p.js")),
+            deployment("new-cache", 1, "image: memcached"),
+            deployment("search", 1, "image: elasticsearch"));
+
+    assertThat(out).contains("web -> search, new-cache?\n");
+  }
+
+  @Test
+  void traefikRoutesReachTheirServices() throws IOException {
+    String route =
+        """
+        ---
+        { apiVersion: traefik.io/v1alpha1, kind: IngressRoute, metadata: { name: r, namespace: shop }, spec: { routes: [
+          { match: 'Host(`shop.example.com`) && PathPrefix(`/api`)', services: [{ name: api }] }] } }
+        ---
+        { apiVersion: route.openshift.io/v1, kind: Route, metadata: { name: r, namespace: shop }, spec: { to: { name: api } } }
+        """;
+
+    assertThat(
+            manifests(
+                route,
+                deployment("web", 1, "tty: true"),
+                deployment("api", 1, "tty: true"),
+                deployment("idle", 1, "tty: true")))
+        .contains("Calls\n  ingress -> web, api\n\n");
+    assertThat(project.scenario()).contains("path: /api, to: api");
+  }
+
+  @Test
+  void theRemedyForAMissingSecretAddsADatabase() throws IOException {
+    String file =
+        project.write(
+            "app.yaml", deployment("web", 1, "envFrom: [{ secretRef: { name: settings } }]"));
+
+    assertThat(project.init(file)).contains("--set db=postgres --set web:db=required");
+    assertThat(project.init(file, "--set", "db=postgres", "--set", "web:db=required"))
+        .contains("web -> postgres\n");
+  }
+
+  @Test
   void aGatewayCallsTheServicesThatRegisterWithDiscovery() throws IOException {
     String out =
         compose(

@@ -8,6 +8,7 @@ import dev.skew.rehearse.init.draft.Corrections;
 import dev.skew.rehearse.init.draft.DraftGraph;
 import dev.skew.rehearse.init.draft.Starter;
 import dev.skew.rehearse.scenario.ScenarioSchema;
+import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
@@ -88,7 +89,8 @@ public final class InitCommand extends CliCommand {
     Corrections corrected = readCorrections(files);
     Notes notes = new Notes();
     InitInputs.Read read = from.read(directory, notes, console);
-    Starter starter = Starter.draft(read.inputs(), read.measurements(), corrected, notes);
+    Starter starter =
+        Starter.draft(read.inputs(), read.measurements(), corrected, new Simulation(), notes);
     files.requireWritable(read.projectFiles().keySet(), true);
     String scenario = files.putDraft(Starter.SCENARIO_FILE, starter.scenario());
     String profile = files.putDraft(Starter.PROFILE_FILE, starter.profile());

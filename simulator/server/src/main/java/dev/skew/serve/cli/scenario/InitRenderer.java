@@ -113,7 +113,7 @@ final class InitRenderer implements Renderer {
           || depth == MAX_DEPTH
           || !name.matches("\\w[\\w.-]*")) {
         throw new InitException(
-            "%s: lacks the chart %s, which Skew does not download; run helm dependency build %s, or add a directory that has it to --from"
+            "%s: lacks the chart %s, which Skew does not download; run helm dependency build %s, add a directory that has it to --from, or name only the chart that you deploy"
                 .formatted(chart.name(), name, source));
       }
       String version = documents.text(library, "version");

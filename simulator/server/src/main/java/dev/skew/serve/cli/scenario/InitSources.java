@@ -33,7 +33,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -266,13 +265,7 @@ final class InitSources {
     if (Files.isRegularFile(file) && Files.size(file) > MAX_DUMP_BYTES) {
       throw new IOException(Limited.PROBLEM);
     }
-    String name =
-        String.valueOf(file.getFileName())
-            .replaceFirst("\\..*", "")
-            .replaceAll("[-_]?metrics[-_]?", "");
-    PageSummary summary =
-        new PageSummary(
-            measurements, name.matches("|\\d+|stdin") ? "web" : name, OptionalDouble.empty());
+    PageSummary summary = PageSummary.ofFile(measurements, file.toString());
     PageReader.read(file.toString(), reader, summary);
     summary.finish();
     inputs.count("metrics file");

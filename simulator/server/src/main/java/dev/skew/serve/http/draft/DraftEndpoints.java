@@ -77,7 +77,8 @@ public record DraftEndpoints(
       String routing = routing(inputs, uploads, notes);
       DraftProject project =
           new DraftProject(
-              Starter.draft(inputs, measurements, corrections, notes),
+              Starter.draft(
+                  inputs, measurements, corrections, new BudgetedRunner(factory.budget()), notes),
               inputs.ruleFiles().stream()
                   .map(name -> new SourceText(name, inputs.ruleText(name)))
                   .toList(),

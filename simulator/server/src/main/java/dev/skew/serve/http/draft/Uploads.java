@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +131,7 @@ final class Uploads {
     if (!inputs.addAll(documents) && inputs.summary().isEmpty()) {
       List<String> problems = new ArrayList<>();
       problems.add("no manifests, Compose files, rules, dashboards or metrics");
+      notes.questions().forEach(each -> problems.add(each.text()));
       notes.sections().values().forEach(problems::addAll);
       throw new InitException(problems);
     }
@@ -139,14 +139,17 @@ final class Uploads {
 
   private static void addPage(
       SourceFile file, Inputs inputs, Measurements measurements, Notes notes) {
-    String name = file.name().replaceFirst(".*/", "").replaceFirst("\\..*", "");
-    PageSummary summary = new PageSummary(measurements, name, OptionalDouble.empty());
+    PageSummary summary = PageSummary.ofFile(measurements, file.name());
     try {
       PageReader.read(file.name(), new StringReader(file.text()), summary);
       summary.finish();
       inputs.count("metrics file");
     } catch (IOException | OpenMetricsException e) {
-      notes.omit("Files that cannot be read", String.valueOf(e.getMessage()));
+      notes.ask(
+          68,
+          "Files that cannot be read were skipped",
+          "correct or remove them",
+          String.valueOf(e.getMessage()));
     }
   }
 }

@@ -28,7 +28,7 @@ record Address(String scheme, String host, int port, boolean isCertain, boolean 
       Pattern.compile(
           "(?:(?:jdbc:|r2dbc:)?(?<scheme>[a-z][a-z0-9]*+)(?:\\+[a-z0-9]++)?://(?:(?<=dns://)/)?"
               + "|[^@]*+@(?=.*:\\d))?"
-              + "(?<host>[a-z0-9][a-z0-9_.-]{0,252}+)(?::(?<port>\\d{1,5})?)?(?:(?!//)[/?].*)?");
+              + "(?<host>[a-z0-9][a-z0-9_.-]{0,252}+)(?::(?<port>\\d{1,5})?)?(?:(?!//[^?])[/?].*)?");
 
   /** Keys whose value is an address. */
   private static final Pattern ADDRESS_KEY =

@@ -52,7 +52,9 @@ final class Dependencies {
             .toList();
     callers.forEach(this::addCalls);
     callers.forEach(this::addStartOrder);
-    callers.forEach(outside::addUnaddressed);
+    callers.stream()
+        .sorted(Comparator.comparing(each -> !each.isServer()))
+        .forEach(outside::addUnaddressed);
     for (Node caller : callers) {
       // A proxy often gets the variables of the application, without using them.
       caller.calls.removeIf(each -> caller.is(Product.Kind.PROXY) && each.to.isDatabase());
@@ -152,7 +154,10 @@ final class Dependencies {
       }
       List<Node> callees =
           reference.targets().isEmpty()
-              ? outside.behind(caller, reference).stream().toList()
+              ? outside
+                  .behind(caller, reference, each -> !references.to(each.component).isEmpty())
+                  .stream()
+                  .toList()
               : nodesOf(reference.targets());
       for (Node callee : callees) {
         boolean isExternal = callee.role == Node.Role.EXTERNAL && !callee.isAuxiliary();

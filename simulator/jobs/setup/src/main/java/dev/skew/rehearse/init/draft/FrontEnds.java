@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,7 +44,16 @@ final class FrontEnds {
       CorrectedCalls corrected,
       Notes notes) {
     FrontEnds front = new FrontEnds(nodes, notes);
-    inventory.routes().forEach(route -> front.add(route, stated));
+    // A route without a host beside one with a host is a default, or meant for another platform.
+    inventory.routes().stream()
+        .filter(
+            route ->
+                !route.host().isEmpty()
+                    || inventory.routes().stream()
+                        .noneMatch(
+                            other ->
+                                !other.host().isEmpty() && other.backend().equals(route.backend())))
+        .forEach(route -> front.add(route, stated));
     if (front.ingresses.isEmpty()) {
       front.infer(stated);
     } else {
@@ -52,7 +62,10 @@ final class FrontEnds {
               .flatMap(each -> each.calls.stream())
               .map(each -> each.to)
               .toList();
-      front.assumeCallees(front.ranked(backends));
+      // With routes to several services, it is the browser that calls them.
+      if (Set.copyOf(backends).size() == 1) {
+        front.assumeCallees(backends.subList(0, 1));
+      }
     }
     Node first = front.ingresses.values().iterator().next();
     for (Node entry : nodes.with(Node.Role.APPLICATION)) {

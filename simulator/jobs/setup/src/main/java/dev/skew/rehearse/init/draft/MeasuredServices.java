@@ -95,7 +95,10 @@ final class MeasuredServices {
               .filter(each -> each.equals(matched.get(node)) || isNamedAfter(each, node))
               .flatMap(each -> each.signs().stream())
               .toList();
-      node.runtime = RuntimeDraft.of(node, signs, notes);
+      node.runtime =
+          node.isServer() || !signs.isEmpty()
+              ? RuntimeDraft.of(node, signs, notes)
+              : Optional.empty();
     }
   }
 

@@ -107,7 +107,7 @@ final class Nodes {
           && !Corrections.ENTRY.equals(corrected.get(name))) {
         add(Component.named(name, 1), Optional.empty(), Node.Role.APPLICATION);
         notes.ask(
-            90,
+            59,
             "Added by a correction, although the inputs have no such name",
             "--set %s= withdraws it".formatted(name),
             name);

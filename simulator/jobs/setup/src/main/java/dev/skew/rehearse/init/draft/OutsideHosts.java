@@ -35,7 +35,7 @@ final class OutsideHosts {
   }
 
   /** A managed data store or another organization's service, for an address of no component. */
-  Optional<Node> behind(Node caller, Reference reference) {
+  Optional<Node> behind(Node caller, Reference reference, Predicate<Node> isAddressed) {
     Address address = reference.address();
     Setting setting = reference.setting();
     String key = setting.key();
@@ -53,7 +53,10 @@ final class OutsideHosts {
     }
     boolean isPrivate = address.isPrivate() || isInFile;
     String shown = nameOf(host);
-    if (product.isEmpty() && Words.LINK.areIn(key) && !nodes.isCorrected(shown)) {
+    if (product.isEmpty()
+        && (Words.LINK.areIn(key)
+            || (!Inventory.isInternal(host) && Words.LINK.areIn(host.split("\\.", -1)[0])))
+        && !nodes.isCorrected(shown)) {
       notes.assume("Links for browsers, and no calls", key);
       return Optional.empty();
     }
@@ -61,6 +64,19 @@ final class OutsideHosts {
         && (isPrivate || (Inventory.isInternal(host) && !nodes.isCorrected(shown)))) {
       askFor(caller, isPrivate ? key : host, isPrivate ? "NAME" : Nodes.plain(shown));
       return Optional.empty();
+    }
+    // A prefix of the release or the overlay often changes a name that a setting keeps.
+    List<Node> unnamed =
+        deployed(
+            each ->
+                isStore
+                    && Inventory.isInternal(host)
+                    && each.product.equals(product)
+                    && !isAddressed.test(each));
+    if (unnamed.size() == 1) {
+      notes.assume(
+          "Hosts that are taken for the only server of their product", isPrivate ? key : host);
+      return Optional.of(unnamed.get(0));
     }
     boolean isNamedAfterHost = !isPrivate && (product.isEmpty() || Inventory.isInternal(host));
     String name = isNamedAfterHost ? shown : product.orElseThrow().title();
@@ -162,7 +178,7 @@ final class OutsideHosts {
   /** Adds the data stores that only the names of a caller's variables and secrets show. */
   void addUnaddressed(Node caller) {
     for (Setting setting : caller.component.settings()) {
-      boolean isMissing = setting.origin() == Setting.Origin.MISSING;
+      boolean isMissing = setting.origin() == Setting.Origin.MISSING || setting.value().isEmpty();
       boolean isAddress =
           isMissing
               && (setting.key().isEmpty()
@@ -176,11 +192,25 @@ final class OutsideHosts {
         addStore(caller, setting, product.get(), isAddress);
       } else if (isAddress
           && product.isEmpty()
+          && setting.origin() == Setting.Origin.MISSING
           && !setting.key().isEmpty()
           && !Words.LINK.areIn(setting.key())) {
         askFor(caller, setting.key(), "NAME");
       }
     }
+    caller.component.settings().stream()
+        .filter(
+            each ->
+                each.key().isEmpty()
+                    && caller.calls.stream().noneMatch(call -> Pools.isPooled(call.to.name)))
+        .forEach(
+            each ->
+                notes.ask(
+                    82,
+                    "These sets of variables are not among the inputs, and can name a database",
+                    "--set db=%s --set %s:db=required"
+                        .formatted(Products.byName("database").orElseThrow().system(), caller.name),
+                    each.value()));
   }
 
   /**
@@ -196,8 +226,7 @@ final class OutsideHosts {
                             || each.isSimulatedWith(product)
                             || (product.isUnspecified() && each.isDatabase()))
                 .isPresent();
-    List<Node> deployed =
-        nodes.all().stream().filter(fits).filter(each -> !added.containsValue(each)).toList();
+    List<Node> deployed = deployed(fits);
     boolean isSatisfied =
         caller.calls.stream()
             .anyMatch(
@@ -209,27 +238,30 @@ final class OutsideHosts {
     if (isSatisfied || !(isAddress || isCredential)) {
       return;
     }
+    String secret = isAddress ? setting.value().split(" ", 2)[0] : "";
     String owner =
-        Products.allByWord(setting.value()).anyMatch(Product::isDatabase) && isAddress
-            ? Words.stem(setting.value().split(" ", 2)[0])
-            : "";
+        Products.allByWord(secret).anyMatch(Product::isDatabase) ? Words.stem(secret) : "";
+    List<Node> known =
+        deployed.isEmpty() && owner.isEmpty()
+            ? nodes.all().stream().filter(fits).toList()
+            : deployed;
     Optional<Node> store =
-        deployed.stream()
-            .filter(each -> deployed.size() == 1 || Words.stem(each.component.name()).equals(owner))
+        known.stream()
+            .filter(each -> known.size() == 1 || Words.stem(each.component.name()).equals(owner))
             .findFirst();
-    // An empty variable in a Compose file more often turns a feature off.
-    boolean isSet =
-        !setting.value().isEmpty() || product.isDatabase() && Pools.isPooled(product.system());
+    // An empty variable more often turns a feature off.
+    boolean isSet = !setting.value().isEmpty() || Pools.isPooled(product.system());
     if (store.isEmpty() && deployed.isEmpty() && isAddress && isSet) {
-      String name =
-          product.isDatabase() && !owner.isEmpty()
-              ? setting.value().split(" ", 2)[0]
-              : product.title();
+      String name = product.isDatabase() && !owner.isEmpty() ? secret : product.title();
       store =
           Optional.of(
               add(caller, name, Optional.of(product), product.isDatabase() ? owner : "", evidence));
     }
     store.ifPresent(each -> caller.call(each, Node.Basis.ADDRESS, "by the name " + evidence));
+  }
+
+  private List<Node> deployed(Predicate<Node> filter) {
+    return nodes.all().stream().filter(filter).filter(each -> !added.containsValue(each)).toList();
   }
 
   private void askFor(Node caller, String what, String name) {

@@ -87,7 +87,10 @@ final class References {
    * An application can also listen on the port of a telemetry protocol, so only data ports count.
    */
   Optional<Product> productOf(Component component) {
-    Optional<Product> running = running(component);
+    Optional<Product> running =
+        Products.byName(component.name())
+            .filter(each -> each.kind() == Product.Kind.CONTROLLER)
+            .or(() -> running(component));
     if (running.isPresent()) {
       return running;
     }

@@ -21,7 +21,7 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,11 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
    * @throws InitException if the inputs are invalid or describe nothing
    */
   public static Starter draft(
-      Inputs inputs, Measurements measurements, Corrections corrections, Notes notes) {
+      Inputs inputs,
+      Measurements measurements,
+      Corrections corrections,
+      SimulationRunner runner,
+      Notes notes) {
     Inventory inventory = inputs.inventory();
     measurements.explain(notes);
     if (inventory.components().isEmpty()) {
@@ -71,7 +75,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
         .limit(MAX_LISTED_PREFIXES)
         .forEach(each -> notes.omit("Metrics without a signal, among them some or all of", each));
     Scenario scenario = read(bare.scenario, bare.profile);
-    boolean isHealthy = planned.isPresent() || isHealthy(scenario, notes);
+    boolean isHealthy = planned.isPresent() || isHealthy(scenario, runner, notes);
     YamlWriter head =
         new YamlWriter().comment("Drafted by skew init from " + inputs.summary() + ".");
     YamlWriter end = new YamlWriter();
@@ -88,11 +92,11 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
   }
 
   /** Runs it until its fault. */
-  private static boolean isHealthy(Scenario scenario, Notes notes) {
+  private static boolean isHealthy(Scenario scenario, SimulationRunner runner, Notes notes) {
     long end = scenario.timeline().get(0).window().from().toNanos();
     Scenario quiet = scenario.withTimeline(List.of()).withExpect(scenario.expect().subList(0, 1));
     Report.ExpectationResult result =
-        new Simulation()
+        runner
             .run(new RunRequest(quiet, 1, List.of(), OptionalLong.of(end)), RunListener.NONE)
             .expectations()
             .get(0);

@@ -47,6 +47,16 @@ public final class PageSummary implements PageReader.Sink {
     this.nowSeconds = nowSeconds;
   }
 
+  /** For a saved page, which is named after its program, as in {@code orders-metrics.txt}. */
+  public static PageSummary ofFile(Measurements into, String file) {
+    String name =
+        file.replaceFirst(".*[/\\\\]", "")
+            .replaceFirst("\\..*", "")
+            .replaceAll("[-_]?metrics[-_]?", "");
+    return new PageSummary(
+        into, name.matches("|\\d+|stdin") ? "web" : name, OptionalDouble.empty());
+  }
+
   @Override
   public void type(String family, String type) {
     into.declare(family, type);

@@ -54,9 +54,11 @@ record ComposeFiles(Documents documents, Environments environments) {
           USUAL.stream().flatMap(each -> file.sibling(each.replace(".", ".override.")).stream());
       return Stream.concat(Stream.of(base.orElse(file)), override.limit(1)).toList();
     }
+    // A committed .env is often a developer's, and lists the files of that environment.
     String missing = file.name() + ": COMPOSE_FILE in the .env beside it names a missing file: ";
     return Stream.of(listed.split("[:;,]"))
         .map(each -> file.sibling(each).orElseThrow(() -> new InitException(missing + each)))
+        .filter(each -> rank(each) <= Math.max(1, rank(file)))
         .toList();
   }
 

@@ -122,6 +122,12 @@ public final class ComposeProject {
   private void describe(String name, ComposeService service, Inventory inventory) {
     if (services.values().stream().anyMatch(each -> each.awaitsCompletionOf(name))) {
       notes.omit("Tasks that run once", name);
+    } else if (isTask(service)) {
+      notes.ask(
+          52,
+          "Taken for tasks that run once, because only they do not restart",
+          "give it a restart policy",
+          name);
     } else {
       inventory.merge(service.component());
       service.routes().forEach(inventory::add);
@@ -129,6 +135,15 @@ public final class ComposeProject {
         notes.omit("Resource limits and health checks in Compose files");
       }
     }
+  }
+
+  /** In a project whose services restart, one that does not and that nothing needs is a task. */
+  private boolean isTask(ComposeService service) {
+    return !service.restarts()
+        && 4 * services.values().stream().filter(ComposeService::restarts).count()
+            >= 3L * services.size()
+        && !service.isServerFor(
+            services.values().stream().filter(each -> !each.equals(service)).toList());
   }
 
   private void load(List<SourceFile> files, Variables outer, List<SourceFile> environment) {

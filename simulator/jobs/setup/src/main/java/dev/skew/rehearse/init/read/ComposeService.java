@@ -4,8 +4,10 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +67,7 @@ final class ComposeService {
     Variables variables = definition.variables();
     Map<String, String> entries = attribute(key);
     switch (key) {
-      case "image", "container_name", "hostname", "command", "entrypoint" ->
+      case "image", "restart", "container_name", "hostname", "command", "entrypoint" ->
           entries.put("", String.join(" ", texts(value, variables)));
       case "environment", "labels" -> pairs(value, variables, entries);
       case "env_file" -> oneOrMore(value).forEach(each -> readFile(each, definition));
@@ -203,6 +205,25 @@ final class ComposeService {
   /** Whether it waits until another service has exited. */
   boolean awaitsCompletionOf(String other) {
     return attribute("depends_on").getOrDefault(other, "").startsWith("service_completed");
+  }
+
+  boolean restarts() {
+    return text("restart").matches("always|unless-stopped");
+  }
+
+  /** Whether anything but its restart policy suggests that it keeps running. */
+  boolean isServerFor(Collection<ComposeService> others) {
+    boolean isStore =
+        Products.byImage(text("image")).filter(each -> each.kind().holdsData()).isPresent();
+    Pattern host = Pattern.compile("(?<![\\w./-]/|[\\w.-])" + Pattern.quote(name) + "(?![\\w.-])");
+    return keys("ports", "expose", "healthcheck").findAny().isPresent()
+        || others.stream()
+            .anyMatch(
+                each ->
+                    (each.requires(name) && (isStore || text("command").isEmpty()))
+                        || Stream.of("environment", "env_file", "volumes")
+                            .flatMap(key -> each.attribute(key).values().stream())
+                            .anyMatch(host.asPredicate()));
   }
 
   boolean hasLimitsOrChecks() {

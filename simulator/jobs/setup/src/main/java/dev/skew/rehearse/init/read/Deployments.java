@@ -262,7 +262,7 @@ final class Deployments {
         if (deploys(part) || part.files.stream().anyMatch(documents::hasRules)) {
           notes.omit("The files of other environments", label(part));
         }
-      } else if (deploys(part) && (isCompose || isRepeated(part))) {
+      } else if (deploys(part) && (isCompose || isRepeated(part) || isUnusedBase(part))) {
         others.add(label(part));
         boolean isShared = !isCompose && directories.contains(directory(part.file));
         part.files.stream()
@@ -289,6 +289,18 @@ final class Deployments {
     return !environment.equals(Environments.DEFAULT)
         && Stream.concat(Stream.of(part.file), part.files.stream())
             .anyMatch(each -> environments.of(each.path()).equals(environment));
+  }
+
+  /** Where overlays define the environment, a base that none includes is not a part of it. */
+  private boolean isUnusedBase(Part part) {
+    return Kustomization.is(part.file)
+        && !isSpecific(part)
+        && parts.stream()
+            .anyMatch(
+                each ->
+                    Kustomization.is(each.file)
+                        && isSpecific(each)
+                        && !applications(each).isEmpty());
   }
 
   /** A chart repeats what its name, or the names of its templates, say. */

@@ -4,12 +4,16 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.init.Inventory;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
-/** Reads the routes of Ingress objects, the Gateway API, Istio and OpenShift. */
+/** Reads the routes of Ingress objects, the Gateway API, Istio, Traefik and OpenShift. */
 final class Routes {
 
   static final List<String> KINDS =
-      List.of("Ingress", "HTTPRoute", "GRPCRoute", "VirtualService", "Route");
+      List.of("Ingress", "HTTPRoute", "GRPCRoute", "VirtualService", "Route", "IngressRoute");
+
+  private static final Pattern HOST = Pattern.compile("Host\\(.([\\w.-]+)");
+  private static final Pattern PATH = Pattern.compile("Path(?:Prefix)?\\(.(/[\\w./-]*)");
 
   private final Source source;
   private final YamlValue spec;
@@ -30,6 +34,7 @@ final class Routes {
     switch (source.kind()) {
       case "Ingress" -> routes.ingress();
       case "VirtualService" -> routes.virtualService();
+      case "IngressRoute" -> routes.traefikRoute();
       case "Route" ->
           routes.add(
               routes.spec.textAt("host"),
@@ -50,6 +55,21 @@ final class Routes {
 
   private static String backend(YamlValue parent, String key) {
     return parent.textAt(key, "service", "name") + parent.textAt(key, "serviceName");
+  }
+
+  private void traefikRoute() {
+    for (YamlValue route : spec.itemsAt("routes")) {
+      add(matched(HOST, route), matched(PATH, route), first(route.itemsAt("services"), "name"));
+    }
+  }
+
+  private static String matched(Pattern pattern, YamlValue route) {
+    return pattern
+        .matcher(route.textAt("match"))
+        .results()
+        .map(each -> each.group(1))
+        .findFirst()
+        .orElse("");
   }
 
   private void gatewayRoute() {
