@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 /** The components of a system, and the routes to them from outside. */
 public final class Inventory {
 
+  private static final Pattern HOST = Pattern.compile("Host(?:\\(.|:)([\\w.-]+)");
+  private static final Pattern PATH = Pattern.compile("Path(?:Prefix)?(?:\\(.|:)(/[\\w./-]*)");
   private static final Pattern CLUSTER_DOMAIN = Pattern.compile("\\.svc(\\.[a-z0-9.-]*)?$");
 
   /**
@@ -23,6 +25,15 @@ public final class Inventory {
       String host, String path, String backend, String namespace, boolean hasTls, String name) {
     public Route(String host, String path, String backend, String namespace, boolean hasTls) {
       this(host, path, backend, namespace, hasTls, "");
+    }
+
+    /** For the rule of a Traefik router. */
+    public static Route ofTraefik(String rule, String backend, String namespace, boolean hasTls) {
+      return new Route(first(HOST, rule), first(PATH, rule), backend, namespace, hasTls);
+    }
+
+    private static String first(Pattern pattern, String text) {
+      return pattern.matcher(text).results().map(each -> each.group(1)).findFirst().orElse("");
     }
   }
 

@@ -8,7 +8,8 @@ import java.util.function.LongConsumer;
 /**
  * A text with the changes of two versions of it. Where both change a line, the edited one wins.
  *
- * @param dropped the lines of the other version that are therefore missing
+ * @param dropped the lines of the other version that are therefore missing, with an empty one for
+ *     each deletion
  */
 public record LineMerge(String text, List<String> dropped) {
 
@@ -36,7 +37,7 @@ public record LineMerge(String text, List<String> dropped) {
     for (Edit edit : edits(lines, other.lines().toList())) {
       if (!own.contains(edit)) {
         if (own.stream().anyMatch(edit::overlaps)) {
-          dropped.addAll(edit.lines);
+          dropped.addAll(edit.lines.isEmpty() ? List.of("") : edit.lines);
         } else {
           all.add(edit);
         }

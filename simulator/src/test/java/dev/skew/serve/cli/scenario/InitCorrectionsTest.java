@@ -76,6 +76,37 @@ class InitCorrectionsTest {
   }
 
   @Test
+  void aProxyKeepsTheShareOfARoute() throws IOException {
+    String proxied =
+        "services: { nginx: { image: nginx, ports: ['80:80'], depends_on: [web, api] }, web: { build: . }, api: { build: . } }";
+    project.init(project.write("compose.yaml", proxied), "--set", "nginx:api=30%");
+
+    assertThat(project.scenario()).containsPattern("to: api, share: 30%|to: web, share: 70%");
+  }
+
+  @Test
+  void correctionsThatLeaveNoServiceAreRefused() throws IOException {
+    String single =
+        project.write("compose.yaml", "services: { web: { build: . }, db: { image: postgres } }");
+
+    assertThat(project.tryInit(single, "--set", "web=none").err())
+        .contains("leave no service for users");
+  }
+
+  @Test
+  void commentsStayAndARemovalThatAnEditPreventsIsReported() throws IOException {
+    project.write("out/corrections.txt", "web:mail=required # for receipts\n");
+    project.init(compose);
+    edit("{ from: web, to: mail }", "{ from: web, to: mail, timeout: 1s }");
+    edit("{ from: cart, to: postgres, pool: 10 }", "{ from: cart, to: postgres, pool: 7 }");
+
+    assertThat(project.init(compose, "--set", "cart:postgres=none"))
+        .contains("removing a line that you edited");
+    assertThat(project.directory().resolve("out/corrections.txt"))
+        .hasContent("web:mail=required # for receipts\ncart:postgres=none");
+  }
+
+  @Test
   void anInvalidCorrectionIsRefusedWithItsForm() throws IOException {
     Terminal.Answer answer =
         project.tryInit(compose, "--set", "web:cart=maybe", "--set", "db=oracle");

@@ -240,6 +240,49 @@ class InitEvidenceTest {
         .contains("web -> postgres\n");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          DATABASE_URL=jdbc:sqlserver://sql:1433;user=sa;password=P@hunter2 | sql-server
+          DATABASE_URL=postgres://db.example.net/shop?password=p@hunter2    | postgres
+          DATABASE_URL=mysql://:@:3306/shop                                 | mysql
+          DB_A=postgres://db.a.example.net DB_B=postgres://db.b.example.net | postgres, postgresql
+          """)
+  void unusualAddressesOfDatabasesAreReadAndNotCopied(String variables, String callees)
+      throws IOException {
+    assertThat(manifests(deployment("web", 1, env(variables))))
+        .contains("web -> " + callees + "\n");
+    assertThat(project.scenario()).doesNotContain("hunter2");
+  }
+
+  @Test
+  void namesThatResembleOtherThingsStayApplications() throws IOException {
+    String out =
+        compose(
+            """
+            web-test: { build: ., ports: ["80:80"], depends_on: [api-test] }
+            api-test: { build: ., depends_on: [redis-test] }
+            redis-test: { image: redis }
+            queue: { build: ., command: php artisan queue:work, depends_on: [redis-test] }
+            """);
+
+    assertThat(out).contains("web-test -> api-test\n", "redis-test -> queue\n");
+  }
+
+  @Test
+  void aLinkToTheFrontEndIsNoCall() throws IOException {
+    String out =
+        compose(
+            """
+            web: { build: ., ports: ["80:80"] }
+            api: { build: ., ports: ["81:80"], environment: [FRONTEND_URL=http://web] }
+            """);
+
+    assertThat(out).contains("ingress -> web, api\n\n");
+  }
+
   @Test
   void aGatewayCallsTheServicesThatRegisterWithDiscovery() throws IOException {
     String out =

@@ -17,6 +17,8 @@ import dev.skew.serve.result.DisplayText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -109,7 +111,8 @@ public final class InitCommand extends CliCommand {
     listQuestions(notes.questions());
     console.paragraph(
         (starter.isHealthy() && !starter.graph().parts().isEmpty()
-                ? "The draft is healthy until its fault. "
+                ? "The draft%s is healthy until its fault. "
+                    .formatted(files.hasEdits() ? ", without your edits," : "")
                 : "")
             + "The end of "
             + Starter.SCENARIO_FILE
@@ -118,11 +121,9 @@ public final class InitCommand extends CliCommand {
     return starter.isHealthy() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  /** Those of earlier runs, followed by those of this one. Comments stay in the file. */
+  /** Those of earlier runs, followed by those of this one. Other lines stay as they are. */
   private Corrections readCorrections(InitFiles files) {
     List<String> lines = files.read(Starter.CORRECTIONS_FILE).lines().map(String::strip).toList();
-    List<String> kept =
-        new ArrayList<>(lines.stream().filter(line -> line.startsWith("#")).toList());
     List<String> stored =
         lines.stream()
             .map(line -> line.replaceFirst("#.*", ""))
@@ -139,7 +140,13 @@ public final class InitCommand extends CliCommand {
     Corrections all =
         Corrections.parse(Stream.concat(stored.stream(), corrections.stream()).toList());
     if (!corrections.isEmpty()) {
-      kept.addAll(all.lines());
+      Set<String> replaced =
+          corrections.stream().map(Corrections::subjectOf).collect(Collectors.toSet());
+      List<String> kept = new ArrayList<>(lines);
+      kept.removeIf(line -> replaced.contains(Corrections.subjectOf(line)));
+      all.lines().stream()
+          .filter(line -> replaced.contains(Corrections.subjectOf(line)))
+          .forEach(kept::add);
       files.put(Starter.CORRECTIONS_FILE, String.join("\n", kept) + "\n");
     }
     return all;

@@ -73,7 +73,13 @@ final class InitFiles {
         remarks.add("kept your edits of " + directory.resolve(name));
         merge.dropped().stream()
             .filter(line -> !line.strip().startsWith("#"))
-            .forEach(line -> remarks.add("  instead of: " + Console.printable(line.strip())));
+            .forEach(
+                line ->
+                    remarks.add(
+                        "  instead of: "
+                            + (line.isBlank()
+                                ? "removing a line that you edited"
+                                : Console.printable(line.strip()))));
       } catch (IllegalArgumentException e) {
         throw new BadInputException(
             directory.resolve(name) + ": has too many edits to merge; specify another directory");

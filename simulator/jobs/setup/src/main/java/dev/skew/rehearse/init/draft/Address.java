@@ -30,6 +30,10 @@ record Address(String scheme, String host, int port, boolean isCertain, boolean 
               + "|[^@]*+@(?=.*:\\d))?"
               + "(?<host>[a-z0-9][a-z0-9_.-]{0,252}+)(?::(?<port>\\d{1,5})?)?(?:(?!//[^?])[/?].*)?");
 
+  /** Parameters of a URL that contain an at sign, as a password can. */
+  private static final Pattern PARAMETER_WITH_AT =
+      Pattern.compile("[?;&]\\w{1,40}+=[^\\s@]{0,500}+@\\S*+");
+
   /** Keys whose value is an address. */
   private static final Pattern ADDRESS_KEY =
       Pattern.compile(
@@ -81,9 +85,11 @@ record Address(String scheme, String host, int port, boolean isCertain, boolean 
         || (INBOUND_KEY.matcher(setting.key()).find() && setting.origin() != Setting.Origin.FILE)) {
       return List.of();
     }
-    String text = withoutUserInfo(setting.value());
+    String plain = PARAMETER_WITH_AT.matcher(setting.value()).replaceAll("");
+    String text = withoutUserInfo(plain);
     boolean isPrivate =
         isSecretKey
+            || plain.length() < setting.value().length()
             || setting.origin() == Setting.Origin.SECRET
             || setting.key().toLowerCase(Locale.ROOT).contains("hook");
     Set<Address> found = new LinkedHashSet<>();

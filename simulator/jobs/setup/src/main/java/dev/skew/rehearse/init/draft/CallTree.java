@@ -217,6 +217,15 @@ final class CallTree {
       }
     }
     consumers.forEach(this::follow);
+    for (Node node : nodes.all()) {
+      if (node.subscriptions.contains(broker) && !consumers.contains(node)) {
+        notes.ask(
+            66,
+            "Left out, because the consumer's calls lead back to a publisher",
+            "edit " + Starter.SCENARIO_FILE,
+            broker.arrow(node));
+      }
+    }
   }
 
   /** They are no users, and keep publishing while the consumer is down. */

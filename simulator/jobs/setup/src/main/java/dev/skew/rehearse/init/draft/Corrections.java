@@ -92,6 +92,11 @@ public final class Corrections {
                     && product(value).isEmpty());
   }
 
+  /** What a correction is about, such as {@code web:stock}. */
+  public static String subjectOf(String line) {
+    return line.toLowerCase(Locale.ROOT).replaceAll("\\s|=.*", "");
+  }
+
   /** The values of {@code NAME=KIND}. */
   public static List<String> kinds() {
     return Stream.concat(

@@ -160,6 +160,12 @@ final class Dependencies {
                   .toList()
               : nodesOf(reference.targets());
       for (Node callee : callees) {
+        if (FrontEnds.isNamedFront(callee)
+            && Words.LINK.areIn(setting.key())
+            && !caller.is(Product.Kind.PROXY)) {
+          notes.assume("Links for browsers, and no calls", setting.key());
+          continue;
+        }
         boolean isExternal = callee.role == Node.Role.EXTERNAL && !callee.isAuxiliary();
         boolean isListed =
             !setting.bundle().isEmpty()

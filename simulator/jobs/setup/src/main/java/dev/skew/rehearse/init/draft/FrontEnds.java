@@ -1,6 +1,7 @@
 package dev.skew.rehearse.init.draft;
 
 import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
@@ -68,6 +69,10 @@ final class FrontEnds {
       }
     }
     Node first = front.ingresses.values().iterator().next();
+    if (first.calls.isEmpty()) {
+      throw new InitException(
+          "the corrections leave no service for users to call; withdraw one, as in --set NAME=");
+    }
     for (Node entry : nodes.with(Node.Role.APPLICATION)) {
       if (entry.isEntry && front.ingresses.values().stream().noneMatch(each -> each.calls(entry))) {
         route(first, "/", entry, "");
@@ -138,7 +143,7 @@ final class FrontEnds {
       ingress = first;
       backends.remove(first);
       backends.addAll(0, ranked(backendsOf(first)));
-      first.calls.clear();
+      first.calls.removeIf(each -> !each.hasShare || !backends.contains(each.to));
       first.role = Node.Role.INGRESS;
       ingresses.put("", first);
       notes.assume("A proxy that becomes the ingress", first.name);
@@ -223,7 +228,7 @@ final class FrontEnds {
         .toList();
   }
 
-  private static boolean isNamedFront(Node node) {
+  static boolean isNamedFront(Node node) {
     return FRONT.matcher(node.name).find();
   }
 

@@ -87,7 +87,7 @@ final class MeasuredCalls {
                           outside.add(
                               caller,
                               "broker",
-                              product.or(() -> Products.byName("queue")),
+                              product.or(() -> Corrections.product("broker")),
                               "",
                               observed.evidence())));
       consumer.subscriptions.add(callee.orElseThrow());
@@ -140,7 +140,7 @@ final class MeasuredCalls {
                 caller,
                 name,
                 known,
-                known.isPresent() ? Words.stem(host.split("\\.", -1)[0]) : host,
+                known.isPresent() ? OutsideHosts.identityOf(host) : host,
                 call.evidence()));
   }
 

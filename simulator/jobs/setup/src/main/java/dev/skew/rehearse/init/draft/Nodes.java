@@ -61,7 +61,8 @@ final class Nodes {
   }
 
   Node add(Component component, Optional<Product> product, Node.Role role) {
-    return add(component, product, role, Words.stem(component.name()));
+    return add(
+        component, product, role, Words.stem(component.name() + "." + component.namespace()));
   }
 
   /**
@@ -167,7 +168,11 @@ final class Nodes {
           .forEach(
               (system, count) -> {
                 if (!byName.containsKey(system)) {
-                  add(Component.named(system, count), Products.bySystem(system), Node.Role.SYSTEM);
+                  register(
+                      Component.named(system, count),
+                      Products.bySystem(system),
+                      Node.Role.SYSTEM,
+                      Words.stem(system));
                   notes.assume(
                       "Added, because the simulated servers need them",
                       "%s for %s".formatted(system, node.name));

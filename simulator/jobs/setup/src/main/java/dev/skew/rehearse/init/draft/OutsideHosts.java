@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,6 +23,10 @@ final class OutsideHosts {
   /** Variables in which a program is told its own public name. */
   private static final Pattern OWN_ADDRESS =
       Pattern.compile("(?i)((app|server|site|web|frontend|.*external)_?)?(host|hostname|url)");
+
+  /** What remains of a URL whose variables are not set. */
+  private static final Pattern WITHOUT_HOST =
+      Pattern.compile("(?:jdbc:)?([a-z]++)[\\w+]*+://(?:[^@/]*+@)?(?::\\d*+)?(?:/\\w*+)?");
 
   private final Inventory inventory;
   private final Nodes nodes;
@@ -80,8 +85,12 @@ final class OutsideHosts {
     }
     boolean isNamedAfterHost = !isPrivate && (product.isEmpty() || Inventory.isInternal(host));
     String name = isNamedAfterHost ? shown : product.orElseThrow().title();
-    return Optional.of(
-        add(caller, name, product, isStore ? Words.stem(host.split("\\.", -1)[0]) : host, key));
+    return Optional.of(add(caller, name, product, isStore ? identityOf(host) : host, key));
+  }
+
+  /** The same for the hosts of one database. */
+  static String identityOf(String host) {
+    return Words.stem(Inventory.isInternal(host) ? host.split("\\.", -1)[0] : host);
   }
 
   /** A name in a cluster, or a long one, without its domain. */
@@ -178,6 +187,18 @@ final class OutsideHosts {
   /** Adds the data stores that only the names of a caller's variables and secrets show. */
   void addUnaddressed(Node caller) {
     for (Setting setting : caller.component.settings()) {
+      Matcher hostless = WITHOUT_HOST.matcher(setting.value());
+      if (hostless.matches()) {
+        Products.byScheme(hostless.group(1))
+            .filter(each -> each.kind().holdsData())
+            .ifPresent(
+                each ->
+                    addStore(
+                        caller,
+                        new Setting(setting.key(), "", Setting.Origin.MISSING),
+                        each,
+                        true));
+      }
       boolean isMissing = setting.origin() == Setting.Origin.MISSING || setting.value().isEmpty();
       boolean isAddress =
           isMissing

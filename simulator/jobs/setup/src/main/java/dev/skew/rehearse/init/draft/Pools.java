@@ -4,10 +4,10 @@ import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Setting;
-import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,6 +117,16 @@ final class Pools {
     return new Pool(caller, call, stated.orElse(needed), stated.isEmpty());
   }
 
+  /** A copy of nested mappings in which the key at a path has a value. */
+  private static Map<String, Object> with(Map<?, ?> tree, List<String> path, int value) {
+    Map<String, Object> copy = new LinkedHashMap<>();
+    tree.forEach((key, each) -> copy.put(key.toString(), each));
+    Map<?, ?> inner = copy.get(path.get(0)) instanceof Map<?, ?> map ? map : Map.of();
+    copy.put(
+        path.get(0), path.size() == 1 ? value : with(inner, path.subList(1, path.size()), value));
+    return copy;
+  }
+
   private void fit(Node database, List<Pool> pools, InitSupport.ConnectionLimit limit) {
     Optional<Integer> stated = stated(database, limit.name());
     long most = total(pools, each -> true, Node::mostInstances) + RESERVED;
@@ -124,7 +134,7 @@ final class Pools {
       return;
     }
     int value = stated.orElse((int) Math.min(MAX_SIZE, (most + 99) / 100 * 100));
-    database.sections = Trees.with(database.sections, limit.key(), value);
+    database.sections = with(database.sections, limit.key(), value);
     long known = total(pools, each -> !each.isAssumed, Node::instances);
     if (stated.isEmpty()) {
       notes.ask(

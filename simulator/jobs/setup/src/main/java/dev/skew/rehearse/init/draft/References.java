@@ -100,7 +100,7 @@ final class References {
             .flatMap(port -> Products.byPort(port).stream())
             .filter(each -> each.kind().holdsData())
             .findFirst()
-            .or(() -> Products.byName(component.name()));
+            .or(() -> Products.byName(withoutEnvironment(component.name())));
     Optional<Product> addressed =
         to(component).stream()
             .flatMap(each -> shownBy(each).stream())
@@ -117,6 +117,13 @@ final class References {
                     "Recognized only by name or port",
                     "%s (%s)".formatted(component.name(), each.title())));
     return guessed;
+  }
+
+  /** If most names end like those of tests, that is the name of the environment. */
+  private String withoutEnvironment(String name) {
+    long tests =
+        inventory.components().stream().filter(each -> each.name().endsWith("-test")).count();
+    return 2 * tests > inventory.components().size() ? name.replaceFirst("-test$", "") : name;
   }
 
   /**

@@ -56,10 +56,12 @@ record ComposeFiles(Documents documents, Environments environments) {
     }
     // A committed .env is often a developer's, and lists the files of that environment.
     String missing = file.name() + ": COMPOSE_FILE in the .env beside it names a missing file: ";
-    return Stream.of(listed.split("[:;,]"))
-        .map(each -> file.sibling(each).orElseThrow(() -> new InitException(missing + each)))
-        .filter(each -> rank(each) <= Math.max(1, rank(file)))
-        .toList();
+    List<SourceFile> files =
+        Stream.of(listed.split("[:;,]"))
+            .map(each -> file.sibling(each).orElseThrow(() -> new InitException(missing + each)))
+            .filter(each -> rank(each) <= Math.max(1, rank(file)))
+            .toList();
+    return files.isEmpty() ? List.of(file) : files;
   }
 
   /** Whether a variant is a whole project, which defines most services of the usual file anew. */

@@ -27,8 +27,6 @@ final class ComposeService {
       Pattern.compile("traefik\\.(http\\.routers\\..+|frontend)\\.rule");
   private static final Pattern CONFIGURATION =
       Pattern.compile("\\./.*(Caddyfile|\\.(conf|cfg|cnf|ini|toml|ya?ml|properties|template))");
-  private static final Pattern HOST = Pattern.compile("Host(?:\\(.|:)([\\w.-]+)");
-  private static final Pattern PATH = Pattern.compile("Path(?:Prefix)?(?:\\(.|:)(/[\\w./-]*)");
 
   /**
    * A definition of a service.
@@ -208,7 +206,7 @@ final class ComposeService {
   }
 
   boolean restarts() {
-    return text("restart").matches("always|unless-stopped");
+    return text("restart").matches("always|unless-stopped|on-failure.*");
   }
 
   /** Whether anything but its restart policy suggests that it keeps running. */
@@ -216,7 +214,7 @@ final class ComposeService {
     boolean isStore =
         Products.byImage(text("image")).filter(each -> each.kind().holdsData()).isPresent();
     Pattern host = Pattern.compile("(?<![\\w./-]/|[\\w.-])" + Pattern.quote(name) + "(?![\\w.-])");
-    return keys("ports", "expose", "healthcheck").findAny().isPresent()
+    return keys("ports", "expose", "healthcheck", "labels").findAny().isPresent()
         || others.stream()
             .anyMatch(
                 each ->
@@ -279,11 +277,7 @@ final class ComposeService {
     return attribute("labels").entrySet().stream()
         .filter(label -> ROUTER.matcher(label.getKey()).matches())
         .map(Map.Entry::getValue)
-        .map(rule -> new Inventory.Route(first(HOST, rule), first(PATH, rule), name, "", false))
+        .map(rule -> Inventory.Route.ofTraefik(rule, name, "", false))
         .toList();
-  }
-
-  private static String first(Pattern pattern, String text) {
-    return pattern.matcher(text).results().map(each -> each.group(1)).findFirst().orElse("");
   }
 }

@@ -4,16 +4,12 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.init.Inventory;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /** Reads the routes of Ingress objects, the Gateway API, Istio, Traefik and OpenShift. */
 final class Routes {
 
   static final List<String> KINDS =
       List.of("Ingress", "HTTPRoute", "GRPCRoute", "VirtualService", "Route", "IngressRoute");
-
-  private static final Pattern HOST = Pattern.compile("Host\\(.([\\w.-]+)");
-  private static final Pattern PATH = Pattern.compile("Path(?:Prefix)?\\(.(/[\\w./-]*)");
 
   private final Source source;
   private final YamlValue spec;
@@ -59,17 +55,13 @@ final class Routes {
 
   private void traefikRoute() {
     for (YamlValue route : spec.itemsAt("routes")) {
-      add(matched(HOST, route), matched(PATH, route), first(route.itemsAt("services"), "name"));
+      inventory.add(
+          Inventory.Route.ofTraefik(
+              route.textAt("match"),
+              first(route.itemsAt("services"), "name"),
+              source.namespace(),
+              spec.at("tls") != null));
     }
-  }
-
-  private static String matched(Pattern pattern, YamlValue route) {
-    return pattern
-        .matcher(route.textAt("match"))
-        .results()
-        .map(each -> each.group(1))
-        .findFirst()
-        .orElse("");
   }
 
   private void gatewayRoute() {
