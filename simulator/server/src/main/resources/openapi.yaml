@@ -2086,6 +2086,66 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
 
+  /api/incidents/{incident}/causes:
+    parameters: [{ $ref: "#/components/parameters/incident" }]
+    post:
+      tags: [Incidents]
+      operationId: startIncidentCauses
+      summary: Try or fit causes
+      description: |
+        Without `cause`, runs the first 8 of the incident's `causes` in the background, and lists those first that reproduce the symptom.
+        With it, fits that cause to the record in up to 6 runs. The incident then has a new revision that uses it.
+      security: [{ server: [] }]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                cause: { type: string, description: "Up to three faults of the catalog, joined by `+`." }
+                seed: { type: integer, default: 1 }
+            examples:
+              usual:
+                summary: Try the likeliest causes
+                value: { seed: 1 }
+      responses:
+        "201":
+          description: It has started.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/IncidentCauses" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+        "429": { $ref: "#/components/responses/TooMany" }
+    get:
+      tags: [Incidents]
+      operationId: getIncidentCauses
+      summary: Get the latest trials of causes
+      security: [{ server: [] }]
+      responses:
+        "200":
+          description: Its state, and its result once it is done.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/IncidentCauses" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+    delete:
+      tags: [Incidents]
+      operationId: deleteIncidentCauses
+      summary: Stop or delete the trials
+      security: [{ server: [] }]
+      responses:
+        "204": { description: It is deleted. }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
   /api/incidents/{incident}/fit:
     parameters: [{ $ref: "#/components/parameters/incident" }]
     post:
@@ -3535,16 +3595,27 @@ components:
             type: object
             required: [topic, question, form, choices, value, status, open, place, sentence, doubt]
             properties:
-              topic: { enum: [affected, severity, start, end, ending, cause] }
+              topic: { enum: [affected, severity, start, end, ending, cause, status, phases] }
               question: { type: string }
               form: { type: string, description: "Describes a valid answer." }
-              choices: { type: array, items: { type: string }, description: "The valid answers, if they are a fixed list." }
+              choices: { type: array, items: { type: string }, description: "The keywords that are valid answers. The cause also accepts the names in `causes`." }
               value: { type: string, description: "Empty if it is missing." }
               status: { enum: [stated, doubtful, missing, confirmed] }
               open: { type: boolean, description: "The user should be asked." }
               place: { type: string, description: "File and line of the sentence." }
               sentence: { type: string, description: "The sentence from which the value was read." }
               doubt: { type: string, description: "Why the value may be wrong." }
+        causes:
+          type: array
+          description: The faults that can be named as the cause, those first that the text suggests.
+          items:
+            type: object
+            required: [name, description, component, others]
+            properties:
+              name: { type: string }
+              description: { type: string, description: "At the size that the catalog gives it." }
+              component: { type: string }
+              others: { type: array, items: { type: string }, description: "Its names on other components." }
         replay: { enum: [cause, symptom, none], description: "What is replayed: a fault that the record names, only what users saw, or no fault." }
         impact:
           type: [object, "null"]
@@ -3556,6 +3627,13 @@ components:
             end: { type: [number, "null"], description: "In virtual seconds." }
             failedShare: { type: [number, "null"] }
             latency: { type: [number, "null"], description: "In seconds." }
+            phases:
+              type: [array, "null"]
+              description: The share of failed requests from each time on; empty if it is constant.
+              items:
+                type: object
+                required: [at, failedShare]
+                properties: { at: { type: number }, failedShare: { type: number } }
         contradictions: { type: array, items: { type: string }, description: "Rows that contradict earlier ones." }
         assumptions: { type: array, items: { type: string }, description: "What the scenario assumes and nobody has confirmed." }
         teamScenario: { type: [string, "null"], description: "The name of your own scenario file, if the replay uses one." }
@@ -3634,6 +3712,28 @@ components:
                   properties:
                     at: { $ref: "#/components/schemas/Seconds" }
                     value: { type: [number, "null"] }
+    IncidentCauses:
+      type: object
+      required: [state, percent, outdated, error, result]
+      properties:
+        state: { enum: [none, running, done, failed] }
+        percent: { type: integer }
+        outdated: { type: boolean, description: "The incident has changed since, as it does when a cause is fitted." }
+        error: { type: string, description: "Empty unless it failed." }
+        result:
+          type: [object, "null"]
+          required: [trials]
+          properties:
+            trials:
+              type: array
+              items:
+                type: object
+                required: [cause, description, result, summary]
+                properties:
+                  cause: { type: string, description: "An answer for the topic `cause`." }
+                  description: { type: string }
+                  result: { enum: [matches, differs, not-reproduced, unchecked] }
+                  summary: { type: string }
     IncidentFitResult:
       type: [object, "null"]
       description: Null until the incident has been fitted to its metrics.

@@ -53,7 +53,7 @@ public record IncidentTarget(
   }
 
   /** Whether it belongs to a data store or cluster, of which a scenario has only one. */
-  boolean isWholeRole() {
+  public boolean isWholeRole() {
     return kind.equals(place()) || kind.startsWith(place() + "-");
   }
 

@@ -59,6 +59,8 @@ final class IncidentEndpoints {
   record WhatIfRequest(
       @Nullable String sooner, @Nullable List<String> changes, @Nullable Long seed) {}
 
+  record CauseRequest(@Nullable String cause, @Nullable Long seed) {}
+
   record RulesRequest(
       @Nullable JsonNode rules,
       @Nullable String routing,
@@ -99,6 +101,7 @@ final class IncidentEndpoints {
                 Access.SERVER.get(INCIDENT + "/drill", call -> ok(() -> incidents.drill(id(call)))),
                 post("replay", SeedRequest.class, StatusCodes.CREATED, this::replay),
                 post("fit", SeedRequest.class, StatusCodes.CREATED, this::fit),
+                post("causes", CauseRequest.class, StatusCodes.CREATED, this::tryCauses),
                 post("what-if", WhatIfRequest.class, StatusCodes.CREATED, this::whatIf),
                 post("rules", RulesRequest.class, StatusCodes.CREATED, this::checkRules),
                 Access.SERVER.get(INCIDENT + "/report", this::report)));
@@ -150,6 +153,10 @@ final class IncidentEndpoints {
 
   private String replay(String id, SeedRequest request) {
     return incidents.replay(id, seed(request.seed()));
+  }
+
+  private String tryCauses(String id, CauseRequest request) {
+    return incidents.tryCauses(id, request.cause(), seed(request.seed()));
   }
 
   private String fit(String id, SeedRequest request) {

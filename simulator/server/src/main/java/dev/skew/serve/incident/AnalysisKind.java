@@ -7,5 +7,6 @@ public enum AnalysisKind implements Keyword {
   REPLAY,
   WHAT_IF,
   RULES,
-  FIT
+  FIT,
+  CAUSES
 }

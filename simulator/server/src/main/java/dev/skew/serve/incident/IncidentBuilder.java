@@ -80,6 +80,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
             page.orElse(null),
             changes(scenario, response(response, timeline, clock, page)),
             facts(draft, timeline),
+            draft.causes(),
             draft.kind().label(),
             impact.map(IncidentDocument.Impact::of).orElse(null),
             draft.contradictions(),
@@ -91,7 +92,9 @@ record IncidentBuilder(Function<String, Scenario> parser) {
             before == null ? List.of() : before.notices(events, scenario.model()),
             warnings(content),
             yaml,
-            draft.hasFaults() ? edits.withModel(draft.drillYaml()) : ""),
+            draft.hasFaults() && draft.conflict().isEmpty()
+                ? edits.withModel(draft.drillYaml())
+                : ""),
         edits);
   }
 
@@ -135,6 +138,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
             page.orElse(null),
             changes(scenario, response),
             List.of(),
+            List.of(),
             ReplayKind.CAUSE.label(),
             null,
             List.of(),
@@ -169,7 +173,7 @@ record IncidentBuilder(Function<String, Scenario> parser) {
         : edits;
   }
 
-  private Draft draft(Content content, Edits edits, List<Finding> findings) {
+  Draft draft(Content content, Edits edits, List<Finding> findings) {
     int rows = content.timeline().rows().size();
     Map<Integer, String> rowCommands = new HashMap<>();
     Map<Integer, String> findingCommands = new HashMap<>();

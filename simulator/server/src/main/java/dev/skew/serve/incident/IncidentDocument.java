@@ -3,6 +3,7 @@ package dev.skew.serve.incident;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.incident.RecordedImpact;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.incident.impact.Cause;
 import dev.skew.rehearse.incident.impact.Ending;
@@ -19,6 +20,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,7 @@ record IncidentDocument(
     @Nullable Integer firstPage,
     List<ScenarioChange> changes,
     List<Fact> facts,
+    List<Draft.Proposal> causes,
     String replay,
     @Nullable Impact impact,
     List<String> contradictions,
@@ -63,6 +67,7 @@ record IncidentDocument(
 
   /** Completes a document of the first release with incidents, which had no facts. */
   IncidentDocument {
+    causes = causes == null ? List.of() : causes;
     if (facts == null) {
       facts = List.of();
       replay = (drill.isEmpty() ? ReplayKind.NONE : ReplayKind.CAUSE).label();
@@ -166,13 +171,18 @@ record IncidentDocument(
 
   record Candidate(String service, boolean origin, boolean tied, List<String> evidence) {}
 
-  /** A {@link RecordedImpact} in seconds. */
+  record Phase(double at, double failedShare) {}
+
+  /**
+   * A {@link RecordedImpact} in seconds. The phases are null in a document of an earlier release.
+   */
   record Impact(
       String service,
       double start,
       @Nullable Double end,
       @Nullable Double failedShare,
-      @Nullable Double latency) {
+      @Nullable Double latency,
+      @Nullable List<Phase> phases) {
 
     static Impact of(RecordedImpact impact) {
       return new Impact(
@@ -180,16 +190,24 @@ record IncidentDocument(
           Documents.seconds(impact.startNanos()),
           impact.endNanos().isEmpty() ? null : Documents.seconds(impact.endNanos().getAsLong()),
           impact.failedShare().isEmpty() ? null : impact.failedShare().getAsDouble(),
-          impact.latency().map(each -> Documents.seconds(each.toNanos())).orElse(null));
+          impact.latency().map(each -> Documents.seconds(each.toNanos())).orElse(null),
+          impact.phases().entrySet().stream()
+              .map(each -> new Phase(Documents.seconds(each.getKey()), each.getValue()))
+              .toList());
     }
 
     RecordedImpact recorded() {
+      SortedMap<Long, Double> shares = new TreeMap<>();
+      Stream.ofNullable(phases)
+          .flatMap(List::stream)
+          .forEach(each -> shares.put(Documents.nanos(each.at), each.failedShare));
       return new RecordedImpact(
           service,
           Documents.nanos(start),
           end == null ? OptionalLong.empty() : OptionalLong.of(Documents.nanos(end)),
           failedShare == null ? OptionalDouble.empty() : OptionalDouble.of(failedShare),
-          Optional.ofNullable(latency).map(each -> Duration.ofNanos(Documents.nanos(each))));
+          Optional.ofNullable(latency).map(each -> Duration.ofNanos(Documents.nanos(each))),
+          shares);
     }
   }
 }

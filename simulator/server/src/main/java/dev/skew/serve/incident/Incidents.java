@@ -3,7 +3,11 @@ package dev.skew.serve.incident;
 import com.fasterxml.jackson.databind.util.RawValue;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.ReplayKind;
+import dev.skew.rehearse.incident.fit.CauseTrials;
 import dev.skew.rehearse.incident.fit.Fitter;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Scenario;
@@ -198,6 +202,41 @@ public final class Incidents {
     return status(id, AnalysisKind.FIT);
   }
 
+  /** Tries the likeliest causes, or fits the given one and then changes the incident to use it. */
+  public String tryCauses(String id, @Nullable String cause, long seed) {
+    Input input = stored(id);
+    IncidentSource.Content content = content(input, edits(input));
+    Edits before = redraft(id, content, edits(input)).apply(edits(input));
+    Draft draft =
+        builder.draft(
+            content,
+            cause == null ? before : withCause(before, cause),
+            before.findings(content.metrics()));
+    if (draft.impact().start().isEmpty() || draft.causes().isEmpty()) {
+      throw IncidentException.invalid(
+          "causes are tried on an incident that has a start and no metrics");
+    }
+    if (cause != null && draft.impact().chain().isEmpty()) {
+      throw IncidentException.invalid("cause: only a fault of the catalog can be fitted");
+    }
+    Function<SimulationRunner, Object> compute =
+        runner -> {
+          CauseTrials trials = new CauseTrials(draft, seed, runner);
+          List<CauseTrials.Trial> tried = cause == null ? trials.rank() : List.of(trials.fit());
+          if (cause != null) {
+            edit(id, input, edits -> withCause(edits, tried.get(0).cause()));
+          }
+          return Map.of("trials", tried);
+        };
+    int runs = cause == null ? CauseTrials.TRIED : CauseTrials.MAX_RUNS;
+    queue.submit(id, input.revision(), AnalysisKind.CAUSES, new AnalysisQueue.Work(runs, compute));
+    return status(id, AnalysisKind.CAUSES);
+  }
+
+  private static Edits withCause(Edits edits, String cause) {
+    return edits.withAnswers(Map.of(Topic.CAUSE.label(), cause));
+  }
+
   public String replay(String id, long seed) {
     return start(
         id,
@@ -274,7 +313,10 @@ public final class Incidents {
     IncidentDocument document = document(id);
     if (document.drill().isEmpty()) {
       throw new IncidentException(
-          Kind.CONFLICT, "the replay has no fault, so it does not reproduce the incident");
+          Kind.CONFLICT,
+          document.replays(ReplayKind.NONE)
+              ? "the replay has no fault, so it does not reproduce the incident"
+              : "the drill would have no fault, or reward a response that the record calls ineffective; see the assumptions, and name another cause");
     }
     if (document.builtIn()) {
       return Documents.write(new Drill(document.drill()));

@@ -2,6 +2,7 @@ package dev.skew.serve.incident;
 
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.serve.incident.IncidentDocument.Event;
@@ -101,12 +102,17 @@ final class Redraft {
   private Map<Integer, String> withEndedFaults(Map<Integer, String> commands) {
     Map<Integer, String> all = new TreeMap<>(commands);
     commands.values().stream()
-        .filter(command -> stored.facts().isEmpty())
+        .filter(command -> isOfEarlierRelease())
         .flatMap(Redraft::rowsIn)
         .flatMap(row -> stored.event(row).stream())
         .filter(Event::isSuggested)
         .forEach(event -> all.putIfAbsent(event.row(), event.command()));
     return all;
+  }
+
+  /** Those had fewer facts, and replayed causes and rows that now need an answer. */
+  private boolean isOfEarlierRelease() {
+    return stored.facts().size() < Topic.values().length;
   }
 
   private static Stream<Integer> rowsIn(String text) {
@@ -131,7 +137,7 @@ final class Redraft {
   List<String> notices(List<Event> events, Model model) {
     boolean isRenumbered =
         numbers.entrySet().stream().anyMatch(each -> !each.getKey().equals(each.getValue()));
-    if (!stored.facts().isEmpty() && dropped.isEmpty() && !isRenumbered) {
+    if (!isOfEarlierRelease() && dropped.isEmpty() && !isRenumbered) {
       return List.of();
     }
     Map<Integer, String> commands = new HashMap<>();

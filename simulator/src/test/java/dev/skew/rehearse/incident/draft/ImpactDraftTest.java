@@ -52,7 +52,9 @@ class ImpactDraftTest {
 
   @Test
   void aBadReleaseLastsUntilItsRollback() throws Exception {
-    Draft draft = read("bad-release.md");
+    Draft draft =
+        read("bad-release.md")
+            .withAnswers(Map.of(Topic.CAUSE, "release", Topic.AFFECTED, "checkout"));
 
     assertThat(DraftTest.entries(draft.scenario()))
         .containsExactly(
@@ -165,7 +167,7 @@ class ImpactDraftTest {
   void aRunThatDiffersFromTheRecordFails() throws Exception {
     String yaml = read("bad-release.md").withAnswers(Map.of(Topic.END, "1m")).yaml();
 
-    assertThat(TestScenarios.simulate(yaml.replace("--fail 35%", "--fail 5%")).expectations())
+    assertThat(TestScenarios.simulate(yaml.replace("--share 35%", "--share 5%")).expectations())
         .anyMatch(Report.ExpectationResult::failsTheRun);
   }
 
@@ -218,9 +220,9 @@ class ImpactDraftTest {
     assertThat(DraftTest.entries(draft.scenario()))
         .singleElement()
         .asString()
-        .contains("release --service checkout-api");
+        .contains("fail --service checkout-api");
     assertThat(draft.withAnswers(Map.of(Topic.SEVERITY, "1s")).impactCommand().orElseThrow())
-        .contains("--slow 100");
+        .contains("--factor 100");
     assertThatThrownBy(() -> draft.withAnswers(Map.of(Topic.AFFECTED, "search")))
         .hasMessageContainingAll("no service search", "web, checkout-api");
   }
@@ -230,7 +232,7 @@ class ImpactDraftTest {
     Draft draft = read("bad-release.md").on("team.yaml", TEAM.replace("checkout-api", "orders"));
 
     assertThat(draft.questions())
-        .singleElement()
+        .first()
         .matches(
             each -> each.value().equals("web") && each.doubt().contains("no service checkout"));
   }

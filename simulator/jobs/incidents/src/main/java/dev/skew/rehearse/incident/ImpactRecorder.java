@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /** Records the requests of a run that a {@link ReplayCheck} compares with the recorded impact. */
@@ -118,6 +119,18 @@ public final class ImpactRecorder implements RunListener {
       keptShare /= 2;
       requests.removeIf(each -> random.nextBoolean(0.5));
     }
+  }
+
+  /** The main period of the impact in a run, in virtual time. */
+  public record Observed(long startNanos, double failedShare, OptionalLong medianNanos) {}
+
+  /** Empty if the users of the recorded service are not affected. */
+  public Optional<Observed> observed() {
+    Optional<Duration> latency = recorded.flatMap(RecordedImpact::latency);
+    return UserRequests.toService(requests(), latency)
+        .orElseGet(() -> UserRequests.ofClients(requests(), latency))
+        .period()
+        .map(each -> new Observed(each.startNanos(), each.failedShare(), each.medianNanos()));
   }
 
   Optional<RecordedImpact> recorded() {

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The impact that a replay must reproduce, in virtual time.
@@ -13,10 +15,29 @@ import java.util.OptionalLong;
  * @param endNanos empty if the record has no end
  * @param failedShare of the requests to the service; empty unless the record states it
  * @param latency of those requests; empty unless the record states it
+ * @param phases the failed share from each time on; empty if it is constant
  */
 public record RecordedImpact(
     String service,
     long startNanos,
     OptionalLong endNanos,
     OptionalDouble failedShare,
-    Optional<Duration> latency) {}
+    Optional<Duration> latency,
+    SortedMap<Long, Double> phases) {
+
+  /** An impact of constant size. */
+  public RecordedImpact(
+      String service,
+      long startNanos,
+      OptionalLong endNanos,
+      OptionalDouble failedShare,
+      Optional<Duration> latency) {
+    this(service, startNanos, endNanos, failedShare, latency, new TreeMap<>());
+  }
+
+  /** The end of the phase that begins at a time. */
+  public long endOfPhase(long atNanos) {
+    SortedMap<Long, Double> later = phases.tailMap(atNanos + 1);
+    return later.isEmpty() ? endNanos.orElseThrow() : later.firstKey();
+  }
+}

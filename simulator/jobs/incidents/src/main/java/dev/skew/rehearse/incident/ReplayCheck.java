@@ -8,9 +8,12 @@ import dev.skew.rehearse.incident.UserRequests.Period;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.Labelled;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +39,7 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
   /** From this expected number on, chance leaves every request unaffected in under 1 % of runs. */
   private static final int MIN_EXPECTED = 5;
 
-  private static final List<String> COMPARED = List.of("severity", "start", "end");
+  private static final List<String> COMPARED = List.of("severity", "start", "end", "phases");
   private static final String NOT_STATED = "not stated";
 
   /** The overall result. */
@@ -115,7 +118,40 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
           "The replay does not reproduce the incident: %s.".formatted(describe(period, subject));
       return new ReplayCheck(Result.NOT_REPRODUCED, summary, skipped);
     }
-    return compare(impact, period.get(), recorder.endNanos(), skipped, subject);
+    return impact.phases().isEmpty()
+        ? compare(impact, period.get(), recorder.endNanos(), skipped, subject)
+        : comparePhases(impact, users, recorder.endNanos(), time);
+  }
+
+  /** Compares the failed share of each phase and of the time after them. */
+  private static ReplayCheck comparePhases(
+      RecordedImpact impact, UserRequests users, long runNanos, LongFunction<String> time) {
+    SortedMap<Long, Double> phases = new TreeMap<>(impact.phases());
+    phases.put(impact.endNanos().orElseThrow(), 0.0);
+    List<Finding> findings = new ArrayList<>();
+    phases.forEach(
+        (at, share) -> {
+          long end = at.equals(phases.lastKey()) ? runNanos : impact.endOfPhase(at);
+          UserRequests some =
+              users.between(at + Math.min(MIN_TOLERANCE_NANOS, (end - at) / 3), end);
+          String replayed = percent(some.failedShare()) + " fail";
+          Comparison row =
+              Comparison.skipped("size from " + time.apply(at), percent(share) + " fail", replayed);
+          double tolerance = Math.max(0.01, tolerance(share, some.count()));
+          findings.add(
+              judge(
+                  row,
+                  percent(tolerance).replace("%", " points"),
+                  Math.abs(some.failedShare() - share) <= tolerance,
+                  "from %s, %s, not %s".formatted(time.apply(at), replayed, percent(share))));
+        });
+    return conclude(
+        findings, "each of its %d phases has the recorded size".formatted(impact.phases().size()));
+  }
+
+  private static double tolerance(double share, double requests) {
+    return SHARE_TOLERANCE * share
+        + 3 * Math.sqrt(share * (1 - share) / Math.max(MIN_AFFECTED, requests));
   }
 
   /**
@@ -228,6 +264,14 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
             shift(rows.get(0), period.startNanos() - impact.startNanos(), toleranceNanos),
             end(rows.get(1), impact, period, toleranceNanos),
             size(rows.get(2), impact, period, subject));
+    return conclude(
+        findings,
+        showsLatency(period, impact.latency().isPresent())
+            ? subject + " take " + duration(period.medianNanos().getAsLong())
+            : describe(Optional.of(period), subject));
+  }
+
+  private static ReplayCheck conclude(List<Finding> findings, String description) {
     List<Comparison> compared = findings.stream().map(Finding::row).toList();
     List<String> differences =
         findings.stream()
@@ -244,9 +288,7 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
     String summary =
         "The replay matches the record: %s%s."
             .formatted(
-                showsLatency(period, impact.latency().isPresent())
-                    ? subject + " take " + duration(period.medianNanos().getAsLong())
-                    : describe(Optional.of(period), subject),
+                description,
                 open.isEmpty() ? "" : " (not compared: " + String.join(", ", open) + ")");
     return new ReplayCheck(Result.MATCHES, summary, compared);
   }
@@ -280,9 +322,7 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
     String failures = percent(period.failedShare()) + " of " + subject + " fail" + onlyKind(period);
     if (impact.failedShare().isPresent()) {
       double share = impact.failedShare().getAsDouble();
-      double requests = Math.max(MIN_AFFECTED, period.requests());
-      double noise = 3 * Math.sqrt(share * (1 - share) / requests);
-      double tolerance = SHARE_TOLERANCE * share + noise;
+      double tolerance = tolerance(share, period.requests());
       return judge(
           row,
           percent(tolerance).replace("%", " points"),

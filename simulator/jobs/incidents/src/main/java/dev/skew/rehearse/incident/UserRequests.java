@@ -97,6 +97,31 @@ final class UserRequests {
         all.stream().filter(each -> each.target().equals(target)).toList(), each -> 1, latency);
   }
 
+  /** Those that began from one time and before another. */
+  UserRequests between(long fromNanos, long toNanos) {
+    return new UserRequests(
+        requests.stream()
+            .filter(each -> each.startNanos() >= fromNanos && each.startNanos() < toNanos)
+            .toList(),
+        weight,
+        Optional.empty());
+  }
+
+  double failedShare() {
+    return failedShare(requests);
+  }
+
+  private double failedShare(List<Request> some) {
+    // The user of a request that stands for many sees one of them, whatever part called the
+    // service.
+    double failed =
+        some.stream()
+            .filter(each -> !each.isServed())
+            .mapToDouble(each -> each.use().isBlocked() ? weight.applyAsDouble(each) : 1)
+            .sum();
+    return failed == 0 ? 0 : Math.min(1, failed / some.stream().mapToDouble(weight).sum());
+  }
+
   int count() {
     return requests.size();
   }
@@ -115,13 +140,6 @@ final class UserRequests {
     }
     Request last = worst.get(worst.size() - 1);
     double total = worst.stream().mapToDouble(weight).sum();
-    // The user of a request that stands for many sees one of them, whatever part called the
-    // service.
-    double failed =
-        worst.stream()
-            .filter(each -> !each.isServed())
-            .mapToDouble(each -> each.use().isBlocked() ? weight.applyAsDouble(each) : 1)
-            .sum();
     int after = later.size() - 1 - later.lastIndexOf(last);
     return Optional.of(
         new Period(
@@ -129,7 +147,7 @@ final class UserRequests {
             last.startNanos(),
             total,
             affected,
-            Math.min(1, failed / total),
+            failedShare(worst),
             median(worst),
             failedKind(worst),
             after > 5.0 * worst.size() / affected));

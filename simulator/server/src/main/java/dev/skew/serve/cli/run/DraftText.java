@@ -5,6 +5,7 @@ import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.draft.ReplayKind;
+import dev.skew.rehearse.incident.fit.CauseTrials.Trial;
 import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.meter.Sentences;
@@ -20,6 +21,51 @@ record DraftText(Console console) {
 
   private static final int MAX_STEPS = 50;
 
+  /** Without {@code --causes}, only the likeliest are shown. */
+  private static final int PROPOSED_CAUSES = 5;
+
+  /** The causes that were tried, and whether the user asked for all others too. */
+  record Causes(List<Trial> trials, boolean listsAll) {
+    List<Draft.Proposal> untried(Draft draft) {
+      boolean isOpen = draft.questions().stream().anyMatch(each -> each.topic() == Topic.CAUSE);
+      return !isOpen && !listsAll
+          ? List.of()
+          : draft.causes().stream()
+              .skip(trials.size())
+              .limit(listsAll ? Long.MAX_VALUE : PROPOSED_CAUSES)
+              .toList();
+    }
+  }
+
+  void trials(List<Trial> trials) {
+    for (int i = 0; i < trials.size(); i++) {
+      Trial each = trials.get(i);
+      line(
+          "  %s%s: %s"
+              .formatted(
+                  trials.size() == 1 ? "" : (i + 1) + ". ", each.cause(), each.description()));
+      line("     %s (%s)".formatted(each.summary(), each.result()));
+    }
+  }
+
+  private void causes(Draft draft, Causes causes) {
+    List<Draft.Proposal> untried = causes.untried(draft);
+    if (!causes.trials().isEmpty()) {
+      console.paragraph(console.paint(Paint.STRONG, "Causes that were tried"));
+      trials(causes.trials());
+    }
+    if (!untried.isEmpty()) {
+      console.paragraph(
+          console.paint(Paint.STRONG, "Possible causes")
+              + (causes.listsAll() ? "" : " (--causes tries them, and lists all)"));
+      untried.forEach(
+          each ->
+              line(
+                  "  %-28s %-12s %s".formatted(each.name(), each.component(), each.description())));
+      line("  For another component, add a hyphen and its name.");
+    }
+  }
+
   /** Names no fault, because the reader may be the trainee. */
   void drill(Path file) {
     line("Wrote " + file + ". Its timeline gives the cause away, so trainees should not open it.");
@@ -29,7 +75,7 @@ record DraftText(Console console) {
             + " --script FILE");
   }
 
-  void scenario(Path file, Timeline timeline, Draft draft) {
+  void scenario(Path file, Timeline timeline, Draft draft, Causes causes) {
     impact(draft);
     List<Draft.Step> commands = withCommand(draft);
     for (Draft.Step step : commands.subList(0, Math.min(commands.size(), MAX_STEPS))) {
@@ -50,6 +96,7 @@ record DraftText(Console console) {
       draft.warnings().forEach(warning -> line("  - " + warning));
     }
     questions(draft);
+    causes(draft, causes);
     line("");
     int extra = draft.commandsWithoutRow().size();
     line(
@@ -99,7 +146,7 @@ record DraftText(Console console) {
     }
   }
 
-  static void json(JsonObject json, Path file, Timeline timeline, Draft draft) {
+  static void json(JsonObject json, Path file, Timeline timeline, Draft draft, Causes causes) {
     json.put("file", file.toString());
     json.putObjects(
         "steps",
@@ -127,6 +174,22 @@ record DraftText(Console console) {
     json.put(
         "questions",
         draft.questions().stream().map(each -> ImpactOptions.flag(each.topic())).toList());
+    json.putObjects(
+        "trials",
+        causes.trials(),
+        (out, each) ->
+            out.put("cause", each.cause())
+                .put("description", each.description())
+                .put("result", each.result())
+                .put("summary", each.summary()));
+    json.putObjects(
+        "causes",
+        causes.untried(draft),
+        (out, each) ->
+            out.put("name", each.name())
+                .put("description", each.description())
+                .put("component", each.component())
+                .put("others", each.others()));
     json.put("contradictions", draft.contradictions());
     json.put("assumptions", draft.warnings());
   }

@@ -1,14 +1,18 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.fit.CauseTrials;
+import dev.skew.rehearse.incident.fit.CauseTrials.Trial;
 import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.Topic;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.InputFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Scanner;
@@ -56,8 +60,26 @@ final class ImpactOptions {
       names = "--cause",
       paramLabel = "CAUSE",
       description =
-          "What caused it: release, setting, dependency, certificate, dns, memory, deletion or machine. With unknown, only the symptom is replayed.")
+          "What caused it: a fault that --causes lists, or up to three joined by +. Also accepts release, setting, dependency, certificate, dns, memory, deletion and machine. With unknown, only the symptom is replayed.")
   private @Nullable String cause;
+
+  @Option(
+      names = "--causes",
+      description = "List the faults that can be the cause, and try the likeliest.")
+  private boolean listsCauses;
+
+  @Option(
+      names = "--status",
+      paramLabel = "CODE",
+      description = "HTTP status of the failed requests, such as 503.")
+  private @Nullable String status;
+
+  @Option(
+      names = "--phases",
+      paramLabel = "LIST",
+      description =
+          "Times at which the share of failed requests changed, such as 09:10=100%%,09:20=5%%.")
+  private @Nullable String phases;
 
   @Option(
       names = "--on",
@@ -68,6 +90,8 @@ final class ImpactOptions {
 
   @Option(names = "--no-input", description = "Never ask for a missing fact.")
   private boolean isSilent;
+
+  private List<Trial> trials = List.of();
 
   static String flag(Topic topic) {
     return switch (topic) {
@@ -88,6 +112,8 @@ final class ImpactOptions {
             case END -> end;
             case ENDING -> ending;
             case CAUSE -> cause;
+            case STATUS -> status;
+            case PHASES -> phases;
           };
       Optional.ofNullable(text).ifPresent(given -> answers.put(topic, given));
     }
@@ -105,6 +131,7 @@ final class ImpactOptions {
             answers().keySet().stream().filter(any -> !isChecked).map(ImpactOptions::flag),
             Stream.ofNullable(hasMetrics ? null : system).map(any -> "--on"))
         .findFirst()
+        .or(() -> Optional.of("--causes").filter(any -> listsCauses))
         .ifPresent(
             flag -> {
               throw new BadInputException(flag + " requires --write FILE");
@@ -133,36 +160,62 @@ final class ImpactOptions {
     }
   }
 
-  /** On a terminal, asks once for each fact that is missing or doubtful. */
-  Draft complete(Draft first, Console console) {
-    if (isSilent || !console.isInteractive() || !console.isTerminal()) {
-      return first;
-    }
+  /** On a terminal, asks once for each fact that is missing or doubtful. Then fits the cause. */
+  Draft complete(Draft first, boolean mayAsk, SimulationRunner runner, Console console) {
+    boolean asks = mayAsk && !isSilent && console.isInteractive() && console.isTerminal();
     Scanner in = new Scanner(console.in(), StandardCharsets.UTF_8);
     Draft draft = first;
     for (Topic topic : Topic.values()) {
-      for (FactSummary fact : draft.questions()) {
-        draft = fact.topic() == topic ? ask(fact, draft, in, console) : draft;
+      for (FactSummary fact :
+          asks && topic != Topic.CAUSE ? draft.questions() : List.<FactSummary>of()) {
+        draft = fact.topic() == topic ? ask(fact, draft, List.of(), in, console) : draft;
       }
     }
-    return draft;
+    Optional<FactSummary> open =
+        draft.questions().stream().filter(fact -> asks && fact.topic() == Topic.CAUSE).findFirst();
+    if ((listsCauses || open.isPresent()) && draft.impact().start().isPresent()) {
+      console.err().println("Trying the likeliest causes...");
+      trials = new CauseTrials(draft, 1, runner).rank();
+    }
+    if (open.isPresent()) {
+      new DraftText(console).trials(trials);
+      draft = ask(open.get(), draft, trials.stream().map(Trial::cause).toList(), in, console);
+    }
+    if (draft.impact().chain().isEmpty()) {
+      return draft;
+    }
+    Trial fitted = new CauseTrials(draft, 1, runner).fit();
+    trials = listsCauses ? trials : List.of(fitted);
+    return draft.withAnswers(Map.of(Topic.CAUSE, fitted.cause()));
   }
 
-  private static Draft ask(FactSummary fact, Draft draft, Scanner in, Console console) {
+  /** What {@link #complete} found out about causes. */
+  DraftText.Causes causes() {
+    return new DraftText.Causes(trials, listsCauses);
+  }
+
+  /** An answer can also be the number of a choice, or {@code y} for the value that was read. */
+  private static Draft ask(
+      FactSummary fact, Draft draft, List<String> choices, Scanner in, Console console) {
     console.println(console.paint(Console.Paint.STRONG, fact.topic().question()));
     if (!fact.value().isEmpty()) {
       console.println(Console.printable("  %s: %s".formatted(fact.place(), fact.sentence())));
       console.println(Console.printable("  Read as %s. %s".formatted(fact.value(), fact.doubt())));
     }
-    console.println("  Type " + fact.topic().form() + ", or press Enter to skip.");
+    String shortcut =
+        !choices.isEmpty() ? "a number, " : fact.value().isEmpty() ? "" : "y to confirm, ";
+    console.println("  Type " + shortcut + fact.topic().form() + ", or press Enter to skip.");
     while (true) {
       console.printf("> ");
       String line = in.findWithinHorizon(".*\\R?", MAX_ANSWER_LENGTH);
       if (line == null || line.isBlank()) {
         return draft;
       }
+      String answer = line.strip().equalsIgnoreCase("y") ? fact.value() : line.strip();
+      int number = answer.matches("\\d") ? Integer.parseInt(answer) : 0;
       try {
-        return draft.withAnswers(Map.of(fact.topic(), line.strip()));
+        boolean isChoice = number >= 1 && number <= choices.size();
+        return draft.withAnswers(Map.of(fact.topic(), isChoice ? choices.get(number - 1) : answer));
       } catch (IllegalArgumentException e) {
         console.println(Console.printable("  " + e.getMessage()));
       }

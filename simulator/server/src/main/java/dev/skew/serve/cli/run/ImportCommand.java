@@ -133,8 +133,8 @@ public final class ImportCommand extends CliCommand {
     Optional<Draft> onProject = impact.hasSystem() ? Optional.empty() : draftOnProject(timeline);
     try {
       Draft read = onProject.orElseGet(() -> impact.applyTo(Draft.of(timeline)));
-      boolean mayAsk = !hasMetrics && !format.isJson() && !output.isDrill();
-      Draft draft = mayAsk ? impact.complete(read, console) : read;
+      boolean mayAsk = !format.isJson() && !output.isDrill();
+      Draft draft = hasMetrics ? read : impact.complete(read, mayAsk, services.runner(), console);
       Fitted fitted = hasMetrics ? fit(timeline, draft) : null;
       Draft merged =
           fitted == null ? draft : draft.withMetrics(fitted.analysis(), fitted.fit().findings());
@@ -184,7 +184,7 @@ public final class ImportCommand extends CliCommand {
       console.printJson(
           json -> {
             if (written != null) {
-              DraftText.json(json, output.file(), timeline, written);
+              DraftText.json(json, output.file(), timeline, written, impact.causes());
             }
             if (fitted != null) {
               MetricsText.json(json.putObject("metrics"), fitted.analysis(), fitted.fit());
@@ -197,7 +197,7 @@ public final class ImportCommand extends CliCommand {
         console.println(MetricsText.of(fitted.analysis(), fitted.fit(), written != null));
       }
       if (written != null) {
-        new DraftText(console).scenario(output.file(), timeline, written);
+        new DraftText(console).scenario(output.file(), timeline, written, impact.causes());
       }
     }
   }

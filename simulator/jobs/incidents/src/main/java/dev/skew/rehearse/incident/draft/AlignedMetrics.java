@@ -131,7 +131,8 @@ record AlignedMetrics(
         ? new ImpactReplay(
             impact,
             service,
-            Optional.empty(),
+            List.of(),
+            List.of(),
             ReplayKind.SYMPTOM,
             List.of(
                 "This is a symptom replay: the metrics show where the incident began, but not why."))

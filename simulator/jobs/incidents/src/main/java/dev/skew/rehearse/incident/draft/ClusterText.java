@@ -54,7 +54,7 @@ record ClusterText(
     return MAX_RATE * duration.toSeconds() > MAX_REQUESTS;
   }
 
-  private String rate() {
+  String rate() {
     double rate = Math.min(MAX_RATE, MAX_REQUESTS / (double) duration.toSeconds());
     return BigDecimal.valueOf(rate).round(new MathContext(1, RoundingMode.DOWN)).toPlainString()
         + "/s";

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.Problem;
 import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import dev.skew.rehearse.incident.impact.Fact;
 import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.Impact;
 import dev.skew.rehearse.incident.impact.Topic;
@@ -54,6 +55,14 @@ public final class Draft {
    * @param isAction whether it is a responder's action
    */
   public record Step(int row, String command, Origin origin, String reason, boolean isAction) {}
+
+  /**
+   * A fault of the catalog that can be named as the cause.
+   *
+   * @param description at the size that the catalog gives it
+   * @param others its names on other components
+   */
+  public record Proposal(String name, String description, String component, List<String> others) {}
 
   private final DraftInputs inputs;
   private final DraftPlan plan;
@@ -181,7 +190,7 @@ public final class Draft {
     Matcher path = ENTRY_PATH.matcher(problem.path());
     int index = path.matches() ? Integer.parseInt(path.group(1)) - plan.setup().size() : -1;
     int row = index < 0 ? -1 : ScenarioText.inOrder(plan).get(index).row();
-    if (row < 0 || ScenarioText.inOrder(plan).get(index).id().equals(ImpactReplay.ID)) {
+    if (row < 0 || ScenarioText.inOrder(plan).get(index).isOfImpact()) {
       throw new IllegalArgumentException(
           index >= 0
               ? "cannot run `%s`: %s"
@@ -238,6 +247,31 @@ public final class Draft {
     return facts().stream().filter(fact -> isNeeded && fact.isOpen()).toList();
   }
 
+  /** The faults that can be named as the cause, the likeliest first; none if there are metrics. */
+  public List<Proposal> causes() {
+    if (inputs.metrics() != null) {
+      return List.of();
+    }
+    TeamScenario team = inputs.team();
+    Optional<String> affected = impact().affected().map(Fact::value);
+    String service =
+        (team == null
+                ? affected.filter(ApplicationText::isAvailableInFull)
+                : affected.flatMap(team::serviceCalled).or(team::front))
+            .orElse(ApplicationText.DEFAULT_FRONT);
+    return inputs.mechanisms(service).rankedBy(inputs.timeline());
+  }
+
+  /** The fault of the cause that hurts the users; empty if rows or metrics give the fault. */
+  public Optional<Mechanism> mechanism() {
+    return plan.impact().causes().stream().reduce((first, last) -> last);
+  }
+
+  /** Says that the record calls a response ineffective which would end the cause. */
+  public Optional<String> conflict() {
+    return plan.impact().conflict(plan.impact().causes(), inputs.timeline());
+  }
+
   /** The command that replays the impact; empty if rows or metrics give the fault. */
   public Optional<String> impactCommand() {
     return plan.impact().entry().map(DraftEntry::command);
@@ -285,7 +319,7 @@ public final class Draft {
   /** The faults and actions that only the metrics show, as commands. */
   public List<String> commandsWithoutRow() {
     return plan.entries().stream()
-        .filter(entry -> entry.row() < 0 && !entry.id().equals(ImpactReplay.ID))
+        .filter(entry -> entry.row() < 0 && !entry.isOfImpact())
         .map(DraftEntry::command)
         .toList();
   }
@@ -309,9 +343,13 @@ public final class Draft {
    * A drill with the first five distinct faults, at most two minutes apart. They last until they
    * are repaired, and the text shown to the trainee does not name them.
    *
-   * @throws IllegalArgumentException if the draft has no fault
+   * @throws IllegalArgumentException if the draft has no fault, or has a {@link #conflict}
    */
   public String drillYaml() {
+    if (conflict().isPresent()) {
+      throw new IllegalArgumentException(
+          conflict().get() + " A drill would reward it; name another cause.");
+    }
     return DrillText.of(plan);
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.rehearse.incident.draft;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
 import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ final class DraftAssumptions {
   private void addIfOpen(FactSummary fact, ImpactReplay replay) {
     if (fact.status() == FactSummary.Status.DOUBTFUL) {
       all.add("Uncertain: %s %s. %s".formatted(fact.topic().label(), fact.value(), fact.doubt()));
-    } else if (fact.isOpen() && replay.entry().isPresent()) {
+    } else if (fact.isOpen() && fact.topic() != Topic.CAUSE && replay.entry().isPresent()) {
       all.add(
           switch (fact.topic()) {
             case AFFECTED ->
@@ -65,7 +66,7 @@ final class DraftAssumptions {
 
   DraftAssumptions addRows(List<RowDecision> decisions, List<DraftEntry> entries) {
     entries.stream()
-        .filter(entry -> entry.row() >= 0 && !entry.id().equals(ImpactReplay.ID))
+        .filter(entry -> entry.row() >= 0 && !entry.isOfImpact())
         .map(DraftEntry::row)
         .distinct()
         .filter(row -> decisions.get(row).origin() == Origin.SUGGESTED)
@@ -73,7 +74,7 @@ final class DraftAssumptions {
         .forEach(row -> all.add(suggestion(row, decisions.get(row))));
     List<String> endless =
         entries.stream()
-            .filter(entry -> !entry.part().isAction() && !entry.id().equals(ImpactReplay.ID))
+            .filter(entry -> !entry.part().isAction() && !entry.isOfImpact())
             .filter(entry -> entry.end() == null && Commands.canEnd(entry.command()))
             .map(DraftEntry::id)
             .limit(MAX_LISTED)

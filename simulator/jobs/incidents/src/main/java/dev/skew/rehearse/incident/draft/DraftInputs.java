@@ -3,6 +3,8 @@ package dev.skew.rehearse.incident.draft;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.impact.AffectedReader;
+import dev.skew.rehearse.incident.impact.Fact;
 import dev.skew.rehearse.incident.impact.Impact;
 import dev.skew.rehearse.incident.impact.ImpactAnswers;
 import dev.skew.rehearse.incident.impact.ImpactReader;
@@ -113,8 +115,20 @@ record DraftInputs(
   DraftInputs on(TeamScenario own) {
 
     List<RowDecision> revised = Suggester.suggest(timeline.rows(), parsedRows, nodes(own, metrics));
+    Impact located =
+        impact.affected().filter(Fact::isConfirmed).isPresent()
+            ? impact
+            : impact.withAffected(
+                AffectedReader.among(timeline, own::serviceNamed).or(impact::affected));
     return new DraftInputs(
-        name, timeline, parsedRows, inventory, revised, overrides, impact, own, sooner, metrics);
+        name, timeline, parsedRows, inventory, revised, overrides, located, own, sooner, metrics);
+  }
+
+  /** The causes on the user's system, or else on the built-in one. */
+  Mechanisms mechanisms(String service) {
+    TeamScenario system =
+        team != null ? team : ApplicationText.full(service, 1, Duration.ZERO, "5/s", "");
+    return new Mechanisms(system.scenario(), service);
   }
 
   /** The nodes that commands can name: the user's, or else the recorded or the mentioned ones. */

@@ -6,6 +6,7 @@ import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,15 @@ final class DrillText {
   /** The first of each distinct fault. */
   static List<DraftEntry> faults(DraftPlan plan) {
     Set<String> seen = new HashSet<>();
-    return ScenarioText.inOrder(plan).stream()
+    List<DraftEntry> all = new ArrayList<>(plan.entries());
+    all.removeIf(DraftEntry::isOfImpact);
+    for (Mechanism each : plan.impact().causes()) {
+      long atNanos = plan.impact().impact().start().orElseThrow().value();
+      RowDecision.Part part = new RowDecision.Part(each.command(), false, false);
+      all.add(new DraftEntry(ImpactReplay.ID, -1, part, atNanos, null, "", each.every()));
+    }
+    return all.stream()
+        .sorted(Comparator.comparingLong(DraftEntry::atNanos))
         .filter(entry -> !entry.part().isAction())
         .filter(entry -> seen.add(Commands.withoutDuration(entry.command())))
         .limit(MAX_FAULTS)
@@ -61,7 +70,14 @@ final class DrillText {
     }
     for (int i = 0; i < faults.size(); i++) {
       yaml.beginItem().put("id", "fault-" + (i + 1)).put("at", Quantities.duration(times.get(i)));
-      ScenarioText.fault(yaml, Commands.withoutDuration(faults.get(i).command()));
+      DraftEntry fault = faults.get(i);
+      if (!fault.every().isEmpty()) {
+        yaml.put("every", fault.every()).put("until", Quantities.duration(NOMINAL_DURATION));
+      }
+      String command =
+          fault.every().isEmpty() ? Commands.withoutDuration(fault.command()) : fault.command();
+      ScenarioText.fault(
+          yaml, command.replace("${duration}", Quantities.duration(NOMINAL_DURATION)));
     }
     yaml.end().blankLine().begin("drill");
     if (plan.impact().concernsUsers()) {

@@ -3,7 +3,6 @@ package dev.skew.rehearse.incident.draft;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.incident.impact.Cause;
 import dev.skew.rehearse.incident.impact.Severity;
-import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.List;
 
@@ -44,23 +43,14 @@ record ImpactCommand(String cause, String symptom, String system, String templat
     return cause.equals(Cause.UNKNOWN.label()) ? ReplayKind.SYMPTOM : ReplayKind.CAUSE;
   }
 
-  /**
-   * @param work the healthy processing time of the service
-   */
-  String fill(String service, String front, Severity severity, Duration work, String version) {
-    String sized =
-        severity instanceof Severity.Latency latency
-            ? template.replace("{factor}", factor(latency.typical(), work))
-            : template.replace("{share}", Quantities.share(((Severity.Errors) severity).share()));
-    return sized
-        .replace("{service}", service)
-        .replace("{version}", version)
-        .replace("{provider}", ApplicationText.PROVIDER)
-        .replace("{ingress}", ApplicationText.INGRESS)
-        .replace("{host}", ApplicationText.host(front));
-  }
-
-  private static String factor(Duration latency, Duration work) {
-    return Long.toString(Math.max(2, latency.toNanos() / Math.max(1, work.toNanos())));
+  /** The fault in a system, still without its size. */
+  Mechanism at(String service, String front, String version) {
+    String command =
+        template
+            .replace("{service}", service)
+            .replace("{version}", version)
+            .replace("{host}", ApplicationText.host(front));
+    String component = cause.equals(Cause.DEPENDENCY.label()) ? ApplicationText.PROVIDER : service;
+    return new Mechanism(cause, "", component, command, "", Duration.ZERO);
   }
 }

@@ -37,7 +37,19 @@ final class ImpactExpectations {
     long from = Math.max(0, record.startNanos());
     long to = Math.min(record.endNanos().orElse(runNanos), runNanos);
     List<YamlFlow> all = new ArrayList<>();
-    record.failedShare().ifPresent(share -> all.addAll(failing(share, isOnlyService, from, to)));
+    record.failedShare().stream()
+        .filter(any -> record.phases().isEmpty())
+        .forEach(share -> all.addAll(failing(share, isOnlyService, from, to)));
+    record.phases().entrySet().stream()
+        .filter(phase -> phase.getValue() > 0 && phase.getKey() < to)
+        .forEach(
+            phase ->
+                all.addAll(
+                    failing(
+                        phase.getValue(),
+                        isOnlyService,
+                        phase.getKey(),
+                        Math.min(to, record.endOfPhase(phase.getKey())))));
     record.latency().ifPresent(latency -> all.add(slow(latency, isOnlyService, from, to)));
     if (isOnlyService && to + RECOVERY_NANOS < runNanos) {
       all.add(

@@ -31,6 +31,7 @@ final class ImpactPlanner {
     Optional<ImpactReplay> own = ownFault();
     // Confirming the command of the impact does not turn it into that of a row.
     this.rowEntries = stated.stream().filter(entry -> !isCommandOf(own, entry)).toList();
+    boolean isChosen = impact.chain().isPresent();
     boolean isDeclined =
         rowEntries.size() == stated.size()
             && impact
@@ -39,7 +40,7 @@ final class ImpactPlanner {
                 .isPresent();
     boolean hasFault = rowEntries.stream().anyMatch(entry -> isFault(entry, decisions));
     this.replay =
-        own.filter(any -> !hasFault && !isDeclined)
+        own.filter(any -> isChosen || (!hasFault && !isDeclined))
             .orElseGet(
                 () ->
                     ofRows(
@@ -48,9 +49,14 @@ final class ImpactPlanner {
                                 .anyMatch(each -> inputs.overrides().containsKey(each.row()))));
   }
 
-  private static boolean isCommandOf(Optional<ImpactReplay> own, DraftEntry entry) {
+  /** A cause of the catalog also replaces a symptom that was confirmed before. */
+  private boolean isCommandOf(Optional<ImpactReplay> own, DraftEntry entry) {
+    boolean isReplaced =
+        impact.chain().isPresent() && entry.command().matches("chaos service (fail|slow) .*");
     return own.flatMap(ImpactReplay::entry)
-        .filter(each -> each.row() == entry.row() && each.command().equals(entry.command()))
+        .filter(
+            each ->
+                each.row() == entry.row() && (isReplaced || each.command().equals(entry.command())))
         .isPresent();
   }
 
@@ -66,14 +72,17 @@ final class ImpactPlanner {
         .map(Fact::value)
         .filter(
             name ->
-                ApplicationText.isAvailable(name)
+                (impact.chain().isEmpty()
+                        ? ApplicationText.isAvailable(name)
+                        : ApplicationText.isAvailableInFull(name))
                     || (team != null && team.services().contains(name)));
   }
 
   /** Commands on edges name {@link DraftInventory#ENTRY_SERVICE} as the caller. */
   private String front() {
     String entry = DraftInventory.ENTRY_SERVICE;
-    if (commands.stream().anyMatch(each -> each.matches(".*--edge[ =]" + entry + ":.*"))) {
+    if (impact.chain().isEmpty()
+        && commands.stream().anyMatch(each -> each.matches(".*--edge[ =]" + entry + ":.*"))) {
       return entry;
     }
     return affected().orElse(ApplicationText.DEFAULT_FRONT);
@@ -82,7 +91,7 @@ final class ImpactPlanner {
   /**
    * The simulated service that stands for the affected one; empty if the user's system has none.
    */
-  private Optional<String> service() {
+  Optional<String> service() {
     TeamScenario team = inputs.team();
     if (team == null) {
       return Optional.of(affected().orElse(front));
@@ -100,20 +109,15 @@ final class ImpactPlanner {
   private Optional<ImpactReplay> ownFault() {
     return impact.start().isEmpty()
         ? Optional.empty()
-        : service()
-            .map(service -> ImpactReplay.of(locatedIn(service), service, front, inputs.team()));
+        : service().map(service -> ImpactReplay.of(locatedIn(service), service, front, inputs));
   }
 
   /** The impact, with a doubt if the user's scenario lacks the affected service. */
   private Impact locatedIn(String service) {
     TeamScenario team = inputs.team();
-    return new Impact(
-        impact.affected().map(each -> team == null ? each : matched(each, service, team)),
-        impact.severity(),
-        impact.start(),
-        impact.end(),
-        impact.ending(),
-        impact.cause());
+    return team == null
+        ? impact
+        : impact.withAffected(impact.affected().map(each -> matched(each, service, team)));
   }
 
   private static Fact<String> matched(Fact<String> fact, String service, TeamScenario team) {
@@ -149,6 +153,7 @@ final class ImpactPlanner {
   void showIn(List<RowDecision> decisions) {
     replay
         .entry()
+        .filter(any -> replay.entries().size() == 1 && impact.chain().isEmpty())
         .ifPresent(
             entry -> {
               show(decisions, entry.row(), entry.part(), replay.kind().label() + " replay");

@@ -1,16 +1,23 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.RecordedImpact;
-import dev.skew.rehearse.incident.draft.RowDecision.Part;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.CauseSchedule.Timed;
 import dev.skew.rehearse.incident.impact.Cause;
+import dev.skew.rehearse.incident.impact.CauseChain;
+import dev.skew.rehearse.incident.impact.Ending;
 import dev.skew.rehearse.incident.impact.Fact;
 import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.rehearse.incident.impact.ImpactReader;
 import dev.skew.rehearse.incident.impact.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +26,17 @@ import org.jspecify.annotations.Nullable;
  * How a draft replays the stated impact.
  *
  * @param service the simulated service that stands for the affected one; empty if there is none
- * @param entry the fault that causes the impact; empty if rows have one, or if its start is unknown
- * @param assumptions what the entry rests on, besides the facts
+ * @param entries the faults that cause the impact, the main one first; none if rows have one, or if
+ *     its start is unknown
+ * @param causes those faults as a drill has them: without a lead-up, and in the order of their
+ *     chain
+ * @param assumptions what the entries rest on, besides the facts
  */
 record ImpactReplay(
     Impact impact,
     String service,
-    Optional<DraftEntry> entry,
+    List<DraftEntry> entries,
+    List<Mechanism> causes,
     ReplayKind kind,
     List<String> assumptions) {
 
@@ -35,6 +46,10 @@ record ImpactReplay(
   static final long LEAD_NANOS = Duration.ofHours(1).toNanos();
 
   private static final Severity OUTAGE = new Severity.Errors(1);
+
+  /** The time between the faults of a chain, unless the user gives their leads. */
+  private static final Duration CHAIN_STEP = Duration.ofMinutes(2);
+
   private static final Pattern VERSION =
       Pattern.compile("\\bv?(\\d{1,3}\\.\\d{1,3}\\.\\d{1,3})\\b");
 
@@ -44,31 +59,77 @@ record ImpactReplay(
   /** The faults of the rows or the metrics are all that is replayed. */
   static ImpactReplay without(Impact impact, String service, boolean hasFault) {
     ReplayKind kind = hasFault ? ReplayKind.CAUSE : ReplayKind.NONE;
-    return new ImpactReplay(impact, service, Optional.empty(), kind, List.of());
+    return new ImpactReplay(impact, service, List.of(), List.of(), kind, List.of());
   }
 
   /**
-   * Applies the symptom to a service. The start must be known. In a drafted application, the
-   * ingress routes to {@code front}.
+   * Applies the cause, or else the symptom, to a service. The start must be known. In a drafted
+   * application, the ingress routes to {@code front}.
    */
-  static ImpactReplay of(Impact impact, String service, String front, @Nullable TeamScenario team) {
-    Fact<Long> start = impact.start().orElseThrow();
-    Severity severity = impact.severity().map(Fact::value).orElse(OUTAGE);
-    Cause cause = impact.cause().map(Fact::value).orElse(Cause.UNKNOWN);
-    long lengthNanos = impact.end().map(Fact::value).orElse(start.value()) - start.value();
-    ImpactCommand command =
-        ImpactCommand.of(
-            cause, severity, team == null, service.equals(front), Duration.ofNanos(lengthNanos));
+  static ImpactReplay of(Impact impact, String service, String front, DraftInputs inputs) {
+    List<CauseChain.Link> links =
+        impact.chain().map(each -> each.value().links()).orElse(List.of());
+    List<Timed> chain = new ArrayList<>();
+    ReplayKind kind = ReplayKind.CAUSE;
+    if (links.isEmpty()) {
+      TeamScenario team = inputs.team();
+      Cause cause = impact.cause().map(Fact::value).orElse(Cause.UNKNOWN);
+      long start = impact.start().orElseThrow().value();
+      Duration length = Duration.ofNanos(impact.end().map(Fact::value).orElse(start) - start);
+      ImpactCommand command =
+          ImpactCommand.of(cause, size(impact), team == null, service.equals(front), length);
+      String version = team == null ? version(impact) : "v99.0.0";
+      Mechanism general = sized(command.at(service, front, version), impact, service, team);
+      chain.add(new Timed(general, general.leadUp()));
+      kind = command.kind();
+    }
+    Mechanisms catalog = links.isEmpty() ? null : inputs.mechanisms(service);
+    Duration lead = Duration.ZERO;
+    for (int i = links.size() - 1; catalog != null && i >= 0; i--) {
+      CauseChain.Link link = links.get(i);
+      Mechanism listed = catalog.get(link.name());
+      Mechanism fault = chain.isEmpty() ? sized(listed, impact, service, inputs.team()) : listed;
+      Duration least = chain.isEmpty() ? lead : lead.plus(CHAIN_STEP);
+      lead = link.lead().orElse(Collections.max(List.of(least, fault.leadUp())));
+      chain.add(0, new Timed(link.size().map(fault::withSize).orElse(fault), lead));
+    }
+    List<Mechanism> causes = chain.stream().map(Timed::mechanism).toList();
+    return new ImpactReplay(
+        impact,
+        service,
+        CauseSchedule.of(impact, service, chain),
+        causes,
+        kind,
+        assumptions(impact, service, causes, kind));
+  }
+
+  /** The size that the cause must give. */
+  static Severity size(Impact impact) {
+    return impact.shares().isEmpty()
+        ? impact.severity().map(Fact::value).orElse(OUTAGE)
+        : new Severity.Errors(CauseSchedule.leastShare(impact));
+  }
+
+  private static Mechanism sized(
+      Mechanism fault, Impact impact, String service, @Nullable TeamScenario team) {
     Duration work =
-        team == null ? Duration.ofMillis(ClusterText.SERVICE_WORK_MILLIS) : team.work(service);
-    String line =
-        command.fill(service, front, severity, work, team == null ? version(impact) : "v99.0.0");
-    DraftEntry entry =
-        new DraftEntry(
-            ID, start.row(), new Part(line, false, false), start.value(), end(impact), "");
-    List<String> assumptions = new ArrayList<>();
-    if (command.kind() == ReplayKind.SYMPTOM) {
-      assumptions.add(
+        team == null || !team.services().contains(fault.component())
+            ? Duration.ofMillis(ClusterText.SERVICE_WORK_MILLIS)
+            : team.work(fault.component());
+    Mechanism sized = fault.sizedFor(size(impact), work);
+    return impact
+        .status()
+        .filter(any -> fault.component().equals(service))
+        .map(status -> sized.withStatus(status.value()))
+        .orElse(sized);
+  }
+
+  private static List<String> assumptions(
+      Impact impact, String service, List<Mechanism> causes, ReplayKind kind) {
+    List<String> all = new ArrayList<>();
+    Cause cause = impact.cause().map(Fact::value).orElse(Cause.UNKNOWN);
+    if (kind == ReplayKind.SYMPTOM) {
+      all.add(
           "This is a symptom replay: %s. Rules on signals of the cause, such as CPU or memory, are not tested."
               .formatted(
                   cause == Cause.UNKNOWN
@@ -76,7 +137,16 @@ record ImpactReplay(
                       : "the cause (%s) cannot be simulated on this system at this size and length"
                           .formatted(cause.label())));
     } else {
-      assumptions.add("The cause (%s) is simulated as `%s`.".formatted(cause.label(), line));
+      causes.forEach(
+          each ->
+              all.add(
+                  "The cause (%s) is simulated as `%s`.".formatted(each.name(), each.command())));
+    }
+    Mechanism last = causes.get(causes.size() - 1);
+    if (impact.status().isPresent() && !(last.hasStatus() && last.component().equals(service))) {
+      all.add(
+          "Failed requests get the status that this cause gives them, which need not be the recorded %d."
+              .formatted(impact.status().get().value()));
     }
     impact
         .affected()
@@ -84,11 +154,35 @@ record ImpactReplay(
         .filter(name -> !name.equals(service))
         .ifPresent(
             name ->
-                assumptions.add(
+                all.add(
                     "A drafted service cannot be called %s, so the service %s stands for it."
                         .formatted(name, service)));
-    assumptions.add("The impact is assumed to begin at once and to stay constant until it ends.");
-    return new ImpactReplay(impact, service, Optional.of(entry), command.kind(), assumptions);
+    if (impact.shares().isEmpty()) {
+      all.add("The impact is assumed to begin at once and to stay constant until it ends.");
+    } else if (kind == ReplayKind.CAUSE) {
+      all.add(
+          "The cause gives the smallest phase of the impact; the rest of a larger one is replayed as a symptom.");
+    }
+    return all;
+  }
+
+  /** The main fault. */
+  Optional<DraftEntry> entry() {
+    return entries.stream().findFirst();
+  }
+
+  /** Says that the record calls a response ineffective which would end one of these faults. */
+  Optional<String> conflict(List<Mechanism> faults, Timeline timeline) {
+    for (Fact<Ending> tried : ImpactReader.ineffective(timeline, impact)) {
+      for (Mechanism fault : faults) {
+        if (fault.isEndedBy(tried.value(), service)) {
+          return Optional.of(
+              "The record says that a %s did not help (%s), but it would end %s."
+                  .formatted(tried.value().label(), tried.place(), fault.name()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Null if it is unknown. */
@@ -98,8 +192,8 @@ record ImpactReplay(
   }
 
   private static String version(Impact impact) {
-    return impact.cause().stream()
-        .flatMap(cause -> VERSION.matcher(cause.sentence()).results())
+    return impact.start().stream()
+        .flatMap(start -> VERSION.matcher(start.sentence()).results())
         .map(found -> "v" + found.group(1).replaceAll("\\b0+(?=\\d)", ""))
         .filter(version -> !version.equals("v2.1.0"))
         .findFirst()
@@ -108,12 +202,16 @@ record ImpactReplay(
 
   /** Whether the record says what users saw, or the draft assumes it. */
   boolean concernsUsers() {
-    return !service.isEmpty() && (entry.isPresent() || impact.severity().isPresent());
+    return !service.isEmpty() && (!entries.isEmpty() || impact.severity().isPresent());
   }
 
   /** The severity that the run must show; empty if it is not known. */
   Optional<Severity> severity() {
-    return impact.severity().filter(any -> concernsUsers()).map(Fact::value);
+    // A cause of the catalog need not give a size that was only assumed.
+    return impact
+        .severity()
+        .filter(each -> concernsUsers() && (impact.chain().isEmpty() || each.doubt().isEmpty()))
+        .map(Fact::value);
   }
 
   /** The latency that the run must show; zero if there is none. */
@@ -125,6 +223,8 @@ record ImpactReplay(
 
   Optional<RecordedImpact> recorded(LongUnaryOperator toVirtualNanos) {
     Severity severity = severity().orElse(null);
+    SortedMap<Long, Double> phases = new TreeMap<>();
+    impact.shares().forEach((at, share) -> phases.put(toVirtualNanos.applyAsLong(at), share));
     return impact
         .start()
         .map(
@@ -140,6 +240,7 @@ record ImpactReplay(
                         : OptionalDouble.empty(),
                     severity instanceof Severity.Latency latency
                         ? Optional.of(latency.typical())
-                        : Optional.empty()));
+                        : Optional.empty(),
+                    phases));
   }
 }

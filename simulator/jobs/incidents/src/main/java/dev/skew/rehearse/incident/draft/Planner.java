@@ -6,6 +6,8 @@ import dev.skew.rehearse.incident.draft.Draft.Origin;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import dev.skew.rehearse.incident.impact.Cause;
 import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.rehearse.incident.impact.Severity;
+import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Combines a draft's inputs into a plan. */
 final class Planner {
@@ -38,6 +41,14 @@ final class Planner {
 
   DraftPlan plan() {
     AlignedMetrics metrics = inputs.metrics();
+    if (inputs.impact().chain().isPresent()
+        && (metrics != null || inputs.impact().start().isEmpty())) {
+      throw new IllegalArgumentException(
+          "cause: a fault of the catalog "
+              + (metrics == null
+                  ? "needs the start of the impact; give that too"
+                  : "cannot be combined with metrics, which give the faults; import the timeline alone"));
+    }
     DraftPlan plan = metrics == null ? fromRows() : fromMetrics(metrics);
     int before = rejected.size();
     for (DraftEntry entry : plan.entries()) {
@@ -58,35 +69,61 @@ final class Planner {
     List<DraftEntry> entries = new ArrayList<>(impact.rowEntries());
     dropOrphanedEnds(decisions, entries);
     ImpactReplay replay = impact.replay();
-    replay.entry().ifPresent(entries::add);
+    entries.addAll(replay.entries());
     DraftAssumptions assumptions =
         new DraftAssumptions(inputs)
             .addImpact(replay)
             .addRows(decisions, entries)
-            .addRejected(rejected.keySet(), decisions);
+            .addRejected(rejected.keySet(), decisions)
+            .add(replay.conflict(replay.causes(), inputs.timeline()).stream().toList());
     impact.showIn(decisions);
     IncidentWindow window = IncidentWindow.of(rows, entries, replay);
     DraftInventory inventory = impact.inventory();
-    TeamScenario team = inputs.team();
     Optional<ApplicationText> application = impact.application(inventory);
     ClusterText cluster = new ClusterText(inventory, application, window.duration());
     ClusterText drill = new ClusterText(inventory, application, DrillText.NOMINAL_DURATION);
+    TeamScenario team = system(replay, cluster, assumptions);
+    TeamScenario drilled = system(replay, drill, new DraftAssumptions(inputs));
     return new DraftPlan(
         inputs.name(),
         inputs.timeline().start().orElse(null),
         rows,
         decisions,
         Schedule.shiftActions(entries, inputs.sooner()),
-        setup(inventory),
+        inputs.impact().chain().isPresent() ? List.of() : setup(inventory),
         window,
         inventory,
         team == null ? cluster::write : team::write,
-        team == null ? drill::write : team::write,
+        drilled == null ? drill::write : drilled::write,
         replay,
-        inputs.sooner().isZero() ? ImpactExpectations.of(replay, window, team == null) : List.of(),
+        inputs.sooner().isZero()
+            ? ImpactExpectations.of(replay, window, inputs.team() == null)
+            : List.of(),
         assumptions
             .add(team == null ? cluster.assumptions() : team.assumptions(window.duration()))
             .list());
+  }
+
+  /** The user's system, or the built-in one for a cause of the catalog; null for a drafted one. */
+  private @Nullable TeamScenario system(
+      ImpactReplay replay, ClusterText cluster, DraftAssumptions assumptions) {
+    if (inputs.team() != null || replay.impact().chain().isEmpty()) {
+      return inputs.team();
+    }
+    // A broken dependency fails the requests that need it, so their share gives the recorded size.
+    Mechanism last = replay.causes().get(replay.causes().size() - 1);
+    double dependent =
+        replay.severity().isPresent()
+                && !last.hasShare()
+                && ImpactReplay.size(replay.impact()) instanceof Severity.Errors errors
+            ? errors.share()
+            : 1;
+    assumptions.add(
+        List.of(
+            "The system is assumed: %s runs in 2 pods behind an ingress, and %s of its requests need its database and a provider."
+                .formatted(replay.service(), Quantities.share(dependent))));
+    return ApplicationText.full(
+        replay.service(), dependent, replay.latency(), cluster.rate(), last.command());
   }
 
   /** Leaves out the suggestions that are far from the stated impact, or that the user declined. */
@@ -108,7 +145,9 @@ final class Planner {
       if (decisions.get(entry.row()).origin() != Origin.SUGGESTED) {
         continue;
       }
-      if (isSymptomOnly) {
+      if (impact.chain().isPresent()) {
+        reject(entry.row(), "the cause that you named replaces it");
+      } else if (isSymptomOnly) {
         reject(entry.row(), "only the symptom is replayed");
       } else if (isOutside && impact.severity().isPresent()) {
         reject(entry.row(), "it is more than an hour outside the impact");

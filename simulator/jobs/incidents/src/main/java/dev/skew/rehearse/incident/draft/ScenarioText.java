@@ -151,10 +151,19 @@ final class ScenarioText {
     yaml.beginItem().put("id", entry.id());
     yaml.put(
         "at", Quantities.duration(Duration.ofNanos(plan.window().virtualNanos(entry.atNanos()))));
-    if (entry.end() != null && plan.window().contains(entry.lastNanos())) {
-      yaml.put("for", Quantities.duration(Duration.ofNanos(entry.lastNanos() - entry.atNanos())));
+    long lastNanos =
+        entry.end() == null ? Long.MAX_VALUE : plan.window().virtualNanos(entry.lastNanos());
+    Duration until = Duration.ofNanos(Math.min(lastNanos, plan.window().duration().toNanos()));
+    String length =
+        Quantities.duration(until.minusNanos(plan.window().virtualNanos(entry.atNanos())));
+    if (!entry.every().isEmpty()) {
+      yaml.put("every", entry.every()).put("until", Quantities.duration(until));
+    } else if (entry.end() != null
+        && plan.window().contains(entry.lastNanos())
+        && (!entry.isOfImpact() || Commands.canEnd(entry.command()))) {
+      yaml.put("for", length);
     }
-    fault(yaml, entry.command());
+    fault(yaml, entry.command().replace("${duration}", length));
   }
 
   private void facts() {

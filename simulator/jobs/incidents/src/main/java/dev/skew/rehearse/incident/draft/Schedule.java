@@ -74,11 +74,24 @@ final class Schedule {
             .max()
             .orElse(Long.MIN_VALUE);
     DraftEntry.End end = impact.severity().isPresent() ? ImpactReplay.end(impact) : null;
+    long start = impact.start().map(Fact::value).orElse(Long.MAX_VALUE);
+    long firstFault =
+        entries.stream()
+            .filter(entry -> !entry.part().isAction())
+            .mapToLong(DraftEntry::atNanos)
+            .min()
+            .orElse(start);
     List<DraftEntry> aligned = new ArrayList<>();
     for (DraftEntry entry : entries) {
+      // Users were hurt before any fault is reported, so the first one is older than its row.
+      boolean isOlder =
+          end != null
+              && entry.atNanos() == firstFault
+              && firstFault < end.atNanos()
+              && !entry.part().isAction();
       long atNanos =
-          entry.part().isFoundLater()
-              ? Math.min(entry.atNanos(), impact.start().map(Fact::value).orElse(Long.MAX_VALUE))
+          entry.part().isFoundLater() || isOlder
+              ? Math.min(entry.atNanos(), start)
               : entry.atNanos();
       boolean endsWithImpact =
           end != null

@@ -56,6 +56,13 @@ record TeamScenario(ScenarioSections sections) {
         : similar.stream().findFirst().filter(only -> similar.size() == 1);
   }
 
+  /** The service that a word of a text names, with or without a suffix such as {@code -api}. */
+  Optional<String> serviceNamed(String word) {
+    return services().stream()
+        .filter(each -> each.matches(Pattern.quote(word) + "s?-?(service|server|svc|api)?"))
+        .findFirst();
+  }
+
   /** A plural or a suffix without a hyphen, as in {@code cartservice}, is the same word. */
   private static boolean hasWords(String name, String words) {
     return name.matches("(.*-)?" + Pattern.quote(words) + "s?(service|server|svc|api)?(-.*)?");

@@ -2,7 +2,7 @@ package dev.skew.rehearse.incident.impact;
 
 import dev.skew.kernel.text.Keyword;
 
-/** What caused an incident. */
+/** A general kind of cause. A {@link CauseChain} is more specific. */
 public enum Cause implements Keyword {
   RELEASE,
   SETTING,
@@ -12,6 +12,6 @@ public enum Cause implements Keyword {
   MEMORY,
   DELETION,
   MACHINE,
-  /** Not recognized, so that only the symptom can be replayed. */
+  /** Not known, so that only the symptom can be replayed. */
   UNKNOWN
 }

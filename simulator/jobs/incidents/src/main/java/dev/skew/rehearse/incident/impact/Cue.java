@@ -53,6 +53,7 @@ enum Cue implements Keyword {
   /** The time until the impact was noticed. */
   DELAY,
 
+  STATUS,
   FAILED_SHARE,
   SUCCESS_SHARE,
   LATENCY,
@@ -60,15 +61,6 @@ enum Cue implements Keyword {
   MOST,
   SOME,
   SLOW,
-
-  /** A usual name of a service. */
-  USUAL_NAME,
-  LOGINS,
-  /** Something that is unavailable, which could be a person. */
-  SUBJECT,
-  /** A word in the place of a service's name. */
-  NAME,
-  NO_NAME,
 
   ITSELF,
   PROVIDER,
@@ -81,16 +73,6 @@ enum Cue implements Keyword {
   ACTION,
   /** A repair that replaces a provisional one. */
   PERMANENT,
-
-  BECAUSE,
-  CERTIFICATE,
-  DNS,
-  MEMORY,
-  DELETION,
-  DEPENDENCY,
-  SETTING,
-  RELEASE,
-  MACHINE,
 
   /** A label that gives the meaning of the time or duration after it. */
   FIELD,
@@ -109,11 +91,8 @@ enum Cue implements Keyword {
   /** From the most specific. Each has the name of an {@link Ending}. */
   static final Set<Cue> REPAIRS = EnumSet.range(ITSELF, FIX);
 
-  /** From the most specific. Each has the name of a {@link Cause}. */
-  static final Set<Cue> CAUSES = EnumSet.range(CERTIFICATE, MACHINE);
-
   private static final Set<Cue> UNCONDITIONAL =
-      EnumSet.of(EARLIER, ELSEWHERE, INCOMPLETE, PAST, USUAL_NAME, LOGINS, NO_NAME, INSTRUCTION);
+      EnumSet.of(EARLIER, ELSEWHERE, INCOMPLETE, PAST, INSTRUCTION);
 
   private static final Set<Cue> NEVER_IGNORED =
       EnumSet.of(IGNORED, RESPONSE, RESPONSE_TIME, FIELD, PAST, EARLIER, RESOLUTION_SECTION);
@@ -127,7 +106,7 @@ enum Cue implements Keyword {
   boolean hides(Cue inner) {
     boolean isSymptom = inner == SYMPTOM || inner == TOTAL || inner == SLOW;
     return this == IGNORED
-        ? !REPAIRS.contains(inner) && !CAUSES.contains(inner) && !NEVER_IGNORED.contains(inner)
+        ? !REPAIRS.contains(inner) && !NEVER_IGNORED.contains(inner)
         : (isSymptom && this == FAULT) || ((isSymptom || inner == REPORT) && RELIEF.contains(this));
   }
 }

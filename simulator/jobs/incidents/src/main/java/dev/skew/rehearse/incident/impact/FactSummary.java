@@ -46,8 +46,9 @@ public record FactSummary(
         fact.doubt());
   }
 
-  /** Whether the user should be asked. A replay needs no cause. */
+  /** Whether the user should be asked. Most records have no status and no phases. */
   public boolean isOpen() {
-    return topic != Topic.CAUSE && (status == Status.MISSING || status == Status.DOUBTFUL);
+    return status == Status.DOUBTFUL
+        || (status == Status.MISSING && topic != Topic.STATUS && topic != Topic.PHASES);
   }
 }

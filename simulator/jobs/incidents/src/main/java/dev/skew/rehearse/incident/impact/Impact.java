@@ -2,7 +2,10 @@ package dev.skew.rehearse.incident.impact;
 
 import static dev.skew.kernel.Checks.check;
 
+import java.util.Collections;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What an incident did to users. A fact is empty if it is not known.
@@ -10,6 +13,9 @@ import java.util.Optional;
  * @param affected a valid service name
  * @param start an offset of the timeline, in nanoseconds
  * @param end the same; after the start
+ * @param cause a general kind, which only the user gives
+ * @param status the HTTP status of the failed requests
+ * @param chain the cause as faults of the catalog, instead of a general kind
  */
 public record Impact(
     Optional<Fact<String>> affected,
@@ -17,7 +23,10 @@ public record Impact(
     Optional<Fact<Long>> start,
     Optional<Fact<Long>> end,
     Optional<Fact<Ending>> ending,
-    Optional<Fact<Cause>> cause) {
+    Optional<Fact<Cause>> cause,
+    Optional<Fact<Integer>> status,
+    Optional<Fact<Phases>> phases,
+    Optional<Fact<CauseChain>> chain) {
 
   public static final Impact UNKNOWN =
       new Impact(
@@ -34,6 +43,50 @@ public record Impact(
         "an impact ends after it starts");
   }
 
+  /** An impact of constant size, without a status. */
+  public Impact(
+      Optional<Fact<String>> affected,
+      Optional<Fact<Severity>> severity,
+      Optional<Fact<Long>> start,
+      Optional<Fact<Long>> end,
+      Optional<Fact<Ending>> ending,
+      Optional<Fact<Cause>> cause) {
+    this(
+        affected,
+        severity,
+        start,
+        end,
+        ending,
+        cause,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public Impact withAffected(Optional<Fact<String>> service) {
+    return new Impact(service, severity, start, end, ending, cause, status, phases, chain);
+  }
+
+  /** The share of failed requests from each time on; empty unless it changes during the impact. */
+  public NavigableMap<Long, Double> shares() {
+    NavigableMap<Long, Double> all = new TreeMap<>();
+    if (start.isPresent() && end.isPresent() && phases.isPresent()) {
+      long from = start.get().value();
+      all.put(
+          from,
+          severity.map(Fact::value).orElse(null) instanceof Severity.Errors errors
+              ? errors.share()
+              : 1.0);
+      phases
+          .get()
+          .value()
+          .shares()
+          .headMap(end.get().value())
+          .forEach((at, share) -> all.put(Math.max(at, from), share));
+    }
+    return all.size() > 1 && Collections.max(all.values()) > 0 ? all : new TreeMap<>();
+  }
+
   public Optional<? extends Fact<?>> fact(Topic topic) {
     return switch (topic) {
       case AFFECTED -> affected;
@@ -41,7 +94,9 @@ public record Impact(
       case START -> start;
       case END -> end;
       case ENDING -> ending;
-      case CAUSE -> cause;
+      case CAUSE -> chain.isPresent() ? chain : cause;
+      case STATUS -> status;
+      case PHASES -> phases;
     };
   }
 }

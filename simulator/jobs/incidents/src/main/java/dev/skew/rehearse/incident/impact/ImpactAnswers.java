@@ -14,8 +14,10 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +28,7 @@ public final class ImpactAnswers {
 
   static final Duration MAX_LENGTH = Duration.ofDays(30);
 
-  private static final int MAX_ANSWER = 200;
+  private static final int MAX_ANSWER = 500;
   private static final int MAX_NAME = 40;
   private static final Duration MAX_DISTANCE = Duration.ofDays(366);
   private static final DateTimeFormatter TIME =
@@ -73,6 +75,8 @@ public final class ImpactAnswers {
     } else if (misfit.isPresent()) {
       throw new IllegalArgumentException(Topic.END.label() + ": " + misfit.get());
     }
+    String cause = answers.get(Topic.CAUSE);
+    boolean isKind = cause == null || keyword(cause.strip(), Cause.values()).isPresent();
     return new Impact(
         answer(
             Topic.AFFECTED,
@@ -82,7 +86,42 @@ public final class ImpactAnswers {
         start,
         end,
         answer(Topic.ENDING, read.ending(), text -> keyword(text, Ending.values())),
-        answer(Topic.CAUSE, read.cause(), text -> keyword(text, Cause.values())));
+        isKind
+            ? answer(Topic.CAUSE, read.cause(), text -> keyword(text, Cause.values()))
+            : Optional.empty(),
+        answer(
+            Topic.STATUS,
+            read.status(),
+            text -> Optional.of(text).filter(it -> it.matches("[45]\\d\\d")).map(Integer::valueOf)),
+        // The phases that were read would override a severity that the user gives.
+        answer(
+            Topic.PHASES,
+            read.phases().filter(it -> it.isConfirmed() || !changesSeverity(read)),
+            text -> phases(text, from)),
+        isKind
+            ? read.chain().filter(any -> cause == null)
+            : answer(Topic.CAUSE, read.chain(), CauseChain::parse));
+  }
+
+  private boolean changesSeverity(Impact read) {
+    return !answer(Topic.SEVERITY, read.severity(), ImpactAnswers::severity)
+        .map(Fact::value)
+        .equals(read.severity().map(Fact::value));
+  }
+
+  private Optional<Phases> phases(String text, Optional<Long> start) {
+    NavigableMap<Long, Double> shares = new TreeMap<>();
+    for (String each : text.equalsIgnoreCase("none") ? new String[0] : text.split(",", -1)) {
+      String[] parts = each.strip().split(" *= *");
+      Optional<Long> at = parts.length == 2 ? end(parts[0], start) : Optional.empty();
+      if (at.isEmpty() || !parts[1].matches("100%|\\d?\\d(\\.\\d+)?%")) {
+        return Optional.empty();
+      }
+      shares.put(
+          at.get(), new BigDecimal(parts[1].replace("%", "")).movePointLeft(2).doubleValue());
+    }
+    require(shares.size() <= Phases.MAX, "give at most " + Phases.MAX + " phases");
+    return Optional.of(new Phases(shares));
   }
 
   private Optional<String> misfit(long start, long end) {
@@ -254,6 +293,12 @@ public final class ImpactAnswers {
           .start()
           .map(start -> TIME.format(start.plusNanos(nanos)))
           .orElseGet(() -> "T" + Quantities.signedDuration(Duration.ofNanos(nanos)));
+    }
+    if (value instanceof Phases phases) {
+      return phases.shares().entrySet().stream()
+          .map(each -> text(each.getKey(), timeline) + "=" + Quantities.share(each.getValue()))
+          .reduce((first, next) -> first + ", " + next)
+          .orElse("none");
     }
     if (value instanceof Severity severity) {
       return text(severity);

@@ -4,9 +4,12 @@ import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.impact.Sentence.Part;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the impact of an incident from its rows and its prose. */
@@ -22,12 +25,32 @@ public final class ImpactReader {
     Window window = Window.read(evidence);
     Optional<Fact<Ending>> ending = ending(evidence, window);
     return new Impact(
-        AffectedReader.read(evidence.sentences(), timeline),
+        AffectedReader.read(evidence.sentences()),
         SeverityReader.read(evidence.sentences()),
         window.start(),
         window.end(),
         ending,
-        cause(evidence, window));
+        Optional.empty(),
+        SeverityReader.status(evidence.sentences()),
+        SeverityReader.phases(evidence, window),
+        Optional.empty());
+  }
+
+  /** The kinds of repair after which the same or the next row says that the trouble went on. */
+  public static List<Fact<Ending>> ineffective(Timeline timeline, Impact impact) {
+    List<Sentence> events = Evidence.of(timeline).events();
+    Set<Integer> persisting =
+        events.stream()
+            .filter(each -> each.has(Cue.PERSISTS))
+            .map(Sentence::row)
+            .collect(Collectors.toSet());
+    Set<Ending> seen = EnumSet.of(Ending.ITSELF, Ending.PROVIDER, Ending.FIX);
+    impact.ending().ifPresent(ending -> seen.add(ending.value()));
+    return events.stream()
+        .filter(each -> persisting.contains(each.row()) || persisting.contains(each.row() + 1))
+        .flatMap(each -> repair(each).stream())
+        .filter(each -> seen.add(each.value()))
+        .toList();
   }
 
   /** The repair at the end, or else the one in the prose, or else the last before the end. */
@@ -76,49 +99,5 @@ public final class ImpactReader {
         .filter(each -> each.has(Cue.ACTION))
         .findFirst()
         .map(each -> each.fact(Ending.FIX, ""));
-  }
-
-  /** The most specific cause in the rows at the start and in the sentences that explain. */
-  private static Optional<Fact<Cause>> cause(Evidence evidence, Window window) {
-    Stream<Sentence> atStart =
-        window.start().stream()
-            .flatMap(start -> evidence.between(start.value() - Evidence.NEAR, start.value()));
-    Stream<Sentence> explaining =
-        evidence.sentences().stream()
-            .filter(
-                each ->
-                    each.part() != Part.LESSONS
-                        && !each.hasAny(Cue.REPAIRS)
-                        && !each.hasAny(Cue.RELIEF))
-            .filter(
-                each ->
-                    each.part() == Part.CAUSE
-                        || each.part() == Part.TITLE
-                        || (each.has(Cue.BECAUSE) && (each.row() < 0 || each.has(Cue.PAST))));
-    List<Fact<Cause>> causes =
-        Stream.concat(atStart, explaining)
-            .flatMap(
-                each ->
-                    each
-                        .first(Cue.CAUSES)
-                        .map(cue -> each.fact(Cause.valueOf(cue.name()), ""))
-                        .stream())
-            .toList();
-    return causes.stream()
-        .min(Comparator.comparing(cause -> Cue.valueOf(cause.value().name())))
-        .map(best -> compared(best, causes));
-  }
-
-  /** A release can bring any other cause, so it is no rival. */
-  private static Fact<Cause> compared(Fact<Cause> best, List<Fact<Cause>> causes) {
-    return causes.stream()
-        .filter(other -> other.value() != best.value() && other.value() != Cause.RELEASE)
-        .findFirst()
-        .map(
-            other ->
-                best.doubted(
-                    "The document also suggests %s (%s)."
-                        .formatted(other.value().label(), other.place())))
-        .orElse(best);
   }
 }

@@ -50,7 +50,7 @@ record Sentence(String text, String place, int row, Part part, List<Match> match
       List<Match> kind = Phrases.find(row.kind());
       for (String text : split(row.message())) {
         List<Match> matches = Stream.concat(Phrases.find(text).stream(), kind.stream()).toList();
-        all.add(new Sentence(text, place, i, Part.TIMELINE, said(matches)));
+        all.add(new Sentence(text, place, i, Part.TIMELINE, matches));
         kind = List.of();
       }
     }
@@ -77,7 +77,7 @@ record Sentence(String text, String place, int row, Part part, List<Match> match
             : heading.opens();
     String place = place(passage.file(), passage.line());
     return split((heading.has(Cue.FIELD) ? label + ": " : "") + passage.text()).stream()
-        .map(text -> new Sentence(text, place, -1, part, said(Phrases.find(text))))
+        .map(text -> new Sentence(text, place, -1, part, Phrases.find(text)))
         .filter(each -> part == Part.TITLE || (part != Part.PLANS && !each.has(Cue.INSTRUCTION)))
         .toList();
   }
@@ -91,11 +91,6 @@ record Sentence(String text, String place, int row, Part part, List<Match> match
       }
     }
     return text.isEmpty() || has(Cue.FIELD) ? Part.SUMMARY : Part.OTHER;
-  }
-
-  /** Drops the common words, which would take most of the memory. */
-  private static List<Match> said(List<Match> matches) {
-    return matches.stream().filter(match -> match.cue() != Cue.NO_NAME).toList();
   }
 
   private static List<String> split(String text) {

@@ -4,7 +4,9 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds how badly users were affected. */
@@ -31,6 +33,44 @@ final class SeverityReader {
         .or(
             () ->
                 symptoms.stream().findFirst().map(each -> assumed(each, new Severity.Errors(0.5))));
+  }
+
+  /** The status that the sentences about symptoms give; empty unless they agree. */
+  static Optional<Fact<Integer>> status(List<Sentence> sentences) {
+    List<Fact<Integer>> all =
+        sentences.stream()
+            .filter(each -> each.isSymptom() && each.part().compareTo(Sentence.Part.TIMELINE) <= 0)
+            .flatMap(
+                each ->
+                    each.values(Cue.STATUS)
+                        .filter(word -> word.text().matches("\\d{3}.*"))
+                        .map(word -> each.fact(Integer.valueOf(word.text().substring(0, 3)), "")))
+            .toList();
+    return all.stream()
+        .findFirst()
+        .filter(any -> all.stream().map(Fact::value).distinct().count() == 1);
+  }
+
+  /**
+   * The shares that rows give during the impact, if they differ. The first holds from its start.
+   */
+  static Optional<Fact<Phases>> phases(Evidence evidence, Window window) {
+    if (window.start().isEmpty() || window.end().isEmpty()) {
+      return Optional.empty();
+    }
+    long start = window.start().get().value();
+    NavigableMap<Long, Double> shares = new TreeMap<>();
+    Sentence last = null;
+    for (Sentence each : evidence.between(start, window.end().get().value() - 1).toList()) {
+      double share = percent(each).movePointLeft(2).doubleValue();
+      if (share > 0 && (last == null || share != shares.lastEntry().getValue())) {
+        shares.put(last == null ? start : evidence.at(each), share);
+        last = each;
+      }
+    }
+    return Optional.ofNullable(last)
+        .filter(any -> shares.size() > 1 && shares.size() <= Phases.MAX)
+        .map(each -> each.fact(new Phases(shares), "The rows may be about different requests."));
   }
 
   /** The largest share in the most telling part that has one. */

@@ -13,7 +13,11 @@ public enum Topic implements Keyword {
   ENDING("What ended it?", "rollback, restart, scaling, failover, fix, provider or itself"),
   CAUSE(
       "What caused it?",
-      "release, setting, dependency, certificate, dns, memory, deletion, machine or unknown");
+      "a fault of the catalog, such as app-pool-leak, several joined by +, or unknown"),
+  STATUS("Which status did the failed requests get?", "an HTTP status from 400 to 599"),
+  PHASES(
+      "Did the share of failed requests change?",
+      "times or rows with the share from then on, such as 09:10=100%, row-5=20%, or none");
 
   private final String question;
   private final String form;

@@ -1,0 +1,99 @@
+package dev.skew.rehearse.incident.draft;
+
+import dev.skew.rehearse.incident.draft.RowDecision.Part;
+import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Places the faults of a cause so that the impact has its recorded times and phases. */
+final class CauseSchedule {
+
+  /** A fault, and how long before the impact it begins. */
+  record Timed(Mechanism mechanism, Duration lead) {}
+
+  private final Impact impact;
+  private final List<DraftEntry> entries = new ArrayList<>();
+  private final long startNanos;
+  private final DraftEntry.@Nullable End end;
+
+  private CauseSchedule(Impact impact) {
+    this.impact = impact;
+    this.startNanos = impact.start().orElseThrow().value();
+    this.end = ImpactReplay.end(impact);
+  }
+
+  /** The first entry is that of the last fault, which hurts the users. */
+  static List<DraftEntry> of(Impact impact, String service, List<Timed> chain) {
+    CauseSchedule schedule = new CauseSchedule(impact);
+    schedule.addPhases(chain.get(chain.size() - 1), service);
+    chain
+        .subList(0, chain.size() - 1)
+        .forEach(each -> schedule.add(each, schedule.startNanos, schedule.end));
+    return schedule.entries;
+  }
+
+  /** The share that the cause itself fails if the impact has phases: the least above zero. */
+  static double leastShare(Impact impact) {
+    return Collections.min(impact.shares().values().stream().filter(each -> each > 0).toList());
+  }
+
+  /** The cause pauses while no request fails, and failures of the service add what it lacks. */
+  private void addPhases(Timed cause, String service) {
+    NavigableMap<Long, Double> shares = impact.shares();
+    if (shares.isEmpty()) {
+      add(cause, startNanos, end);
+      return;
+    }
+    boolean isSymptom =
+        cause.mechanism().command().startsWith("chaos service fail --service " + service + " ");
+    double least = isSymptom ? 0 : leastShare(impact);
+    double before = 0;
+    for (Map.Entry<Long, Double> phase : shares.entrySet()) {
+      long at = phase.getKey();
+      double share = phase.getValue();
+      if (!isSymptom && before == 0 && share > 0) {
+        Long pause =
+            shares.tailMap(at).entrySet().stream()
+                .filter(each -> each.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(null);
+        add(
+            entries.isEmpty() ? cause : new Timed(cause.mechanism(), Duration.ZERO),
+            at,
+            until(pause));
+      }
+      if (share > least) {
+        String added = Quantities.share(Math.rint(1e4 * (share - least) / (1 - least)) / 1e4);
+        String status = impact.status().map(each -> " --status " + each.value()).orElse("");
+        String command = "chaos service fail --service " + service + " --share " + added + status;
+        add(command, "", at, until(shares.higherKey(at)));
+      }
+      before = share;
+    }
+  }
+
+  private DraftEntry.End until(@Nullable Long atNanos) {
+    return atNanos == null ? Objects.requireNonNull(end) : new DraftEntry.End(atNanos, false);
+  }
+
+  private void add(Timed fault, long impactNanos, DraftEntry.@Nullable End until) {
+    Mechanism slowed =
+        fault.lead().isZero() ? fault.mechanism() : fault.mechanism().leadingUp(fault.lead());
+    add(slowed.command(), slowed.every(), impactNanos - fault.lead().toNanos(), until);
+  }
+
+  private void add(String command, String every, long atNanos, DraftEntry.@Nullable End until) {
+    String id = ImpactReplay.ID + (entries.isEmpty() ? "" : "-" + (entries.size() + 1));
+    int row = entries.isEmpty() ? impact.start().orElseThrow().row() : -1;
+    entries.add(
+        new DraftEntry(id, row, new Part(command, false, false), atNanos, until, "", every));
+  }
+}

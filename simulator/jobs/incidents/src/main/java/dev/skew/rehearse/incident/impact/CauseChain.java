@@ -1,0 +1,71 @@
+package dev.skew.rehearse.incident.impact;
+
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The faults of the catalog that the user names as the cause. The last one hurts the users. */
+public record CauseChain(List<Link> links) {
+
+  private static final int MAX_LINKS = 3;
+  private static final Duration MAX_LEAD = Duration.ofDays(7);
+  private static final Pattern LINK =
+      Pattern.compile("([a-z][a-z0-9-]*)(?: lead=(\\S+)| size=([\\d.]+[%a-z]*)){0,2}");
+
+  /**
+   * One fault.
+   *
+   * @param lead how long before the impact it begins; empty to let Skew choose
+   * @param size the value of its share, factor or duration; the same
+   */
+  public record Link(String name, Optional<Duration> lead, Optional<String> size) {
+    @Override
+    public String toString() {
+      return name
+          + lead.map(each -> " lead=" + Quantities.duration(each)).orElse("")
+          + size.map(each -> " size=" + each).orElse("");
+    }
+  }
+
+  public CauseChain {
+    links = List.copyOf(links);
+  }
+
+  /** Reads a text such as {@code app-traffic lead=10m size=3 + app-pool-leak}. */
+  public static Optional<CauseChain> parse(String text) {
+    List<Link> links = new ArrayList<>();
+    for (String each : text.split("[+,]", -1)) {
+      Matcher link = LINK.matcher(each.strip().replaceAll("\\s+", " "));
+      if (!link.matches()) {
+        return Optional.empty();
+      }
+      Optional<Duration> lead = Optional.ofNullable(link.group(2)).map(Quantities::duration);
+      if (links.size() == MAX_LINKS || lead.orElse(Duration.ZERO).compareTo(MAX_LEAD) > 0) {
+        throw new IllegalArgumentException("give at most 3 faults, each with a lead of at most 7d");
+      }
+      links.add(new Link(link.group(1), lead, Optional.ofNullable(link.group(3))));
+    }
+    return Optional.of(new CauseChain(links));
+  }
+
+  public Link last() {
+    return links.get(links.size() - 1);
+  }
+
+  public CauseChain withLast(Optional<Duration> lead, Optional<String> size) {
+    List<Link> all = new ArrayList<>(links);
+    all.set(all.size() - 1, new Link(last().name(), lead, size));
+    return new CauseChain(all);
+  }
+
+  /** The text that {@link #parse} reads. */
+  @Override
+  public String toString() {
+    return links.stream().map(Link::toString).collect(Collectors.joining(" + "));
+  }
+}
