@@ -7,6 +7,7 @@ import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,7 @@ class SuggesterTest {
         "etcd-1 reboots for 3 minutes|''",
         "kv-7 crashed|kv-7 is not a known node of a simulated system",
         "The database is down|the document does not name the database product",
-        "A switch fails|not a fault of a named data store or service"
+        "A switch fails|not a fault of a named data store"
       })
   void theReasonStatesWhatIsAssumedOrMissing(String row, String reason) {
     assertThat(inputs(row).suggestions().get(0).reason()).isEqualTo(reason);
@@ -81,6 +82,17 @@ class SuggesterTest {
     assertThat(named.including(unspecific).sizes()).containsOnlyKeys("mysql");
     assertThat(inputs("A node crashed").inventory().including(unspecific).assumptions())
         .containsExactly("The commands name no system; the draft uses etcd.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"checkout-service crashes, checkout-service", "The payments service died, payments"})
+  void aServiceOfTheRowsIsSimulatedOnlyForAGivenCommand(String row, String service) {
+    Draft draft = Timelines.draft(row);
+    String command = "chaos node crash --nodes " + service + "-1";
+
+    assertThat(inputs(row).suggestions().get(0).parts()).isEmpty();
+    assertThat(DraftTest.entries(draft.withCommands(Map.of(0, command)).scenario()))
+        .containsExactly("2m " + command);
   }
 
   private static DraftInputs inputs(String... rows) {

@@ -103,6 +103,8 @@ class VocabularyTest {
                     """
                     read = read
                     $system = broker
+                    fault ignored service:
+                      broker crashed
                     priority 999
                     fault late server:
                       broker crashed

@@ -20,15 +20,11 @@ record Clause(List<RowToken> tokens, Mood mood) {
     ALERT("an alert or status update"),
     ONGOING("a status update on something that began earlier");
 
-    private final String skipReason;
+    /** The reason why it suggests no command; empty if it can suggest one. */
+    final String skipReason;
 
     Mood(String skipReason) {
       this.skipReason = skipReason;
-    }
-
-    /** The reason why it suggests no command; empty if it can suggest one. */
-    String skipReason() {
-      return skipReason;
     }
   }
 
@@ -180,10 +176,11 @@ record Clause(List<RowToken> tokens, Mood mood) {
   }
 
   int indexOf(String word) {
-    return IntStream.range(0, tokens.size())
-        .filter(i -> tokens.get(i).is(word))
-        .findFirst()
-        .orElse(-1);
+    return positions().filter(i -> tokens.get(i).is(word)).findFirst().orElse(-1);
+  }
+
+  IntStream positions() {
+    return IntStream.range(0, tokens.size());
   }
 
   /** Empty outside the clause. */
@@ -210,12 +207,8 @@ record Clause(List<RowToken> tokens, Mood mood) {
     return new Clause(tokens.subList(Math.max(0, from), Math.min(tokens.size(), to)), mood);
   }
 
-  Clause without(BitSet positions) {
+  Clause without(BitSet omitted) {
     return new Clause(
-        IntStream.range(0, tokens.size())
-            .filter(index -> !positions.get(index))
-            .mapToObj(tokens::get)
-            .toList(),
-        mood);
+        positions().filter(i -> !omitted.get(i)).mapToObj(tokens::get).toList(), mood);
   }
 }

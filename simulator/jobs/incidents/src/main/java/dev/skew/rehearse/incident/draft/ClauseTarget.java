@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The nodes that a clause refers to.
  *
- * @param group their role or service
+ * @param group their role
  * @param nodes names, or one selector such as {@code leader}
  * @param peers the other end of a link; empty for all other nodes
  * @param isStated whether the row specifies the nodes
@@ -33,6 +33,11 @@ record ClauseTarget(String group, List<String> nodes, List<String> peers, boolea
             || !Collections.disjoint(nodes, other.peers));
   }
 
+  /** Whether both are of one system, and can mean the same nodes. */
+  boolean mayBe(ClauseTarget other) {
+    return group.equals(other.group) && other.overlaps(this);
+  }
+
   /** Whether both certainly have a node in common. */
   boolean shares(ClauseTarget other) {
     return isIdentified() && other.isIdentified() && !Collections.disjoint(nodes, other.nodes);
@@ -40,7 +45,7 @@ record ClauseTarget(String group, List<String> nodes, List<String> peers, boolea
 
   /** Whether the row says which servers of a data store it means. */
   boolean isIdentified() {
-    return isStated && isNamed() && SystemTerms.isRole(group);
+    return isStated && isNamed();
   }
 
   /** Whether it has names, and no selector. */

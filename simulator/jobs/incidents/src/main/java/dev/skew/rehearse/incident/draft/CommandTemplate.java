@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Fills the placeholders of a rule's command from a clause, and records its assumptions. */
 final class CommandTemplate {
@@ -50,12 +50,7 @@ final class CommandTemplate {
     String command =
         PLACEHOLDER
             .matcher(template)
-            .replaceAll(
-                found -> {
-                  Matcher flag = LAST_FLAG.matcher(template.substring(0, found.start()));
-                  String subject = flag.matches() ? flag.group(1) : "";
-                  return Matcher.quoteReplacement(value(found.group(1), subject, found.group(2)));
-                });
+            .replaceAll(found -> Matcher.quoteReplacement(value(template, found)));
     boolean hasSize = template.matches(".*\\{(duration|signed).*");
     Optional<String> lasting =
         lasting(hasSize || !rule.isFault())
@@ -68,9 +63,9 @@ final class CommandTemplate {
     return lasting.or(() -> Optional.of(command).filter(Commands::isValid));
   }
 
-  private String value(String name, String flag, @Nullable String fallback) {
+  private String value(String template, MatchResult placeholder) {
     SystemTerms system = SystemTerms.of(target.group());
-    return switch (name) {
+    return switch (placeholder.group(1)) {
       case "nodes" -> nodes(target.selector());
       case "node" -> nodes(target.nodes().get(0));
       case "successor" ->
@@ -81,22 +76,20 @@ final class CommandTemplate {
       case "all" -> target.isStated() ? target.selector() : nodes("role:" + target.group());
       case "old-primary" -> target.isStated() ? target.selector() : nodes(targets.formerPrimary());
       case "primary" -> targets.primary();
-      case "edge" ->
-          clause.has(RowToken.SERVICE)
-              ? " --edge " + DraftInventory.ENTRY_SERVICE + ":" + target.group()
-              : "";
       case "peers" ->
           target.peers().isEmpty() ? "" : " --peers " + String.join(",", target.peers());
       case "clients" -> target.peers().isEmpty() && !system.has(Setting.LEADER) ? " --clients" : "";
       case "force" -> isPrimaryLost || clause.has("forced") ? " --force" : "";
-      default ->
-          size(name)
-              .orElseGet(
-                  () ->
-                      fallback == null
-                          ? ""
-                          : assume(flag.matches("by|error|takes") ? "size" : flag, fallback));
+      default -> size(placeholder.group(1)).orElseGet(() -> fallback(template, placeholder));
     };
+  }
+
+  /** The default size, which is assumed under the name of its flag. */
+  private String fallback(String template, MatchResult placeholder) {
+    Matcher flag = LAST_FLAG.matcher(template.substring(0, placeholder.start()));
+    String subject = flag.matches() ? flag.group(1) : "";
+    String size = placeholder.group(2);
+    return size == null ? "" : assume(subject.matches("by|error|takes") ? "size" : subject, size);
   }
 
   private String nodes(String selector) {
@@ -136,8 +129,7 @@ final class CommandTemplate {
   }
 
   private IntStream indexes(String tokenClass) {
-    return IntStream.range(0, clause.tokens().size())
-        .filter(index -> clause.word(index).equals(tokenClass));
+    return clause.positions().filter(index -> clause.word(index).equals(tokenClass));
   }
 
   private boolean isLength(int index) {

@@ -135,31 +135,30 @@ record DraftInventory(
   DraftInventory including(List<String> commands) {
     Map<String, Integer> needed = new LinkedHashMap<>();
     for (String command : commands) {
-      groupsIn(command)
-          .forEach(
-              (group, size) -> {
-                boolean isKnown = SystemTerms.isRole(group) || TIERS.contains(group);
-                if (size == 0 || isKnown || sizes.containsKey(group) || needed.containsKey(group)) {
-                  grow(needed, group, size);
-                }
-              });
+      for (var named : groupsIn(command).entrySet()) {
+        String group = named.getKey();
+        boolean isKnown =
+            SystemTerms.isRole(group) || TIERS.contains(group) || sizes.containsKey(group);
+        if (named.getValue() == 0 || isKnown || needed.containsKey(group)) {
+          grow(needed, group, named.getValue());
+        }
+      }
     }
     if (commands.stream().anyMatch(command -> command.startsWith("chaos service"))
         && needed.keySet().stream().allMatch(SystemTerms::isRole)) {
-      grow(needed, services().stream().findFirst().orElse(DEFAULT_SERVICE), 0);
+      grow(needed, DEFAULT_SERVICE, 0);
     }
     List<String> all = new ArrayList<>(assumptions);
     if (needed.isEmpty() && !commands.isEmpty()) {
-      String role = SystemTerms.all().get(0).role();
-      grow(needed, sizes.keySet().stream().findFirst().orElse(role), 0);
-      all.add(
-          "The commands name no system; the draft uses %s."
-              .formatted(String.join("", needed.keySet())));
+      String role =
+          sizes.keySet().stream()
+              .filter(SystemTerms::isRole)
+              .findFirst()
+              .orElse(SystemTerms.all().get(0).role());
+      grow(needed, role, 0);
+      all.add("The commands name no system; the draft uses %s.".formatted(role));
     }
-    Set<String> words =
-        commands.stream()
-            .flatMap(each -> Stream.of(each.split("[ -]")))
-            .collect(Collectors.toSet());
+    Set<String> words = Set.copyOf(List.of(String.join(" ", commands).split("[ -]")));
     return only(needed, all).calledFor(words);
   }
 

@@ -32,16 +32,6 @@ final class HostNames {
           build release version rev rc top utc gmt route log oauth ext raid covid percentile error
           """);
 
-  private static final Set<String> NOT_SERVICES =
-      Words.of(
-          """
-          the a an this that our their its of to in into on for from and or no all full normal each
-          every any which whole entire same other another new old affected degraded restored customer
-          restart restarts restarted restarting stop stops stopped start starts started restore
-          restores restoring resumed systemd ntp ntpd chrony chronyd time client partial self
-          is was when after before but as by with at then docker containerd kubelet dns ssh cron
-          """);
-
   private static final Pattern SERVICE =
       Pattern.compile("svc-[a-z-]{1,30}[a-z]|[a-z][a-z-]{0,30}-(?:svc|service|api|gw|gateway)");
   private static final Pattern PARTS = Pattern.compile("[^a-z]+");
@@ -81,16 +71,6 @@ final class HostNames {
 
   static boolean isService(String word) {
     return SERVICE.matcher(word).matches() && !word.equals("self-service");
-  }
-
-  /** Whether a word before "service" is its name. */
-  static boolean canNameService(RowToken token) {
-    String word = token.word();
-    return token.is(RowToken.SERVICE)
-        || (word.matches("[a-z]{2,30}")
-            && !NOT_SERVICES.contains(word)
-            && systemInHostName(word).isEmpty()
-            && !word.endsWith("ed"));
   }
 
   /** The simulated role that represents a product, or {@link SystemTerms#DATABASE}. */

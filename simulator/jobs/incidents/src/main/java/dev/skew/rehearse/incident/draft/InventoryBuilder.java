@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 final class InventoryBuilder {
 
   private static final int MAX_GROUP_SIZE = 9;
-  private static final int MAX_SERVICES = 32;
   private static final int MAX_PASSAGES = 1_000;
   private static final int MAX_HOSTS = 200;
   private static final Set<String> PRIMARY = Words.of("primary master");
@@ -49,6 +48,9 @@ final class InventoryBuilder {
 
   /** The number of rows that name each system or one of its hosts. */
   private final Map<String, Integer> rowsNaming = new HashMap<>();
+
+  /** Possible names of services. A draft has one only if a given command names its nodes. */
+  private final Set<String> services = new TreeSet<>();
 
   private final Set<String> namedInRow = new HashSet<>();
   private final List<Clause> prose;
@@ -110,8 +112,9 @@ final class InventoryBuilder {
     if (system.isPresent()) {
       count(system.get());
       addProduct(token.word(), system.get());
-    } else if (token.is(RowToken.SERVICE)) {
-      count(token.value());
+    } else if (token.is(RowToken.SERVICE)
+        || (clause.word(index + 1).equals("service") && token.word().matches("[a-z]+"))) {
+      services.add(token.value());
     } else if (token.is(RowToken.HOST) && (isRelevant || !groupOf(clause, index).isEmpty())) {
       addHost(clause, index, rule);
     } else if (token.is(RowToken.NUMBER)
@@ -162,13 +165,8 @@ final class InventoryBuilder {
   }
 
   private void count(String group) {
-    Predicate<String> isService =
-        each -> !SystemTerms.isRole(each) && !each.equals(SystemTerms.DATABASE);
-    long services = mentions.keySet().stream().filter(isService).count();
-    if (!isService.test(group) || mentions.containsKey(group) || services < MAX_SERVICES) {
-      mentions.merge(group, 1, Integer::sum);
-      namedInRow.add(group);
-    }
+    mentions.merge(group, 1, Integer::sum);
+    namedInRow.add(group);
   }
 
   /** The system that a host's name or label gives; empty if neither does. */
@@ -239,13 +237,10 @@ final class InventoryBuilder {
     }
   }
 
-  /** Systems before services, and the most mentioned first. */
+  /** The most mentioned first. */
   private List<String> rankedGroups() {
     List<String> groups = new ArrayList<>(mentions.keySet());
-    groups.sort(
-        Comparator.comparing(SystemTerms::isRole)
-            .thenComparing(group -> mentions.getOrDefault(group, 0))
-            .reversed());
+    groups.sort(Comparator.comparing(group -> -mentions.getOrDefault(group, 0)));
     return groups;
   }
 
@@ -308,6 +303,7 @@ final class InventoryBuilder {
       sizes.put(group, size);
       assign(group, members, size, nodes, assumptions);
     }
+    services.forEach(name -> sizes.putIfAbsent(name, DraftInventory.defaultSize(name)));
     hosts.keySet().forEach(host -> nodes.putIfAbsent(host, ""));
     String leaderNode = nodes.getOrDefault(leader, "");
     boolean hasLeader = SystemTerms.of(DraftInventory.groupOf(leaderNode)).has(Setting.LEADER);
@@ -350,12 +346,11 @@ final class InventoryBuilder {
         new ArrayList<>(IntStream.range(0, size).mapToObj(index -> group + "-" + index).toList());
     if (SystemTerms.of(group).has(Setting.PRIMARY)) {
       String first = free.remove(0);
-      primaryOf(group, members).ifPresent(host -> nodes.put(host, first));
-      primaryOf(group, members)
-          .filter(host -> !host.equals(primary))
-          .ifPresent(
-              host ->
-                  assumptions.add("The %s primary is assumed to be %s.".formatted(group, host)));
+      Optional<String> chosen = primaryOf(group, members);
+      chosen.ifPresent(host -> nodes.put(host, first));
+      if (chosen.isPresent() && !chosen.get().equals(primary)) {
+        assumptions.add("The %s primary is assumed to be %s.".formatted(group, chosen.get()));
+      }
     }
     members.stream()
         .filter(host -> !nodes.containsKey(host) && free.remove(host))

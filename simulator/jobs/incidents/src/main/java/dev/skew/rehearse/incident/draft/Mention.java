@@ -1,9 +1,7 @@
 package dev.skew.rehearse.incident.draft;
 
-import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
 import java.util.BitSet;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * A rule that matches a clause.
@@ -45,7 +43,7 @@ record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason
     if (rule.isFault()
         && (isNoLonger(rest)
             || clause.word(0).equals("end")
-            || hasEnded(clause, matched)
+            || clause.positions().anyMatch(index -> !matched.get(index) && endsAt(clause, index))
             || isFalling(clause)
             || isZero(clause))) {
       effective = rule.ending(PhraseRule.Kind.RECOVERY);
@@ -58,14 +56,10 @@ record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason
   private static String skipReason(
       PhraseRule rule, PhraseRule effective, Clause clause, BitSet matched) {
     Clause rest = clause.without(matched);
-    if (clause.hasAny(USER_FACING)
-        && rule.scope() != Scope.SERVICE
-        && !rule.topic().equals("load")
-        && !clause.has(RowToken.HOST)) {
+    if (clause.hasAny(USER_FACING) && !rule.topic().equals("load") && !clause.has(RowToken.HOST)) {
       return "about the product, not its infrastructure";
     }
-    if (clause.tokens().stream()
-        .anyMatch(token -> !token.is(RowToken.SERVICE) && HostNames.isUnsimulated(token.value()))) {
+    if (clause.tokens().stream().map(RowToken::value).anyMatch(HostNames::isUnsimulated)) {
       return "about a system that Skew does not simulate";
     }
     if (clause.hasAny(NOT_PRODUCTION) && !clause.has(RowToken.HOST) && rule.isFault()) {
@@ -90,11 +84,7 @@ record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason
         && !isAttribute(clause)) {
       return "an attempt that may not have succeeded";
     }
-    return clause.mood().skipReason();
-  }
-
-  boolean matches(String tokenClass) {
-    return matched.stream().anyMatch(index -> clause.word(index).equals(tokenClass));
+    return clause.mood().skipReason;
   }
 
   boolean isFinding() {
@@ -121,29 +111,26 @@ record Mention(PhraseRule rule, Clause clause, BitSet matched, String skipReason
   }
 
   /** Not "over 200 ms" or "5x normal", which are sizes. */
-  private static boolean hasEnded(Clause clause, BitSet matched) {
-    return IntStream.range(0, clause.tokens().size())
-        .filter(index -> !matched.get(index) && ENDED.contains(clause.word(index)))
-        .anyMatch(
-            index ->
-                switch (clause.word(index)) {
-                  case "over" -> index == clause.tokens().size() - 1;
-                  case "normal", "baseline" -> clause.word(index - 1).matches("to|is|are|now");
-                  case "stops", "stopped" -> !clause.word(index + 1).endsWith("ing");
-                  default -> true;
-                });
+  private static boolean endsAt(Clause clause, int index) {
+    return switch (clause.word(index)) {
+      case "over" -> index == clause.tokens().size() - 1;
+      case "normal", "baseline" -> clause.word(index - 1).matches("to|is|are|now");
+      case "stops", "stopped" -> !clause.word(index + 1).endsWith("ing");
+      default -> ENDED.contains(clause.word(index));
+    };
   }
 
   /** As in "latency is back to 4 ms" or "loss drops to 1%". */
   private static boolean isFalling(Clause clause) {
     return !clause.has("clock")
         && !clause.has("clocks")
-        && IntStream.range(0, clause.tokens().size())
-            .anyMatch(
-                index ->
-                    clause.word(index).matches("back|drops|dropped|falls|fell|down")
-                        && clause.word(index + 1).matches("to|below|under")
-                        && clause.word(index + 2).matches("DURATION|PERCENT|NUMBER"));
+        && clause.positions().anyMatch(index -> fallsAt(clause, index));
+  }
+
+  private static boolean fallsAt(Clause clause, int index) {
+    return clause.word(index).matches("back|drops|dropped|falls|fell|down")
+        && clause.word(index + 1).matches("to|below|under")
+        && clause.word(index + 2).matches("DURATION|PERCENT|NUMBER");
   }
 
   /** As in "replication lag is zero". */

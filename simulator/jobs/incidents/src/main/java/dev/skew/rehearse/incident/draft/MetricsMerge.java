@@ -81,12 +81,7 @@ final class MetricsMerge {
 
   private static boolean canBe(Finding finding, String topic) {
     return Stream.concat(Stream.of(finding.kind()), finding.alternatives().stream())
-        .anyMatch(kind -> topics(kind).contains(topic));
-  }
-
-  /** The topics of the commands that can look like this in metrics. */
-  private static Set<String> topics(Finding.Kind kind) {
-    return Words.of(kind.topics());
+        .anyMatch(kind -> Words.of(kind.topics()).contains(topic));
   }
 
   /** A suggestion with the command that the metrics support. */
@@ -122,7 +117,7 @@ final class MetricsMerge {
     String topic = Vocabulary.STANDARD.topicOf(suggested);
     return canBe(finding, topic)
             && OUTAGES.contains(topic)
-            && (finding.flags().isEmpty() || !topics(finding.kind()).contains(topic))
+            && (finding.flags().isEmpty() || !Words.of(finding.kind().topics()).contains(topic))
         ? Commands.withoutDuration(suggested)
             .replaceFirst("--nodes \\S+", "--nodes " + String.join(",", finding.nodes()))
         : finding.command();
@@ -141,12 +136,8 @@ final class MetricsMerge {
     for (DraftEntry entry : entries) {
       Finding finding = pairs.get(entry.id());
       boolean isUnchanged = entry.command().equals(commands.get(entry.id()));
-      merged.add(
-          finding != null
-                  && isUnchanged
-                  && Commands.withoutDuration(entry.command()).equals(entry.command())
-              ? timed(entry, finding)
-              : entry);
+      boolean isUntimed = Commands.withoutDuration(entry.command()).equals(entry.command());
+      merged.add(finding != null && isUnchanged && isUntimed ? timed(entry, finding) : entry);
       if (finding == null && !isUnchanged) {
         written.add(entry);
       }

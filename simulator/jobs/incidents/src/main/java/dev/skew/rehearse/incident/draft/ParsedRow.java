@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The clauses of a row's text and the rules that match them.
@@ -62,6 +63,10 @@ record ParsedRow(List<Clause> clauses, List<List<Mention>> mentions) {
   /** Whether a row reports that a machine did not come back. */
   static boolean isStuck(Row row) {
     return STUCK.matcher(row.message()).find();
+  }
+
+  Stream<Mention> allMentions() {
+    return mentions.stream().flatMap(List::stream);
   }
 
   /** The hosts of the nearest clause before this one that names any, or else of one after it. */

@@ -29,6 +29,7 @@ record PhraseRule(
     ANY,
     SERVER,
     REPLICA,
+    /** Rules about the services of an application are accepted, and ignored. */
     SERVICE
   }
 

@@ -3,7 +3,6 @@ package dev.skew.rehearse.incident.draft;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** Whether a clause that matches a fault describes somebody removing something on purpose. */
 enum Removal {
@@ -35,8 +34,9 @@ enum Removal {
     Clause clause = mention.clause();
     int size = clause.tokens().size();
     int verb =
-        IntStream.range(0, size)
-            .filter(index -> VERB.matcher(clause.word(index)).matches())
+        clause
+            .positions()
+            .filter(i -> VERB.matcher(clause.word(i)).matches())
             .findFirst()
             .orElse(-1);
     if (verb < 0 || clause.hasAny(UNINTENDED)) {

@@ -78,14 +78,10 @@ final class Suggester {
   }
 
   private boolean findsCause(ParsedRow parsed) {
-    return parsed.mentions().stream()
-        .flatMap(List::stream)
-        .anyMatch(
-            each ->
-                each.rule().kind() == PhraseRule.Kind.FAULT
-                    && each.skipReason().isEmpty()
-                    && each.isFinding()
-                    && targets.of(each, parsed).isPresent());
+    return parsed
+        .allMentions()
+        .filter(each -> each.rule().kind() == PhraseRule.Kind.FAULT && each.isFinding())
+        .anyMatch(each -> each.skipReason().isEmpty() && targets.of(each, parsed).isPresent());
   }
 
   private RowDecision decide(int index) {
@@ -156,7 +152,7 @@ final class Suggester {
         omissions.add(mention.skipReason());
         return;
       }
-      if (mention.rule().topic().equals("resolved")) {
+      if (mention.rule().topic().equals("resolved") && !SystemResolver.matchesService(mention)) {
         resolve();
         return;
       }
@@ -204,19 +200,15 @@ final class Suggester {
 
   private List<RowEvent> faultsOf(ClauseTarget target) {
     return active.stream()
-        .filter(event -> event.canEnd() && !event.isAction() && event.target().overlaps(target))
-        .filter(event -> event.target().group().equals(target.group()))
+        .filter(event -> event.canEnd() && !event.isAction() && target.mayBe(event.target()))
         .toList();
   }
 
   /** Leaves the end of repaired faults to the row that reports their node back, if one does. */
   private boolean awaitReturn(List<RowEvent> faults) {
     OptionalInt back = returnOf(faults.get(0).target());
-    back.ifPresent(
-        later -> {
-          faults.forEach(event -> repairs.put(event, later));
-          noteReturn(later);
-        });
+    back.ifPresent(later -> faults.forEach(event -> repairs.put(event, later)));
+    back.ifPresent(this::noteReturn);
     return back.isPresent();
   }
 
@@ -228,15 +220,10 @@ final class Suggester {
   private OptionalInt returnOf(ClauseTarget nodes) {
     for (int later = row + 1; later < Math.min(rows.size(), row + MAX_ROWS_TO_RETURN); later++) {
       ParsedRow parsed = parsedRows.get(later);
-      for (List<Mention> alternatives : parsed.mentions()) {
-        for (Mention mention : alternatives) {
-          if ((mention.isReturn() || mention.interrupts())
-              && targets
-                  .of(mention, parsed)
-                  .filter(found -> found.group().equals(nodes.group()) && found.overlaps(nodes))
-                  .isPresent()) {
-            return mention.isReturn() ? OptionalInt.of(later) : OptionalInt.empty();
-          }
+      for (Mention mention : parsed.allMentions().toList()) {
+        if ((mention.isReturn() || mention.interrupts())
+            && targets.of(mention, parsed).filter(nodes::mayBe).isPresent()) {
+          return mention.isReturn() ? OptionalInt.of(later) : OptionalInt.empty();
         }
       }
     }
@@ -261,16 +248,15 @@ final class Suggester {
   private void addFault(Mention mention, ClauseTarget target) {
     PhraseRule rule = mention.rule();
     boolean isFinding = mention.isFinding();
-    boolean isNew = mention.clause().hasAny(AGAIN) || (target.isStated() && !isFinding);
+    Clause clause = mention.clause();
+    boolean isNew = clause.hasAny(AGAIN) || (target.isStated() && !isFinding);
+    boolean isAnother =
+        (clause.has("another") || clause.has("second")) && !rule.topic().equals("leap");
     Optional<RowEvent> same =
-        RowEvent.latest(isNew ? active : history, event -> event.isAbout(rule.topic(), target))
-            .filter(
-                event ->
-                    !(mention.clause().has("another") || mention.clause().has("second"))
-                        || rule.topic().equals("leap"));
+        RowEvent.latest(isNew ? active : history, event -> event.isAbout(rule.topic(), target));
     Optional<RowEvent> cause =
         RowEvent.latest(active, event -> !event.isAction() && explains(event, rule, target));
-    if (same.isPresent()) {
+    if (same.isPresent() && !isAnother) {
       omissions.add("repeats row " + (same.get().row() + 1));
     } else if (rule.isSymptom() && cause.isPresent()) {
       omissions.add("read as an effect of row " + (cause.get().row() + 1));
@@ -318,9 +304,9 @@ final class Suggester {
       undo(mention, target);
     } else if (rule.template().isEmpty()) {
       omissions.add(NOTHING_TO_END);
-    } else if (same.isPresent() && !mention.clause().hasAny(AGAIN) && !isAdjustment(mention)) {
+    } else if (same.isPresent() && !mention.clause().hasAny(AGAIN)) {
       omissions.add("repeats row " + (same.get().row() + 1));
-    } else if (!mention.rule().isRestart() || SystemTerms.isRole(target.group())) {
+    } else {
       addAction(mention, target);
     }
   }
@@ -350,12 +336,6 @@ final class Suggester {
                 .isEmpty());
   }
 
-  /** As when traffic is readmitted in steps. */
-  private static boolean isAdjustment(Mention mention) {
-    return mention.rule().scope() == Scope.SERVICE
-        && (mention.clause().has(RowToken.PERCENT) || mention.clause().has(RowToken.DURATION));
-  }
-
   /** A recovery that names no node ends only the latest fault that fits. */
   private List<RowEvent> endedBy(PhraseRule rule, ClauseTarget target) {
     List<RowEvent> matching =
@@ -363,7 +343,7 @@ final class Suggester {
             .filter(event -> event.canEnd() && rule.ends().contains(event.topic()))
             .filter(event -> event.target().overlaps(target))
             .toList();
-    boolean endsAll = target.isStated() || matching.isEmpty() || rule.ends().contains("admit");
+    boolean endsAll = target.isStated() || matching.isEmpty();
     return endsAll ? matching : matching.subList(matching.size() - 1, matching.size());
   }
 
@@ -443,10 +423,8 @@ final class Suggester {
     PhraseRule rule = staysDown ? mention.rule().untilBack() : mention.rule();
     boolean isPrimaryLost =
         active.stream()
-            .anyMatch(
-                event ->
-                    OUTAGES.contains(event.topic())
-                        && event.target().nodes().contains(targets.primary()));
+            .filter(event -> OUTAGES.contains(event.topic()))
+            .anyMatch(event -> event.target().nodes().contains(targets.primary()));
     CommandTemplate template =
         new CommandTemplate(mention.clause(), target, targets, isPrimaryLost);
     Optional<String> command = template.fill(rule);

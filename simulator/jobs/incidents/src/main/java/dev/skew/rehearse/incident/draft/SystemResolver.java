@@ -1,13 +1,11 @@
 package dev.skew.rehearse.incident.draft;
 
-import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
-/** Decides which data store or service a clause is about. There is no default. */
+/** Decides which data store a clause is about. There is no default. */
 final class SystemResolver {
 
   private static final Set<String> MACHINES =
@@ -24,8 +22,10 @@ final class SystemResolver {
           the a an one our its their this that these all both each every another other same first
           second third last old new former original current single whole entire read write sync
           async synchronous broken faulty bad dead unhealthy stuck hung unresponsive on of in to
-          from for at by between secondary follower NUMBER
+          from for at by between secondary follower full normal NUMBER
           """);
+
+  private static final Set<String> SERVICE = Set.of("service");
 
   private static final Set<String> PLATFORM =
       Words.of(
@@ -70,22 +70,13 @@ final class SystemResolver {
    */
   Optional<String> of(Mention mention, List<String> nearHosts) {
     Clause clause = mention.clause();
-    PhraseRule rule = mention.rule();
-    Optional<String> service = clause.values(RowToken.SERVICE).stream().findFirst();
-    Optional<String> group;
-    if (rule.scope() == Scope.SERVICE) {
-      group = service.or(() -> Optional.of(affected));
-    } else if (isForeign(mention)) {
-      group = Optional.empty();
-    } else if (mention.matches(RowToken.SERVICE)) {
-      group = service;
-    } else {
-      group =
-          named(rule, clause)
-              .or(() -> nearHosts.stream().findFirst().map(inventory::groupOfHost))
-              .or(() -> service.isPresent() ? Optional.empty() : Optional.of(implied(rule)));
-    }
-    return group.filter(inventory.sizes()::containsKey);
+    boolean namesService =
+        clause.has(RowToken.SERVICE)
+            || clause.positions().anyMatch(index -> isOther(SERVICE, mention, index));
+    return named(mention.rule(), clause)
+        .or(() -> nearHosts.stream().findFirst().map(inventory::groupOfHost))
+        .or(() -> namesService ? Optional.empty() : Optional.of(implied(mention.rule())))
+        .filter(group -> !isForeign(mention) && inventory.sizes().containsKey(group));
   }
 
   /** The empty string for a database of an unknown product. */
@@ -120,15 +111,21 @@ final class SystemResolver {
   private static boolean isForeign(Mention mention) {
     Clause clause = mention.clause();
     return (clause.hasAny(PLATFORM) && clause.systems().isEmpty())
-        || IntStream.range(0, clause.tokens().size())
-            .anyMatch(index -> isOtherMachine(mention, index) || isNeighbor(mention, index));
+        || clause
+            .positions()
+            .anyMatch(i -> isOther(MACHINES, mention, i) || isNeighbor(mention, i));
   }
 
-  /** As in "the web server" and "the cache primary". */
-  private static boolean isOtherMachine(Mention mention, int index) {
+  /** "The upload service recovered" does not end the incident of a data store. */
+  static boolean matchesService(Mention mention) {
+    return mention.matched().stream().anyMatch(index -> isOther(SERVICE, mention, index));
+  }
+
+  /** As in "the web server", "the cache primary" and "the upload service". */
+  private static boolean isOther(Set<String> nouns, Mention mention, int index) {
     String before = mention.clause().word(index - 1);
     return index > 0
-        && MACHINES.contains(mention.clause().word(index))
+        && nouns.contains(mention.clause().word(index))
         && !mention.matched().get(index - 1)
         && !NEUTRAL.contains(before)
         && !MACHINES.contains(before)
@@ -162,6 +159,6 @@ final class SystemResolver {
     }
     return unknown
         .map(host -> host + " is not a known node of a simulated system")
-        .orElse("not a fault of a named data store or service");
+        .orElse("not a fault of a named data store");
   }
 }

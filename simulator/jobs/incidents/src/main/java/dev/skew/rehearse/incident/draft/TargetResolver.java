@@ -72,7 +72,8 @@ final class TargetResolver {
             : systems.of(mention, hosts).flatMap(group -> within(group, mention, hosts));
     return target
         .filter(found -> !isAboutReplica(clause, rule, found.group()) || !replicas().isEmpty())
-        .filter(found -> fits(rule, found.group()) && (hasFault || !rule.isAboutClients()))
+        .filter(found -> rule.role().map(found.group()::equals).orElse(true))
+        .filter(found -> hasFault || !rule.isAboutClients())
         .filter(found -> rule.with().isEmpty() || inventory.sizes().containsKey(rule.with()));
   }
 
@@ -85,18 +86,11 @@ final class TargetResolver {
   private Optional<ClauseTarget> within(String group, Mention mention, List<String> nearHosts) {
     List<String> hosts =
         nearHosts.stream().filter(host -> inventory.groupOfHost(host).equals(group)).toList();
-    return described(mention.clause(), mention.rule(), group)
-        .or(
-            () ->
-                hosts.isEmpty()
-                    ? Optional.of(assumed(mention.rule(), group))
-                    : named(hosts, mention.clause(), mention.rule()));
-  }
-
-  private static boolean fits(PhraseRule rule, String group) {
-    return rule.scope() == Scope.SERVICE
-        ? !SystemTerms.isRole(group)
-        : rule.role().map(group::equals).orElse(true);
+    Optional<ClauseTarget> nearby =
+        hosts.isEmpty()
+            ? Optional.of(assumed(mention.rule(), group))
+            : named(hosts, mention.clause(), mention.rule());
+    return described(mention.clause(), mention.rule(), group).or(() -> nearby);
   }
 
   private Optional<ClauseTarget> named(List<String> hosts, Clause clause, PhraseRule rule) {
@@ -104,14 +98,11 @@ final class TargetResolver {
       return Optional.empty();
     }
     List<String> nodes = hosts.stream().map(inventory.hosts()::get).distinct().toList();
+    String group = DraftInventory.groupOf(nodes.get(0));
     int split = rule.template().contains("{peers}") ? peersFrom(clause) : -1;
     if (split > 0 && split < nodes.size()) {
-      return Optional.of(
-          new ClauseTarget(
-              DraftInventory.groupOf(nodes.get(0)),
-              nodes.subList(0, split),
-              nodes.subList(split, nodes.size()),
-              true));
+      List<String> peers = nodes.subList(split, nodes.size());
+      return Optional.of(new ClauseTarget(group, nodes.subList(0, split), peers, true));
     }
     if (rule.template().contains("{successor}")) {
       nodes = nodes.subList(nodes.size() - 1, nodes.size());
@@ -148,9 +139,8 @@ final class TargetResolver {
 
   /** Nodes that are described by their role or number. */
   private Optional<ClauseTarget> described(Clause clause, PhraseRule rule, String group) {
-    List<String> nodes = inventory.nodes(group);
     boolean isReplica = isAboutReplica(clause, rule, group);
-    List<String> candidates = isReplica ? replicas() : nodes;
+    List<String> candidates = isReplica ? replicas() : inventory.nodes(group);
     int count = count(clause, candidates.size());
     if (rule.template().contains("{successor}")) {
       return Optional.empty();
@@ -177,9 +167,7 @@ final class TargetResolver {
           .findFirst()
           .map(node -> new ClauseTarget(group, List.of(node), List.of(), false));
     }
-    return clause.values(RowToken.SERVICE).contains(group)
-        ? Optional.of(ClauseTarget.stated(group, nodes))
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /** As in "all nodes" or "2 of the 5 members"; 0 if it gives no number. */

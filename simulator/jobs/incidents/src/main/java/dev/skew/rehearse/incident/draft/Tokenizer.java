@@ -114,13 +114,10 @@ final class Tokenizer {
   }
 
   private static void addWord(String word, List<RowToken> tokens) {
-    int last = tokens.size() - 1;
     if (HostNames.isHost(word)) {
       tokens.add(new RowToken(RowToken.HOST, HostNames.shorten(word)));
     } else if (HostNames.isService(word)) {
       tokens.add(new RowToken(RowToken.SERVICE, word));
-    } else if (word.equals("service") && last >= 0 && HostNames.canNameService(tokens.get(last))) {
-      tokens.set(last, new RowToken(RowToken.SERVICE, tokens.get(last).value()));
     } else if (word.chars().allMatch(Character::isLetter)) {
       tokens.add(RowToken.of(word));
     } else {

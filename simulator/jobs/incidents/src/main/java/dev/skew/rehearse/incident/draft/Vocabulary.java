@@ -47,6 +47,7 @@ final class Vocabulary {
   Vocabulary(List<VocabularySource> sources) {
     List<Declaration> declared = read("", BundledText.read(Vocabulary.class, "vocabulary.txt"));
     sources.forEach(source -> declared.addAll(read(source.name(), source.vocabulary())));
+    declared.removeIf(each -> each.rule().scope() == PhraseRule.Scope.SERVICE);
     declared.sort(Comparator.comparingInt(Declaration::priority));
     for (Declaration each : declared) {
       rules.add(each.rule());
