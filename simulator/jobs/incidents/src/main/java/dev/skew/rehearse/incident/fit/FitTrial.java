@@ -43,13 +43,9 @@ record FitTrial(
     long affordable = scenario.duration().toSeconds() / MAX_SCRAPES;
     long seconds = Math.max(1, Math.min(recorded, Math.max(recorded / OVERSAMPLING, affordable)));
     try {
+      YamlBlock settings = new YamlBlock().put("scrape_interval", Math.min(3600, seconds) + "s");
       MonitoringProfile profile =
-          MonitoringProfile.read(
-              "fit",
-              new YamlBlock()
-                  .put("scrape_interval", Math.min(3600, seconds) + "s")
-                  .put("metrics", analysis.bindings())
-                  .toString());
+          MonitoringProfile.read("fit", settings.put("metrics", analysis.bindings()).toString());
       RunRequest request = RunRequest.of(scenario.withMonitoring(profile), seed);
       Monitoring monitoring = new Monitoring(request, List.of());
       monitoring.restrictTo(List.of(), analysis.observedMetrics());

@@ -65,7 +65,7 @@ final class Columns {
     this.headers = headers;
     // The format's own names take precedence over every alias.
     headers.forEach(header -> fields.add(FIELDS.contains(header) ? header : ""));
-    boolean hasOwnTime = fields.contains(DATETIME) || fields.contains(OFFSET);
+    boolean hasOwnTime = hasTime();
     boolean hasOwnMessage = fields.contains(MESSAGE);
     for (int i = 0; i < headers.size(); i++) {
       String field = fields.get(i).isEmpty() ? alias(headers.get(i)) : "";
@@ -143,10 +143,8 @@ final class Columns {
   Optional<String> period(List<String> cells) {
     int start = fields.indexOf(DATETIME);
     int end = fields.indexOf(END);
-    if (start < 0
-        || end < 0
-        || cells.size() != size()
-        || Timestamp.parse(cells.get(end)).isEmpty()) {
+    boolean hasBoth = start >= 0 && end >= 0 && cells.size() == size();
+    if (!hasBoth || Timestamp.parse(cells.get(end)).isEmpty()) {
       return Optional.empty();
     }
     String subject =
@@ -154,11 +152,9 @@ final class Columns {
             .filter(i -> i != start && i != end)
             .mapToObj(i -> cells.get(i).replaceFirst("\\.$", ""))
             .collect(Collectors.joining(", "));
+    String zone = TimeZones.find(headers.get(start));
     return Optional.of(
-        "%s from %s to %s %s"
-            .formatted(
-                subject, cells.get(start), cells.get(end), TimeZones.find(headers.get(start)))
-            .strip());
+        "%s from %s to %s %s".formatted(subject, cells.get(start), cells.get(end), zone).strip());
   }
 
   boolean hasTime() {
@@ -203,24 +199,20 @@ final class Columns {
   void check(List<Field> positions, FileRecords records) {
     for (int i = 0; i < headers.size(); i++) {
       String header = headers.get(i);
-      Field position = positions.get(i);
       String canonical = FIELDS.contains(header) ? header : alias(header);
+      boolean isUnknown = !isMapped(i) && canonical.isEmpty() && !header.isBlank();
       Optional<String> suggestion =
-          isMapped(i) || !canonical.isEmpty() || header.isBlank()
-              ? Optional.empty()
-              : Suggestions.closest(header.toLowerCase(Locale.ROOT), FIELDS)
-                  .filter(
-                      field ->
-                          !records.isHandwritten()
-                              || !List.of("actor", "source", "incident", "grade").contains(field));
+          Optional.of(header.toLowerCase(Locale.ROOT))
+              .filter(any -> isUnknown)
+              .flatMap(name -> Suggestions.closest(name, FIELDS))
+              .filter(
+                  field ->
+                      !records.isHandwritten() || !field.matches("actor|source|incident|grade"));
       if (suggestion.isPresent()) {
         records.error(
-            position.line(),
-            position.column(),
-            header,
-            "unknown field; did you mean " + suggestion.get() + "?");
+            positions.get(i), header, "unknown field; did you mean " + suggestion.get() + "?");
       } else if (canonical.equals("fault") && fields.indexOf(canonical) != i) {
-        records.error(position.line(), position.column(), header, "duplicate field; remove one");
+        records.error(positions.get(i), header, "duplicate field; remove one");
       }
     }
   }

@@ -64,14 +64,13 @@ final class CsvRecords {
         source.records().stream()
             .map(row -> row.stream().map(CsvRecords::restored).toList())
             .toList();
-    TableRecords.layout(rows)
-        .ifPresent(
-            layout -> {
-              if (!layout.columns().isNative()) {
-                records.markHandwritten(List.of());
-              }
-              TableRecords.read(rows, layout, TimeContext.NONE, records);
-            });
+    TableRecords.Layout layout = TableRecords.layout(rows).orElse(null);
+    if (layout != null) {
+      if (!layout.columns().isNative()) {
+        records.markHandwritten(List.of());
+      }
+      TableRecords.read(rows, layout, TimeContext.NONE, records);
+    }
   }
 
   private static Cell restored(Cell cell) {

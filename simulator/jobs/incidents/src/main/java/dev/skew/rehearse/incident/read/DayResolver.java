@@ -129,10 +129,8 @@ final class DayResolver {
         || records.listOf(line) != records.listOf(list.get(index - 1).fields().line())) {
       return local;
     }
-    warn(
-        list.get(index),
-        "is hours before the row above, and is read as %s; add its date if that is wrong"
-            .formatted(nextDay.toLocalDate()));
+    String text = "is hours before the row above, and is read as %s; add its date if that is wrong";
+    warn(list.get(index), text.formatted(nextDay.toLocalDate()));
     return nextDay;
   }
 
@@ -175,10 +173,8 @@ final class DayResolver {
             && (isEarlier
                 || (WrittenDate.of(above).equals(title) && !latest.isAfter(above.plusDays(1))));
     if (fits) {
-      warn(
-          entry,
-          "does not fit the rows around it, and is read as %s; check the date"
-              .formatted(corrected.toLocalDate()));
+      String text = "does not fit the rows around it, and is read as %s; check the date";
+      warn(entry, text.formatted(corrected.toLocalDate()));
       lastWritten = WrittenDate.of(corrected.toLocalDate());
     }
     return fits ? corrected : local;

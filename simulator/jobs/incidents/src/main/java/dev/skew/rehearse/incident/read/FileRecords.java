@@ -53,12 +53,9 @@ final class FileRecords {
 
   void add(SourceRecord record) {
     if (all.size() == limit) {
-      problems.add(
-          record.line(),
-          record.column(),
-          "",
-          "exceeds the limit of %d rows for all files; export a shorter time range or fewer series"
-              .formatted(TimelineReader.MAX_ROWS));
+      String message =
+          "exceeds the limit of %d rows for all files; export a shorter time range or fewer series";
+      error(record.line(), record.column(), "", message.formatted(TimelineReader.MAX_ROWS));
       throw new LimitExceededException();
     }
     all.add(record);
@@ -118,6 +115,10 @@ final class FileRecords {
 
   void error(int line, int column, String path, String message) {
     problems.add(line, column, path, message);
+  }
+
+  void error(SourceRecord.Field field, String name, String message) {
+    error(field.line(), field.column(), name, message);
   }
 
   /** An error in the file as a whole. */

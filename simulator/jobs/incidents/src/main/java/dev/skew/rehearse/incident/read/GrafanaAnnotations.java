@@ -3,6 +3,7 @@ package dev.skew.rehearse.incident.read;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The response of Grafana's {@code GET /api/annotations}. */
 final class GrafanaAnnotations {
@@ -21,12 +22,10 @@ final class GrafanaAnnotations {
     List<String> tags = new ArrayList<>();
     annotation.value("tags").forEach(tag -> tags.add(tag.asText()));
     List<String> parts =
-        new ArrayList<>(
-            List.of(
-                annotation.text("alertName"),
-                annotation.text("newState"),
-                annotation.text("text")));
-    parts.removeIf(String::isEmpty);
+        Stream.of("alertName", "newState", "text")
+            .map(annotation::text)
+            .filter(part -> !part.isEmpty())
+            .toList();
     String message = parts.isEmpty() ? "(no text)" : String.join(": ", parts);
     long start = millis(annotation.value("time").asLong());
     long end = millis(annotation.value("timeEnd").asLong());

@@ -6,8 +6,8 @@ import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,15 +54,10 @@ record Header(
     List<WrittenDate> dates = new ArrayList<>(named);
     titles.forEach(text -> dates.addAll(TimeContext.dates(text)));
     above.forEach(line -> dates.addAll(TimeContext.dates(line.text())));
+    Matcher alone = YEAR.matcher(String.join(" ", titles) + " " + name);
+    int fallback = alone.find() ? Integer.parseInt(alone.group()) : 0;
     int year =
-        Stream.of(
-                dates.stream().map(WrittenDate::year).filter(each -> each > 0),
-                YEAR.matcher(String.join(" ", titles) + " " + name)
-                    .results()
-                    .map(found -> Integer.valueOf(found.group())))
-            .flatMap(years -> years)
-            .findFirst()
-            .orElse(0);
+        dates.stream().map(WrittenDate::year).filter(each -> each > 0).findFirst().orElse(fallback);
     List<String> timed =
         new ArrayList<>(texts(lines, line -> CLOCK_TIME.matcher(line.text()).find()));
     timed.addAll(titles);

@@ -141,17 +141,10 @@ final class HtmlPage implements NodeFilter {
         end();
       }
       if (tag.equals("pre")) {
-        int[] line = {lineOf(element)};
-        element
-            .wholeText()
-            .lines()
-            .forEach(
-                code ->
-                    add(
-                        line[0]++,
-                        code.isBlank() ? Kind.BLANK : Kind.CODE,
-                        code.strip(),
-                        List.of()));
+        int line = lineOf(element);
+        for (String code : element.wholeText().lines().toList()) {
+          add(line++, code.isBlank() ? Kind.BLANK : Kind.CODE, code.strip(), List.of());
+        }
         return FilterResult.SKIP_ENTIRELY;
       }
       // Other tables only lay out the page.
@@ -194,16 +187,13 @@ final class HtmlPage implements NodeFilter {
   }
 
   private void append(TextNode words) {
-    String added = SPACES.matcher(words.getWholeText()).replaceAll(" ");
+    String whole = words.getWholeText();
+    String added = SPACES.matcher(whole).replaceAll(" ");
     if (text.isEmpty() && added.isBlank()) {
       return;
     }
     if (text.isEmpty()) {
-      String space =
-          words
-              .getWholeText()
-              .substring(
-                  0, words.getWholeText().length() - words.getWholeText().stripLeading().length());
+      String space = whole.substring(0, whole.length() - whole.stripLeading().length());
       sourceLine = lineOf(words) + (int) space.chars().filter(each -> each == '\n').count();
       emphasis = boldDepth > 0 ? Emphasis.WHOLE : Emphasis.NONE;
     } else if (emphasis == Emphasis.WHOLE && boldDepth == 0 && !added.matches("[: ]*")) {
@@ -245,11 +235,8 @@ final class HtmlPage implements NodeFilter {
         cells.add(new Cell(line, 1, above[i]));
       }
       if (!cells.isEmpty()) {
-        add(
-            line,
-            Kind.TABLE_ROW,
-            cells.stream().map(Cell::text).collect(Collectors.joining(" | ")),
-            cells);
+        String joined = cells.stream().map(Cell::text).collect(Collectors.joining(" | "));
+        add(line, Kind.TABLE_ROW, joined, cells);
       }
     }
     add(0, Kind.BLANK, "", List.of());
@@ -270,15 +257,8 @@ final class HtmlPage implements NodeFilter {
   private void add(int line, Kind lineKind, String content, List<Cell> cells) {
     number = lineKind == Kind.BLANK ? number : next(line);
     int indent = 2 * Math.max(0, lineKind == Kind.ITEM ? depth - 1 : depth);
+    int ownLevel = lineKind == Kind.HEADING ? level : 0;
     lines.add(
-        new PostmortemLine(
-            number,
-            lineKind,
-            lineKind == Kind.HEADING ? level : 0,
-            indent,
-            content,
-            emphasis,
-            cells,
-            false));
+        new PostmortemLine(number, lineKind, ownLevel, indent, content, emphasis, cells, false));
   }
 }

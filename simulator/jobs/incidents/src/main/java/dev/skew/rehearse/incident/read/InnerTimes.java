@@ -53,18 +53,13 @@ final class InnerTimes {
     Optional<String> date = TimeContext.dates(before).stream().findFirst().map(InnerTimes::text);
     boolean isEntry =
         line.kind() == Kind.ITEM || (line.kind() != Kind.TABLE_ROW && !WORD.matcher(before).find());
-    if (!isEntry || (date.isEmpty() && NUMBERS.matcher(before).find())) {
+    Timestamp.Prefix found = Timestamp.prefix(tail).orElse(null);
+    if (found == null || !isEntry || (date.isEmpty() && NUMBERS.matcher(before).find())) {
       return Optional.empty();
     }
-    return Timestamp.prefix(tail)
-        .map(
-            found ->
-                String.join(
-                        " ",
-                        date.orElse(""),
-                        tail.substring(0, found.end()),
-                        found.timestamp().zone().isEmpty() ? TimeZones.find(before) : "")
-                    .strip());
+    String zone = found.timestamp().zone().isEmpty() ? TimeZones.find(before) : "";
+    return Optional.of(
+        (date.orElse("") + " " + tail.substring(0, found.end()) + " " + zone).strip());
   }
 
   private static String text(WrittenDate date) {

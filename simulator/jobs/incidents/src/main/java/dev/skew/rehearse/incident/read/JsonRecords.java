@@ -55,12 +55,10 @@ final class JsonRecords {
       return;
     }
     // Each line is parsed alone, so that an error in one does not hide those in the others.
-    text.lines()
-        .forEach(
-            line -> {
-              reader.documents(line);
-              reader.linesBefore++;
-            });
+    for (String line : text.lines().toList()) {
+      reader.documents(line);
+      reader.linesBefore++;
+    }
   }
 
   private void documents(String text) {
@@ -99,32 +97,26 @@ final class JsonRecords {
     while (json.nextToken() != JsonToken.END_OBJECT) {
       String name = json.currentName();
       JsonLocation location = json.currentTokenLocation();
-      boolean isRow = fields.get(Columns.DATETIME) != null || fields.get(Columns.OFFSET) != null;
-      if (json.nextToken() == JsonToken.START_ARRAY && CONTAINERS.contains(name) && !isRow) {
+      if (json.nextToken() == JsonToken.START_ARRAY
+          && CONTAINERS.contains(name)
+          && !fields.hasTime()) {
         value(json);
         container = name;
         continue;
       }
-      Field field =
-          new Field(
-              linesBefore + location.getLineNr(),
-              location.getColumnNr(),
-              JSON.<JsonNode>readTree(json));
+      JsonNode value = JSON.readTree(json);
+      Field field = new Field(linesBefore + location.getLineNr(), location.getColumnNr(), value);
       if (fields.byName().put(name, field) != null) {
-        records.error(field.line(), field.column(), name, "duplicate field; remove one");
+        records.error(field, name, "duplicate field; remove one");
       }
     }
     if (container.isEmpty()) {
       add(fields);
     } else if (container.equals(LOG_ENTRIES)) {
       long offset = fields.value("offset").asLong();
-      pages.add(
-          new PagerDuty.Page(
-              records,
-              fields.line(),
-              offset,
-              offset + records.all().size() - before,
-              fields.value("more").asBoolean()));
+      long end = offset + records.all().size() - before;
+      boolean hasMore = fields.value("more").asBoolean();
+      pages.add(new PagerDuty.Page(records, fields.line(), offset, end, hasMore));
     } else if (fields.value("has_more").asBoolean()) {
       records.warn(
           fields.line(), "the response has more pages; make sure that all of them are imported");
@@ -132,7 +124,7 @@ final class JsonRecords {
   }
 
   private void add(SourceRecord record) {
-    if (record.get(Columns.DATETIME) != null || record.get(Columns.OFFSET) != null) {
+    if (record.hasTime()) {
       addRow(record);
     } else if (PagerDuty.isEntry(record)) {
       records.add(PagerDuty.row(record));
@@ -153,24 +145,20 @@ final class JsonRecords {
 
   private void addRow(SourceRecord record) {
     List<Field> values = new ArrayList<>(record.byName().values());
-    Columns columns =
-        columnsByKeys.computeIfAbsent(
-            List.copyOf(record.byName().keySet()),
-            keys -> {
-              Columns created = new Columns(keys);
-              created.check(values, records);
-              return created;
-            });
+    List<String> keys = List.copyOf(record.byName().keySet());
+    Columns columns = columnsByKeys.get(keys);
+    if (columns == null) {
+      columns = new Columns(keys);
+      columns.check(values, records);
+      columnsByKeys.put(keys, columns);
+    }
     TimeContext context = columns.isNative() ? TimeContext.NONE : columns.refine(TimeContext.NONE);
     records.add(
         columns.map(new SourceRecord(record.line(), record.column(), context), values, records));
   }
 
   private void report(JsonLocation location, String message) {
-    records.error(
-        linesBefore + Math.max(1, location.getLineNr()),
-        Math.max(1, location.getColumnNr()),
-        "",
-        message);
+    int line = linesBefore + Math.max(1, location.getLineNr());
+    records.error(line, Math.max(1, location.getColumnNr()), "", message);
   }
 }

@@ -23,11 +23,8 @@ final class Offsets {
     int factor = sign.group(1).isEmpty() || sign.group(1).equals("+") ? 1 : -1;
     Matcher clock = CLOCK.matcher(rest);
     if (clock.matches()) {
-      return OptionalDouble.of(
-          factor
-              * (Integer.parseInt(clock.group(1)) * 3600.0
-                  + Integer.parseInt(clock.group(2)) * 60
-                  + Integer.parseInt(clock.group(3))));
+      int minutes = Integer.parseInt(clock.group(1)) * 60 + Integer.parseInt(clock.group(2));
+      return OptionalDouble.of(factor * (minutes * 60.0 + Integer.parseInt(clock.group(3))));
     }
     Matcher part = PART.matcher(rest);
     double seconds = 0;

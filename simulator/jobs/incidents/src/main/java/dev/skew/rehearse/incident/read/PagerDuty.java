@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Log entries in the format of PagerDuty's REST API ({@code GET /incidents/{id}/log_entries}). */
 final class PagerDuty {
@@ -34,22 +35,20 @@ final class PagerDuty {
       parts.add(channel.path(field).asText(""));
     }
     parts.remove("");
-    SourceRecord row = entry.blank();
-    row.put("timestamp_desc", type.substring(0, type.indexOf(SUFFIX)))
+    return entry
+        .blank()
+        .put("timestamp_desc", type.substring(0, type.indexOf(SUFFIX)))
         .put(Columns.DATETIME, entry.text("created_at"))
         .put(Columns.MESSAGE, String.join(": ", parts))
         .put("actor", entry.value("agent").path("summary").asText(""))
         .put("incident", entry.value("incident").path("summary").asText(""))
         .put("source", entry.text("html_url"));
-    return row;
   }
 
   /** Warns about pages that are missing from the files. */
   static void checkComplete(List<Page> pages) {
-    Set<Long> starts = new LinkedHashSet<>();
-    Set<Long> ends = new LinkedHashSet<>();
-    pages.forEach(page -> starts.add(page.offset()));
-    pages.forEach(page -> ends.add(page.end()));
+    Set<Long> starts = pages.stream().map(Page::offset).collect(Collectors.toSet());
+    Set<Long> ends = pages.stream().map(Page::end).collect(Collectors.toSet());
     for (Page page : pages) {
       if (page.hasMore() && !starts.contains(page.end())) {
         page.warn(

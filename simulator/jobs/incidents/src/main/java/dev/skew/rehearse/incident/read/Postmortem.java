@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Decides which sections of a document have rows, and keeps the rest as prose. */
@@ -56,10 +57,8 @@ final class Postmortem {
     for (Section section : sections) {
       if (section.role() == Role.TIMELINE) {
         records.startList(section.firstLine(), false);
-        timeline.read(
-            section.role(),
-            InnerTimes.moveFirst(ShortTimes.expand(section.lines())),
-            EnumSet.allOf(Form.class));
+        List<PostmortemLine> lines = InnerTimes.moveFirst(ShortTimes.expand(section.lines()));
+        timeline.read(section.role(), lines, EnumSet.allOf(Form.class));
       } else {
         others.add(section);
       }
@@ -76,27 +75,23 @@ final class Postmortem {
   /** A list with at least two times, such as the key events, adds to the timeline. */
   private void readBesideTimeline(Section section, TimeContext header) {
     List<PostmortemLine> timed =
-        section.lines().stream()
-            .filter(line -> line.level() != 1)
-            .filter(
-                line ->
-                    has(line, Form.TIME)
-                        || (line.kind() == Kind.ITEM
-                            && has(line, Form.LABEL)
-                            && Header.CLOCK_TIME.matcher(line.text()).find()))
-            .toList();
+        section.lines().stream().filter(line -> line.level() != 1 && isListedTime(line)).toList();
     if (timed.size() > 1) {
       records.startList(section.firstLine(), true);
+      List<PostmortemLine> lines =
+          section.lines().stream()
+              .filter(line -> line.kind() != Kind.CODE && !line.isInTable())
+              .toList();
       new TimelineSection(header, records, used)
-          .read(
-              section.role(),
-              section.lines().stream()
-                  .filter(line -> line.kind() != Kind.CODE && !line.isInTable())
-                  .toList(),
-              EnumSet.of(Form.TIME, Form.LABEL));
+          .read(section.role(), lines, EnumSet.of(Form.TIME, Form.LABEL));
     } else if (timed.size() == 1 && has(timed.get(0), Form.TIME)) {
       records.warn(timed.get(0).number(), "line is outside the timeline section and is not a row");
     }
+  }
+
+  private static boolean isListedTime(PostmortemLine line) {
+    boolean isLabeled = line.kind() == Kind.ITEM && has(line, Form.LABEL);
+    return has(line, Form.TIME) || (isLabeled && Header.CLOCK_TIME.matcher(line.text()).find());
   }
 
   private void readWithoutTimeline(List<Section> sections) {
@@ -104,9 +99,8 @@ final class Postmortem {
     boolean hasList =
         sections.stream()
             .flatMap(section -> section.lines().stream())
-            .anyMatch(
-                line ->
-                    line.kind() == Kind.ITEM && (has(line, Form.TIME) || has(line, Form.LABEL)));
+            .filter(line -> line.kind() == Kind.ITEM)
+            .anyMatch(line -> has(line, Form.TIME) || has(line, Form.LABEL));
     for (Section section : sections) {
       // Beside a list of times, a code block is a quotation.
       boolean hasCode = !hasList || section.lines().stream().anyMatch(line -> has(line, Form.TIME));
@@ -134,28 +128,21 @@ final class Postmortem {
   /** In a document that has only prose, each sentence that names a time is a row. */
   private void readSentences(Passage passage) {
     for (String sentence : SENTENCE_END.split(passage.text(), -1)) {
-      BEFORE_TIME
-          .matcher(sentence)
-          .results()
-          .map(found -> sentence.substring(found.end()))
-          .flatMap(
-              tail ->
-                  Timestamp.prefix(tail)
-                      .filter(found -> found.timestamp().time() != null)
-                      .map(found -> tail.substring(0, found.end()))
-                      .stream())
-          .findFirst()
-          .ifPresent(
-              time -> {
-                records.warnOnce(
-                    passage.line(),
-                    "the document has no timeline, so its sentences that name a time are the rows");
-                records.startList(passage.line(), false);
-                records.add(
-                    new SourceRecord(passage.line(), 1, TimeContext.NONE)
-                        .put(Columns.DATETIME, time)
-                        .put(Columns.MESSAGE, sentence));
-              });
+      for (MatchResult before : BEFORE_TIME.matcher(sentence).results().toList()) {
+        String tail = sentence.substring(before.end());
+        Timestamp.Prefix found = Timestamp.prefix(tail).orElse(null);
+        if (found != null && found.timestamp().time() != null) {
+          records.warnOnce(
+              passage.line(),
+              "the document has no timeline, so its sentences that name a time are the rows");
+          records.startList(passage.line(), false);
+          records.add(
+              new SourceRecord(passage.line(), 1, TimeContext.NONE)
+                  .put(Columns.DATETIME, tail.substring(0, found.end()))
+                  .put(Columns.MESSAGE, sentence));
+          break;
+        }
+      }
     }
   }
 }

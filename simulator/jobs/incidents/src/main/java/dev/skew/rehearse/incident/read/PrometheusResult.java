@@ -41,20 +41,16 @@ final class PrometheusResult {
       if (series.has("histogram") || series.has("histograms")) {
         records.warnOnce(response.line(), "native histograms are ignored");
       }
-      read(
-          response,
-          series.path("metric"),
-          series.has("value") ? List.of(series.path("value")) : series.path("values"),
-          records);
+      Iterable<JsonNode> samples =
+          series.has("value") ? List.of(series.path("value")) : series.path("values");
+      read(response, series.path("metric"), samples, records);
     }
   }
 
   static void readSeries(SourceRecord series, FileRecords records) {
-    read(
-        series,
-        series.value("metric"),
-        series.get("value") != null ? List.of(series.value("value")) : series.value("values"),
-        records);
+    Iterable<JsonNode> samples =
+        series.get("value") != null ? List.of(series.value("value")) : series.value("values");
+    read(series, series.value("metric"), samples, records);
   }
 
   private static void read(

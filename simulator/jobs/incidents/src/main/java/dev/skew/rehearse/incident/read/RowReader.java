@@ -2,7 +2,6 @@ package dev.skew.rehearse.incident.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.Timestamp;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
@@ -61,12 +60,10 @@ final class RowReader {
     if (offset != null && Math.abs(offset) > MAX_OFFSET_SECONDS) {
       reject(fields, "offset_s", "must be seconds since the incident began, got " + offset);
     }
-    if (fields.get("datetime") == null && fields.get("offset_s") == null) {
+    if (!fields.hasTime()) {
       reject(fields, "datetime", "is missing; each row requires datetime or offset_s");
     }
-    if (fields.get("message") == null
-        && fields.get("fault") == null
-        && fields.get("metric") == null) {
+    if (!fields.hasContent()) {
       reject(fields, "message", "is missing; each row requires message, fault or metric");
     }
     Row row =
@@ -75,10 +72,7 @@ final class RowReader {
             fields.line(),
             text(fields, "incident"),
             datetime,
-            fields.text("date_only").equals("true")
-                || Timestamp.parse(fields.text("datetime"))
-                    .filter(written -> written.time() == null)
-                    .isPresent(),
+            fields.text("date_only").equals("true") || TableRecords.isDate(fields.text("datetime")),
             0,
             text(fields, "timestamp_desc"),
             text(fields, "actor"),

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -81,10 +82,8 @@ final class Slack {
               event.path("original_ts"),
               event.at("/original/ts"),
               event.path("ts"));
-      versions.merge(
-          List.of(records.channel(), time),
-          row.text(VERSION),
-          (one, other) -> one.compareTo(other) > 0 ? one : other);
+      List<String> key = List.of(records.channel(), time);
+      versions.merge(key, row.text(VERSION), BinaryOperator.maxBy(String::compareTo));
     }
     if (subtype.equals("message_deleted") || message.path("subtype").asText().equals("tombstone")) {
       records.warnOnce(record.line(), "deleted messages are ignored");
@@ -106,13 +105,12 @@ final class Slack {
 
   /** Removes the rows that were later edited or deleted, once all files are read. */
   void removeReplaced(FileRecords records) {
-    records
-        .all()
-        .removeIf(
-            row -> {
-              String last = versions.get(List.of(records.channel(), row.text(Columns.DATETIME)));
-              return last != null && !last.equals(row.text(VERSION));
-            });
+    records.all().removeIf(row -> isReplaced(row, records.channel()));
+  }
+
+  private boolean isReplaced(SourceRecord row, String channel) {
+    String last = versions.get(List.of(channel, row.text(Columns.DATETIME)));
+    return last != null && !last.equals(row.text(VERSION));
   }
 
   private static String first(JsonNode... values) {

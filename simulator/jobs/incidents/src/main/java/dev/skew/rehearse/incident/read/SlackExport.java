@@ -58,11 +58,8 @@ public final class SlackExport {
     List<Member> members = new ArrayList<>();
     try (Stream<Path> paths = Files.walk(directory, 2)) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {
-        members.add(
-            new Member(
-                directory.relativize(path).toString(),
-                Files.size(path),
-                () -> Files.newInputStream(path)));
+        String relative = directory.relativize(path).toString();
+        members.add(new Member(relative, Files.size(path), () -> Files.newInputStream(path)));
       }
     }
     return new SlackExport(directory.toString()).read(members, channel);
@@ -82,10 +79,8 @@ public final class SlackExport {
         Files.delete(copy);
       }
     } catch (IOException | IllegalArgumentException e) {
-      throw export.error(
-          "cannot be read as a ZIP archive ("
-              + e.getMessage()
-              + "); download it again, or unpack it");
+      String message = "cannot be read as a ZIP archive (%s); download it again, or unpack it";
+      throw export.error(message.formatted(e.getMessage()));
     }
   }
 
@@ -125,17 +120,15 @@ public final class SlackExport {
             .filter(each -> isNameList(each.path()) || wanted.contains(channel(each)))
             .sorted(Comparator.comparing(Member::path))
             .toList();
-    if (members.size() > MAX_FILES
-        || members.stream().mapToDouble(each -> Math.max(0, each.size())).sum()
-            > TimelineReader.MAX_BYTES) {
+    double bytesInAll = members.stream().mapToDouble(each -> Math.max(0, each.size())).sum();
+    if (members.size() > MAX_FILES || bytesInAll > TimelineReader.MAX_BYTES) {
+      String fix =
+          wanted.size() > 1
+              ? "select one channel with --incident: " + listed
+              : "export a shorter time range";
       throw error(
           "expands to more than %d MiB or %d files; %s"
-              .formatted(
-                  TimelineReader.MAX_BYTES >> 20,
-                  MAX_FILES,
-                  wanted.size() > 1
-                      ? "select one channel with --incident: " + listed
-                      : "export a shorter time range"));
+              .formatted(TimelineReader.MAX_BYTES >> 20, MAX_FILES, fix));
     }
     List<TimelineFile> files = new ArrayList<>();
     for (Member member : members) {

@@ -49,6 +49,14 @@ record SourceRecord(int line, int column, Map<String, Field> byName, TimeContext
     return isPlain ? value.decimalValue().toPlainString() : value.asText().strip();
   }
 
+  boolean hasTime() {
+    return get(Columns.DATETIME) != null || get(Columns.OFFSET) != null;
+  }
+
+  boolean hasContent() {
+    return get(Columns.MESSAGE) != null || get("fault") != null || get("metric") != null;
+  }
+
   /** An empty record at the same position. */
   SourceRecord blank() {
     return new SourceRecord(line, column, context);

@@ -7,6 +7,7 @@ import static dev.skew.rehearse.incident.read.Columns.OFFSET;
 
 import dev.skew.kernel.text.CsvSource.Cell;
 import dev.skew.kernel.text.Timestamp;
+import dev.skew.rehearse.incident.read.PostmortemLine.Kind;
 import dev.skew.rehearse.incident.read.SourceRecord.Field;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a spreadsheet or a Markdown table. */
@@ -70,40 +70,30 @@ final class TableRecords {
     List<List<Cell>> data =
         rows.subList(layout.isNamed() ? layout.data() : Math.min(1, layout.data()), rows.size());
     long timed =
-        data.stream()
-            .filter(
-                row ->
-                    texts(row).stream()
-                        .anyMatch(
-                            cell ->
-                                Timestamp.prefix(cell).isPresent()
-                                    || Offsets.seconds(cell).isPresent()))
-            .count();
+        data.stream().filter(row -> texts(row).stream().anyMatch(TableRecords::isTime)).count();
     return layout.columns().isNative() || timed * 4 >= data.size() * (layout.isNamed() ? 2L : 3L);
+  }
+
+  private static boolean isTime(String cell) {
+    return Timestamp.prefix(cell).isPresent() || Offsets.seconds(cell).isPresent();
   }
 
   /** Rewrites a section's table of names and values as labeled items. */
   static List<PostmortemLine> withFieldsAsItems(List<PostmortemLine> lines) {
     List<List<Cell>> rows =
         lines.stream()
-            .filter(line -> line.kind() == PostmortemLine.Kind.TABLE_ROW)
+            .filter(line -> line.kind() == Kind.TABLE_ROW)
             .map(PostmortemLine::cells)
             .toList();
     if (rows.stream().anyMatch(row -> row.size() != 2)
         || layout(rows).filter(found -> isTimed(rows, found)).isPresent()) {
       return lines;
     }
-    return lines.stream()
-        .map(
-            line ->
-                line.kind() == PostmortemLine.Kind.TABLE_ROW
-                    ? new PostmortemLine(
-                        line.number(),
-                        PostmortemLine.Kind.ITEM,
-                        0,
-                        String.join(": ", texts(line.cells())))
-                    : line)
-        .toList();
+    return lines.stream().map(line -> line.kind() == Kind.TABLE_ROW ? asItem(line) : line).toList();
+  }
+
+  private static PostmortemLine asItem(PostmortemLine row) {
+    return new PostmortemLine(row.number(), Kind.ITEM, 0, String.join(": ", texts(row.cells())));
   }
 
   private static Layout unnamedLayout(List<List<Cell>> rows, int data) {
@@ -123,7 +113,7 @@ final class TableRecords {
     return new Layout(columns, hasHeader ? data - 1 : -1, data, false);
   }
 
-  private static boolean isDate(String text) {
+  static boolean isDate(String text) {
     return Timestamp.parse(text).filter(date -> date.time() == null).isPresent();
   }
 
@@ -195,19 +185,18 @@ final class TableRecords {
   /** An empty time cell, as exported for merged cells, repeats the time above it. */
   private void add(SourceRecord row) {
     SourceRecord above = previous;
-    boolean hasTime = row.get(DATETIME) != null || row.get(OFFSET) != null;
+    boolean hasTime = row.hasTime();
     if (!hasTime && above != null && !columns.isNative()) {
       records.warn(row.line(), "row has no time; it gets that of the row above");
       row.put(DATETIME, above.text(DATETIME)).put(OFFSET, above.text(OFFSET));
     }
-    boolean hasContent =
-        Stream.of(MESSAGE, "fault", "metric").anyMatch(name -> row.get(name) != null);
-    boolean isComplete = hasContent && (hasTime || above != null);
+    boolean isComplete = row.hasContent() && (hasTime || above != null);
     if (isComplete || columns.isNative() || row.get("fault") != null) {
       records.add(row);
       previous = row;
     } else {
-      records.warn(row.line(), "row is left out: it has no " + (hasContent ? "time" : "text"));
+      records.warn(
+          row.line(), "row is left out: it has no " + (row.hasContent() ? "time" : "text"));
     }
   }
 

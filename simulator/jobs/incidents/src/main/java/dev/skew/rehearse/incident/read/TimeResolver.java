@@ -5,7 +5,6 @@ import static dev.skew.rehearse.incident.read.Columns.DATETIME;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.kernel.text.WrittenDate;
 import dev.skew.kernel.text.YamlNodes;
-import dev.skew.rehearse.incident.read.SourceRecord.Field;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -80,10 +79,8 @@ final class TimeResolver {
     Map<Integer, List<Entry>> lists = new TreeMap<>();
     for (Entry entry : entries) {
       int line = entry.fields().line();
-      lists
-          .computeIfAbsent(
-              records.isAside(line) ? records.listOf(line) : 0, key -> new ArrayList<>())
-          .add(entry);
+      int list = records.isAside(line) ? records.listOf(line) : 0;
+      lists.computeIfAbsent(list, key -> new ArrayList<>()).add(entry);
     }
     Boolean isDayFirst = findOrder();
     lists.values().forEach(list -> resolve(list, defaults(list, isDayFirst)));
@@ -103,13 +100,11 @@ final class TimeResolver {
     if (fields.get(DATETIME) == null) {
       return;
     }
-    Timestamp written =
-        Timestamp.parse(text)
-            .orElseThrow(
-                () ->
-                    new DateTimeException(
-                        "must be a timestamp such as 2018-10-21T22:52:00Z, got "
-                            + YamlNodes.shorten(text)));
+    Timestamp written = Timestamp.parse(text).orElse(null);
+    if (written == null) {
+      throw new DateTimeException(
+          "must be a timestamp such as 2018-10-21T22:52:00Z, got " + YamlNodes.shorten(text));
+    }
     String dateText = fields.text(Columns.DATE);
     Timestamp date = dateText.isEmpty() ? Timestamp.NONE : Timestamp.parse(dateText).orElse(null);
     if (date == null && written.date() == null) {
@@ -146,10 +141,9 @@ final class TimeResolver {
           throw new DateTimeException("is in the future; check the date and time zone");
         }
         instants.set(entry.index(), instant);
-        zone =
-            zone == null
-                ? zones.of(entry, instant.atOffset(ZoneOffset.UTC).toLocalDateTime())
-                : zone;
+        if (zone == null) {
+          zone = zones.of(entry, instant.atOffset(ZoneOffset.UTC).toLocalDateTime());
+        }
       } catch (MissingContextException e) {
         failures.put(entry.index(), e);
       } catch (DateTimeException e) {
@@ -172,10 +166,9 @@ final class TimeResolver {
       if (date != null && (date.year() == 0 || date.year() == title.year())) {
         return;
       }
-      if (onTitleDay == null
-          && date != null
-          && date.month() == title.month()
-          && date.day() == title.day()) {
+      boolean isSameDay =
+          date != null && date.month() == title.month() && date.day() == title.day();
+      if (onTitleDay == null && isSameDay) {
         onTitleDay = entry;
       }
     }
@@ -279,26 +272,20 @@ final class TimeResolver {
             && instants.size() - failures.size() >= Math.min(2, failures.size());
     Set<String> reported = new HashSet<>();
     Set<Integer> omitted = new HashSet<>();
-    failures.forEach(
-        (index, failure) -> {
-          SourceRecord fields = records.all().get(index);
-          String message = String.valueOf(failure.getMessage());
-          boolean isShared = failure instanceof MissingContextException;
-          if (isUsable
-              && fields.get("fault") == null
-              && (!isShared || records.isAside(fields.line()))) {
-            omitted.add(index);
-            records.warn(
-                fields.line(),
-                "row is left out: "
-                    + (message.startsWith("must ") || isShared ? "its time " : "")
-                    + message);
-          } else if (!(failure instanceof MissingContextException missing)
-              || reported.add(missing.subject)) {
-            Field field = Objects.requireNonNull(fields.get(DATETIME));
-            records.error(field.line(), field.column(), DATETIME, message);
-          }
-        });
+    for (var failure : failures.entrySet()) {
+      SourceRecord fields = records.all().get(failure.getKey());
+      String message = String.valueOf(failure.getValue().getMessage());
+      String shared =
+          failure.getValue() instanceof MissingContextException missing ? missing.subject : null;
+      boolean isOptional = shared == null || records.isAside(fields.line());
+      if (isUsable && isOptional && fields.get("fault") == null) {
+        omitted.add(failure.getKey());
+        String subject = message.startsWith("must ") || shared != null ? "its time " : "";
+        records.warn(fields.line(), "row is left out: " + subject + message);
+      } else if (shared == null || reported.add(shared)) {
+        records.error(Objects.requireNonNull(fields.get(DATETIME)), DATETIME, message);
+      }
+    }
     return omitted;
   }
 }

@@ -5,36 +5,19 @@ import dev.skew.rehearse.incident.Timeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Merges the timelines of several files. */
 final class TimelineMerger {
 
   private record Part(Timeline timeline, FileRecords file) {}
-
-  /** The fields by which duplicate rows are detected. */
-  private record Identity(
-      @Nullable Instant datetime,
-      long offsetNanos,
-      String actor,
-      String message,
-      String fault,
-      Row.@Nullable Measurement measured) {
-    static Identity of(Row row) {
-      return new Identity(
-          row.datetime(),
-          row.offsetNanos(),
-          row.actor(),
-          row.message(),
-          row.fault(),
-          row.measured());
-    }
-  }
 
   private final List<Part> parts = new ArrayList<>();
   private int files;
@@ -52,22 +35,15 @@ final class TimelineMerger {
     if (files == 1) {
       return parts.stream().map(Part::timeline).toList();
     }
-    List<String> names =
-        parts.stream()
-            .map(part -> part.timeline().incident())
-            .filter(name -> !name.isEmpty())
-            .distinct()
-            .toList();
-    long channels =
-        parts.stream()
-            .map(part -> part.file().channel())
-            .filter(name -> !name.isEmpty())
-            .distinct()
-            .count();
-    if (parts.size() == files && channels < 2) {
+    List<String> names = distinct(part -> part.timeline().incident());
+    if (parts.size() == files && distinct(part -> part.file().channel()).size() < 2) {
       return List.of(merge(names.isEmpty() ? "" : names.get(0), parts));
     }
     return names.stream().map(name -> merge(name, partsOf(name))).toList();
+  }
+
+  private List<String> distinct(Function<Part, String> name) {
+    return parts.stream().map(name).filter(each -> !each.isEmpty()).distinct().toList();
   }
 
   private List<Part> partsOf(String incident) {
@@ -83,30 +59,31 @@ final class TimelineMerger {
         part -> part.timeline().rows().stream().allMatch(row -> row.measured() != null));
     Instant start = earliestStart(withEvents).or(() -> earliestStart(parts)).orElse(null);
     List<Row> rows = new ArrayList<>();
-    Set<Identity> seen = new HashSet<>();
+    Set<List<?>> seen = new HashSet<>();
     for (Part part : parts) {
       int before = rows.size();
       for (Row row : part.timeline().rows()) {
         Row moved = relativeTo(start, row, name);
-        if (seen.contains(Identity.of(moved))) {
+        if (seen.contains(identity(moved))) {
           part.file().warnOnce(row.line(), "rows that an earlier file has too are imported once");
         } else {
           rows.add(moved);
         }
       }
-      rows.subList(before, rows.size()).forEach(row -> seen.add(Identity.of(row)));
+      rows.subList(before, rows.size()).forEach(row -> seen.add(identity(row)));
     }
     rows.sort(Comparator.comparingLong(Row::offsetNanos));
+    List<Timeline> all = parts.stream().map(Part::timeline).toList();
+    Timeline written =
+        all.stream().filter(each -> !each.prose().isEmpty()).findFirst().orElse(all.get(0));
     return new Timeline(
-        name,
-        rows,
-        parts.stream().flatMap(part -> part.timeline().prose().stream()).toList(),
-        parts.stream()
-            .map(Part::timeline)
-            .filter(each -> !each.prose().isEmpty())
-            .findFirst()
-            .orElse(parts.get(0).timeline())
-            .zone());
+        name, rows, all.stream().flatMap(each -> each.prose().stream()).toList(), written.zone());
+  }
+
+  /** The fields by which duplicate rows are detected. */
+  private static List<?> identity(Row row) {
+    return Arrays.asList(
+        row.datetime(), row.offsetNanos(), row.actor(), row.message(), row.fault(), row.measured());
   }
 
   private static Optional<Instant> earliestStart(List<Part> parts) {

@@ -82,13 +82,13 @@ public final class TimelineReader {
     boolean hasRows = all.stream().anyMatch(records -> !records.all().isEmpty());
     TimelineMerger merger = new TimelineMerger();
     for (FileRecords records : all) {
+      boolean isSlack =
+          slack.isSource(records)
+              || !records.channel().isEmpty()
+              || SlackExport.isNameList(records.file());
       if (!records.all().isEmpty()) {
         merger.add(timelines(records, options), records);
-      } else if (records.problems().count() == 0
-          && !(hasRows
-              && (slack.isSource(records)
-                  || !records.channel().isEmpty()
-                  || SlackExport.isNameList(records.file())))) {
+      } else if (records.problems().count() == 0 && !(hasRows && isSlack)) {
         records.error(
             "has no timeline rows; write lines that start with a time, such as \"2024-03-05 14:32 UTC A switch fails\", or a table with a time column");
       }

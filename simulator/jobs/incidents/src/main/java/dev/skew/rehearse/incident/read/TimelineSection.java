@@ -175,10 +175,8 @@ final class TimelineSection {
       context = context.withHeading(text);
       if (isTimeline && dateEnd > 0) {
         String title = isDay ? "" : text.substring(dateEnd).replaceFirst("^\\W+", "");
-        start(
-            line,
-            new RowStart(Form.DATE, Columns.DATETIME, text.substring(0, dateEnd), title),
-            true);
+        String date = text.substring(0, dateEnd);
+        start(line, new RowStart(Form.DATE, Columns.DATETIME, date, title), true);
       }
     } else if (Header.isAboutZones(text) && (isOpen || isAfterBlank)) {
       endEntry();

@@ -51,14 +51,12 @@ final class ZoneResolver {
           "is in %s, which several time zones are called; name the zone with --zone, such as --zone Asia/Kolkata"
               .formatted(name));
     }
-    ZoneId zone =
-        TimeZones.of(name, given == null ? ZoneOffset.UTC : given)
-            .orElseThrow(
-                () ->
-                    new DateTimeException(
-                        "has the unknown time zone "
-                            + YamlNodes.shorten(name)
-                            + "; use a name such as UTC or Europe/Paris"));
+    ZoneId zone = TimeZones.of(name, given == null ? ZoneOffset.UTC : given).orElse(null);
+    if (zone == null) {
+      throw new DateTimeException(
+          "has the unknown time zone %s; use a name such as UTC or Europe/Paris"
+              .formatted(YamlNodes.shorten(name)));
+    }
     likelyZone = name;
     if (zone instanceof ZoneOffset offset) {
       TimeZones.regionOfStandardTime(name)
@@ -71,17 +69,12 @@ final class ZoneResolver {
   private void warnInSummer(Entry entry, String name, OffsetDateTime time, String regionName) {
     ZoneId region = TimeZones.of(regionName).orElseThrow();
     if (region.getRules().isDaylightSavings(time.toInstant())) {
+      ZoneOffset summer = region.getRules().getOffset(time.toInstant());
       records.warnOnceAt(
           name,
           entry.fields().line(),
           "%s is read as UTC%s, but %s had daylight saving time (UTC%s) on that date; if the times are local, write %s or pass --zone %s"
-              .formatted(
-                  name,
-                  time.getOffset(),
-                  region,
-                  region.getRules().getOffset(time.toInstant()),
-                  regionName,
-                  region));
+              .formatted(name, time.getOffset(), region, summer, regionName, region));
     }
   }
 
