@@ -236,22 +236,15 @@ public final class Analysis {
    * @param isRelabeled whether the run used the cluster's monitoring profile or the default one
    */
   public Observation observe(SeriesSource simulated, boolean isRelabeled) {
-    ServerInventory counterparts = inventory.inSimulation(simulated, isRelabeled);
-    ServerInventory present =
-        new ServerInventory(
-            counterparts.servers().stream().filter(each -> each.target().isPresent()).toList(),
-            false,
-            List.of());
+    ServerInventory present = inventory.inSimulation(simulated, isRelabeled);
     List<Signal> signals = new ArrayList<>(Signal.of(present, cluster::loadFactor));
     DetectorResults observed =
         present.servers().isEmpty() ? new DetectorResults() : detect(present);
-    application
-        .map(each -> each.observe(simulated))
-        .ifPresent(
-            services -> {
-              signals.addAll(services.signals());
-              services.faults().forEach(observed::add);
-            });
+    if (application.isPresent()) {
+      RecordedApplication.Simulated services = application.get().observe(simulated);
+      signals.addAll(services.signals());
+      services.faults().forEach(observed::add);
+    }
     return new Observation(signals, observed.findings());
   }
 

@@ -91,16 +91,13 @@ public final class ClusterDescription {
   }
 
   public List<Node> nodes() {
-    return inventory.servers().stream()
-        .map(
-            each ->
-                new Node(
-                    each.name(),
-                    each.role().name(),
-                    each.target().instance(),
-                    each.aliases(),
-                    each.version()))
-        .toList();
+    return inventory.servers().stream().map(ClusterDescription::node).toList();
+  }
+
+  private static Node node(RecordedServer server) {
+    String instance = server.target().instance();
+    return new Node(
+        server.name(), server.role().name(), instance, server.aliases(), server.version());
   }
 
   /** The value of each top-level key that the metrics determine, in the order of a file. */
@@ -185,11 +182,8 @@ public final class ClusterDescription {
       if (offset.size() > 1
           && Math.min(Math.abs(offset.value(0)), Math.abs(offset.value(1))) > noise
           && Math.abs(offset.value(0)) < Duration.ofDays(365).toSeconds()) {
-        byNode.put(
-            each.name(),
-            new YamlFlow()
-                .put("offset", Units.duration(offset.value(0)))
-                .put("ntp", new YamlFlow().put("enabled", false)));
+        YamlFlow clock = new YamlFlow().put("offset", Units.duration(offset.value(0)));
+        byNode.put(each.name(), clock.put("ntp", new YamlFlow().put("enabled", false)));
       }
     }
     return new YamlBlock().put("byNode", byNode);
@@ -219,12 +213,10 @@ public final class ClusterDescription {
     }
     YamlBlock links = new YamlBlock();
     YamlBlock overrides = new YamlBlock();
+    String remark = "half of the round-trip time between " + role.name() + " members";
     summarize(
         latencies,
-        usual ->
-            links
-                .put("default", new YamlFlow().put("latency", usual))
-                .remark("half of the round-trip time between " + role.name() + " members"),
+        usual -> links.put("default", new YamlFlow().put("latency", usual)).remark(remark),
         (link, latency) -> overrides.item(link.put("latency", latency)));
     return links.put("betweenNodes", overrides);
   }

@@ -98,6 +98,11 @@ public final class Curve {
     return compute(time -> isExcluded.test(time) ? Double.NaN : at(time, 0));
   }
 
+  /** The samples of an episode. */
+  Curve during(Episode when) {
+    return between(when.first(), when.last());
+  }
+
   /** The samples in a closed range. */
   public Curve between(long fromMillis, long toMillis) {
     Samples result = new Samples();

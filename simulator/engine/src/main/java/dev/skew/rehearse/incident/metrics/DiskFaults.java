@@ -4,6 +4,7 @@ import static dev.skew.rehearse.incident.metrics.MetricNames.IO_NOW;
 
 import dev.skew.rehearse.incident.metrics.Finding.Kind;
 import dev.skew.rehearse.meter.Units;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
 
@@ -19,20 +20,12 @@ record DiskFaults(
   private static final double MIN_FACTOR = 5;
   private static final double SATURATED_GROWTH = 1.5;
 
-  private DiskFaults(ServerInventory inventory, RecordedServer server, DetectorResults evidence) {
-    this(
-        inventory,
-        server,
-        evidence,
-        server.diskTarget().intervalMillis(),
-        server.baselineDiskLatency());
-  }
-
   static void detect(ServerInventory inventory, DetectorResults evidence) {
-    List<DiskFaults> disks =
-        inventory.servers().stream()
-            .map(each -> new DiskFaults(inventory, each, evidence))
-            .toList();
+    List<DiskFaults> disks = new ArrayList<>();
+    for (RecordedServer each : inventory.servers()) {
+      long interval = each.diskTarget().intervalMillis();
+      disks.add(new DiskFaults(inventory, each, evidence, interval, each.baselineDiskLatency()));
+    }
     for (DiskFaults disk : disks) {
       disk.detectStalls();
       disk.detectSlowness();
@@ -65,12 +58,8 @@ record DiskFaults(
    */
   private double serviceTime(Curve latency) {
     boolean isSaturated = latency.size() > 2 && latency.max() > SATURATED_GROWTH * latency.value(1);
-    double throughput =
-        server
-            .diskWrites()
-            .rates(intervalMillis)
-            .between(latency.time(1), latency.time(latency.size() - 1))
-            .median();
+    Curve rates = server.diskWrites().rates(intervalMillis);
+    double throughput = rates.between(latency.time(1), latency.time(latency.size() - 1)).median();
     return isSaturated && throughput > 0
         ? Math.max(MIN_ADDED_SECONDS + baselineSeconds, Math.min(latency.median(), 1 / throughput))
         : latency.median();
@@ -109,25 +98,21 @@ record DiskFaults(
       boolean isCatchingUp =
           absences.stream()
               .map(DetectedFault::when)
-              .anyMatch(
-                  absence ->
-                      each.first() > absence.last()
-                          && each.last() <= absence.after() + 2 * intervalMillis);
-      double slow = latency.between(each.first(), each.last()).median();
+              .filter(absence -> each.first() > absence.last())
+              .anyMatch(absence -> each.last() <= absence.after() + 2 * intervalMillis);
       String text =
           "The mean %s latency rose from %s to %s"
               .formatted(
                   server.timesSyncs() ? server.role().spec().syncLabel : "disk write",
                   Units.duration(baselineSeconds),
-                  Units.duration(slow));
+                  Units.duration(latency.during(each).median()));
       if (isCatchingUp) {
         continue;
       }
       if (each.samples() > 1 && each.samples() * intervalMillis >= MIN_DURATION_MILLIS) {
         evidence.add(
             DetectedFault.of(Kind.SLOW_DISK, server, each.ofIntervals(intervalMillis), text + ".")
-                .withEstimatedSize(
-                    serviceTime(latency.between(each.first(), each.last())) - baselineSeconds));
+                .withEstimatedSize(serviceTime(latency.during(each)) - baselineSeconds));
       } else {
         evidence.note(
             "%s on %s at %s, too briefly to report as a fault."

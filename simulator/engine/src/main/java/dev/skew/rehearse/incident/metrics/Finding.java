@@ -155,14 +155,10 @@ public record Finding(
         Stream.concat(Stream.of(kind), alternatives.stream())
             .map(Kind::label)
             .collect(Collectors.joining(" or "));
-    return size == 0
-        ? kinds + " of " + String.join(", ", nodes)
-        : kinds
-            + " ("
-            + amount()
-            + (kind.template.contains(Kind.FACTOR) ? "x" : "")
-            + ") on "
-            + String.join(", ", nodes);
+    String unit = kind.template.contains(Kind.FACTOR) ? "x" : "";
+    return kinds
+        + (size == 0 ? " of " : " (" + amount() + unit + ") on ")
+        + String.join(", ", nodes);
   }
 
   /** The same finding with other parameters. */

@@ -60,7 +60,6 @@ final class Outages {
 
   private void add(DetectedFault fault) {
     evidence.add(fault);
-
     evidence.addOutage(server, fault.when());
   }
 
@@ -115,7 +114,7 @@ final class Outages {
 
   private DetectedFault ongoing(Episode outage) {
     String text = describeMissed(outage) + " up to the end of the data";
-    double scrapeSeconds = scrapeSeconds(outage);
+    double scrapeSeconds = scrapeSeconds(target, outage);
     if (hostIs(0, outage)) {
       return DetectedFault.of(Kind.CRASH, server, outage, text + ", and so did its host.")
           .withAlternatives(Kind.PARTITION)
@@ -144,7 +143,7 @@ final class Outages {
 
   private void withoutRestart(Episode outage) {
     if (exporterResponded(outage)
-        && scrapeSeconds(outage) < REFUSED_SECONDS
+        && scrapeSeconds(target, outage) < REFUSED_SECONDS
         && Restarts.areVisible(server)
         && outage.before() < outage.first()) {
       evidence.addOutage(server, outage);
@@ -156,8 +155,8 @@ final class Outages {
     }
   }
 
-  private double scrapeSeconds(Episode outage) {
-    return target.max(SCRAPE_DURATION).between(outage.first(), outage.last()).median();
+  private static double scrapeSeconds(RecordedTarget scraped, Episode outage) {
+    return scraped.max(SCRAPE_DURATION).during(outage).median();
   }
 
   private void unresponsive(Episode outage) {
@@ -214,34 +213,21 @@ final class Outages {
       return up == 0;
     }
     Curve scrapes = server.host().scrapes();
-    Curve during =
-        scrapes
-            .between(outage.first(), outage.last())
-            .orElse(scrapes.between(outage.before(), outage.after()));
+    Curve during = scrapes.during(outage).orElse(scrapes.between(outage.before(), outage.after()));
     return (up == 0 && during.size() <= 2 ? during.quantile(0) : during.median()) == up
         && (up == 0 || !hostIs(0, outage));
   }
 
   /** Whether a separate exporter responded and reported the server as down. */
   private boolean exporterResponded(Episode outage) {
-    return target
-            .max(server.role().spec().upMetric)
-            .between(outage.first(), outage.last())
-            .quantile(0)
-        == 0;
+    return target.max(server.role().spec().upMetric).during(outage).quantile(0) == 0;
   }
 
   /** Whether another program of its machine hung too, although the host answered. */
   private boolean companionTimedOut(Episode outage) {
     return hostIs(1, outage)
         && server.role().spec().companions.keySet().stream()
-            .map(
-                job ->
-                    server
-                        .companion(job)
-                        .max(SCRAPE_DURATION)
-                        .between(outage.first(), outage.last()))
-            .anyMatch(seconds -> seconds.median() >= REFUSED_SECONDS);
+            .anyMatch(job -> scrapeSeconds(server.companion(job), outage) >= REFUSED_SECONDS);
   }
 
   /** Whether the other servers lost contact; empty if their metrics cannot show it. */

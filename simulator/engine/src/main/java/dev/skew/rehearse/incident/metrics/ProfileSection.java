@@ -25,11 +25,9 @@ final class ProfileSection {
             .put(each.name(), each.target());
       }
       add(jobs, "node", each, each.host());
-      each.role()
-          .spec()
-          .companions
-          .keySet()
-          .forEach(job -> add(jobs, job, each, each.companion(job)));
+      for (String job : each.role().spec().companions.keySet()) {
+        add(jobs, job, each, each.companion(job));
+      }
     }
     jobs.values().removeIf(Map::isEmpty);
     YamlBlock byName = new YamlBlock();
@@ -56,9 +54,7 @@ final class ProfileSection {
     RecordedTarget first = targets.values().iterator().next();
     Map<String, String> common = new TreeMap<>(first.labels().toMap());
     for (RecordedTarget each : targets.values()) {
-      common
-          .entrySet()
-          .removeIf(label -> !each.labels().get(label.getKey()).equals(label.getValue()));
+      common.entrySet().retainAll(each.labels().toMap().entrySet());
     }
     common.keySet().removeIf(label -> label.equals("instance") || !isWritable(label));
     // In the labels of a profile, a dollar sign starts a variable.

@@ -23,12 +23,8 @@ public record RecordedMetrics(
   }
 
   RecordedMetrics plusNotes(List<String> others) {
-    return new RecordedMetrics(
-        source,
-        series,
-        fromMillis,
-        toMillis,
-        Stream.concat(notes.stream(), others.stream()).toList());
+    List<String> all = Stream.concat(notes.stream(), others.stream()).toList();
+    return new RecordedMetrics(source, series, fromMillis, toMillis, all);
   }
 
   /** All samples of a store. */

@@ -188,7 +188,7 @@ record ServerInventory(
     return servers.stream().mapToLong(RecordedServer::intervalMillis).max().orElseThrow();
   }
 
-  /** The same servers in a simulation, sampled at the times of the recorded scrapes. */
+  /** Those of its servers that a simulation has, sampled at the times of the recorded scrapes. */
   ServerInventory inSimulation(SeriesSource simulated, boolean isRelabeled) {
     List<RecordedTarget> targets = RecordedTarget.all(simulated, Long.MIN_VALUE, Long.MAX_VALUE);
     List<RecordedServer> counterparts = new ArrayList<>();
@@ -200,6 +200,7 @@ record ServerInventory(
               counterpart(each, each.role().spec().prefix, each.target(), targets, isRelabeled),
               prefix -> counterpart(each, prefix, each.beside(prefix), targets, isRelabeled)));
     }
+    counterparts.removeIf(each -> !each.target().isPresent());
     return new ServerInventory(counterparts, false, List.of());
   }
 

@@ -57,11 +57,8 @@ public record Signal(String name, String node, String unit, double resolution, C
     private void host(boolean isResampled) {
       RecordedTarget host = server.host();
       latency(DISK_LATENCY, server.diskLatency());
-      add(
-          "clock offset",
-          "s",
-          isResampled ? host.intervalMillis() / 250.0 : 1,
-          server.clockOffset());
+      double clockResolution = isResampled ? host.intervalMillis() / 250.0 : 1;
+      add("clock offset", "s", clockResolution, server.clockOffset());
       add("TCP retransmission ratio", "", 0.05, server.retransmissions());
       Curve memory = host.max(MEMORY);
       add("available memory, relative", "", 1, memory.map(bytes -> bytes / memory.value(0)));

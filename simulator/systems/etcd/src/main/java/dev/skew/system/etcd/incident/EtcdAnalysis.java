@@ -71,6 +71,11 @@ public final class EtcdAnalysis {
         .toArray(String[]::new);
   }
 
+  /** 1 while a member is connected to another. */
+  static Curve connection(RecordedServer from, RecordedServer to) {
+    return from.target().sum(ACTIVE_PEERS, "Remote", memberIds(to));
+  }
+
   /** The mean round-trip time at each probe. */
   static Curve roundTrip(RecordedServer from, RecordedServer to) {
     return from.target().mean(ROUND_TRIP, "To", memberIds(to));
@@ -84,7 +89,7 @@ public final class EtcdAnalysis {
 
   private static List<Curve> lostContact(RecordedServer from, RecordedServer to) {
     return List.of(
-        from.target().sum(ACTIVE_PEERS, "Remote", memberIds(to)).map(active -> 1 - active),
+        connection(from, to).map(active -> 1 - active),
         // A counter also covers the time in which the observer itself was not scraped.
         from.target().sum(DISCONNECTS, "Remote", memberIds(to)).increases());
   }
@@ -101,9 +106,8 @@ public final class EtcdAnalysis {
     for (RecordedServer peer : out.peers()) {
       // The phase of probes differs between runs, so a value holds until the next probe.
       Curve probes = roundTrip(out.server(), peer);
-      out.latency(
-          "round trip to " + peer.name(),
-          target.scrapes().compute(time -> probes.at(time, 30_000)));
+      Curve held = target.scrapes().compute(time -> probes.at(time, 30_000));
+      out.latency("round trip to " + peer.name(), held);
     }
   }
 

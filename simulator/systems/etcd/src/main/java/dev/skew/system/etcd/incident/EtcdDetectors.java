@@ -2,7 +2,7 @@ package dev.skew.system.etcd.incident;
 
 import static dev.skew.system.etcd.incident.EtcdAnalysis.ACTIVE_PEERS;
 import static dev.skew.system.etcd.incident.EtcdAnalysis.HAS_LEADER;
-import static dev.skew.system.etcd.incident.EtcdAnalysis.memberIds;
+import static dev.skew.system.etcd.incident.EtcdAnalysis.connection;
 import static dev.skew.system.etcd.incident.EtcdAnalysis.roundTrip;
 
 import dev.skew.rehearse.incident.metrics.Curve;
@@ -80,11 +80,8 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
   }
 
   private List<LinkSymptoms.Symptom> disconnections(RecordedServer from, RecordedServer to) {
-
     Curve active =
-        from.target()
-            .sum(ACTIVE_PEERS, "Remote", memberIds(to))
-            .without(time -> isEitherDown(from, to, time, RECONNECT_MILLIS));
+        connection(from, to).without(time -> isEitherDown(from, to, time, RECONNECT_MILLIS));
     return active.episodes(value -> value == 0).stream()
         .filter(each -> each.samples() > 1 || isSeenBy(to, from, each))
         .filter(each -> each.samples() > 1 || each.before() < each.first())
@@ -93,11 +90,7 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
   }
 
   private static boolean isSeenBy(RecordedServer from, RecordedServer to, Episode when) {
-    return from.target()
-            .sum(ACTIVE_PEERS, "Remote", memberIds(to))
-            .between(when.before(), when.after())
-            .quantile(0)
-        == 0;
+    return connection(from, to).between(when.before(), when.after()).quantile(0) == 0;
   }
 
   private boolean isEitherDown(

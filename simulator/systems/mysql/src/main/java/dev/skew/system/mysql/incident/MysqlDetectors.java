@@ -61,10 +61,8 @@ record MysqlDetectors(RecordedCluster cluster, DetectorResults evidence) {
       // Replicas do not talk to each other, so a single broken link is attributed to the replica.
       boolean isSource =
           symptoms.stream()
-              .anyMatch(
-                  each ->
-                      cut.nodes().contains(each.to().name())
-                          && each.when().overlaps(cut.when(), 0));
+              .filter(each -> cut.nodes().contains(each.to().name()))
+              .anyMatch(each -> each.when().overlaps(cut.when(), 0));
       boolean isWhole = isSource && cut.flags().isEmpty() && cut.peers().size() > 1;
       List<String> nodes = isSource && !isWhole ? cut.peers() : cut.nodes();
       String text =
@@ -114,11 +112,8 @@ record MysqlDetectors(RecordedCluster cluster, DetectorResults evidence) {
   /** Whether a server wrote in a scrape interval that lies within the period. */
   private static boolean hasWritten(RecordedServer source, long fromMillis, long toMillis) {
     Curve written = source.target().max(BINLOG_SIZE).orElse(writeStatements(source));
-    return written
-            .increases(source.intervalMillis())
-            .between(fromMillis + source.intervalMillis(), toMillis)
-            .max()
-        > 0;
+    long interval = source.intervalMillis();
+    return written.increases(interval).between(fromMillis + interval, toMillis).max() > 0;
   }
 
   private boolean isCausedByOutage(Episode when, RecordedServer replica, RecordedServer source) {
@@ -254,13 +249,12 @@ record MysqlDetectors(RecordedCluster cluster, DetectorResults evidence) {
       if (each.samples() > 1 && !isExplained) {
         Curve during = lag.between(each.first(), each.last());
         long startMillis = each.first() - Math.round(1000 * during.value(0));
-        String text = "Its lag reached %s, and the metrics show no cause.";
+        String text =
+            "Its lag reached %s, and the metrics show no cause."
+                .formatted(Units.duration(during.max()));
+        Episode when = each.startingIn(Math.min(startMillis, each.before()) - 1000, startMillis);
         DetectedFault fault =
-            DetectedFault.of(
-                    REPLICATION_DELAY,
-                    replica,
-                    each.startingIn(Math.min(startMillis, each.before()) - 1000, startMillis),
-                    text.formatted(Units.duration(during.max())))
+            DetectedFault.of(REPLICATION_DELAY, replica, when, text)
                 .withEstimatedSize(during.max());
         evidence.add(
             replica.diskWrites().isEmpty()

@@ -29,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -110,11 +111,9 @@ final class Leadership {
                 cluster.servers(),
                 Comparator.comparingLong(each -> promotedBefore(each, reign.first())));
         if (reign.before() < reign.first() && !former.equals(next)) {
-          found.add(
-              new Takeover(
-                  former,
-                  next,
-                  new Episode(reign.before(), reign.first(), reign.first(), reign.first(), 1)));
+          Episode when =
+              new Episode(reign.before(), reign.first(), reign.first(), reign.first(), 1);
+          found.add(new Takeover(former, next, when));
         }
       }
     }
@@ -158,26 +157,22 @@ final class Leadership {
           long seen = stale.first() - interval;
           Episode when =
               stale.startingIn(seen - CYCLE_MILLIS, Math.min(seen + CYCLE_MILLIS, stale.first()));
-          List<String> nodes = new ArrayList<>();
-          losses.stream()
-              .filter(each -> each.when().coincides(when, CYCLE_MILLIS))
-              .findFirst()
-              .ifPresent(
-                  same -> {
-                    losses.remove(same);
-                    nodes.addAll(same.nodes());
-                  });
-          nodes.add(server.name());
-          DetectedFault fault =
-              DetectedFault.of(
-                  LOST_DCS, nodes, when, "Patroni was running, but did not read from its DCS.");
-          losses.add(
-              nodes.size() < cluster.servers().size()
-                  ? fault.withAlternatives(Kind.PARTITION)
-                  : fault);
+          addStaleView(server, when);
         }
       }
     }
+  }
+
+  private void addStaleView(RecordedServer server, Episode when) {
+    Optional<DetectedFault> same =
+        losses.stream().filter(each -> each.when().coincides(when, CYCLE_MILLIS)).findFirst();
+    same.ifPresent(losses::remove);
+    List<String> nodes = new ArrayList<>(same.map(DetectedFault::nodes).orElse(List.of()));
+    nodes.add(server.name());
+    String text = "Patroni was running, but did not read from its DCS.";
+    DetectedFault fault = DetectedFault.of(LOST_DCS, nodes, when, text);
+    boolean isPartial = nodes.size() < cluster.servers().size();
+    losses.add(isPartial ? fault.withAlternatives(Kind.PARTITION) : fault);
   }
 
   /** Without a quorum, etcd still answers Patroni's reads, so only the primary's reaction shows. */
@@ -210,11 +205,9 @@ final class Leadership {
   }
 
   private boolean isCausedByDcs(DetectedFault loss) {
+    String prefix = PostgresSettings.dcsRole() + "-";
     return evidence.all().stream()
-        .filter(
-            each ->
-                each.nodes().stream()
-                    .anyMatch(node -> node.startsWith(PostgresSettings.dcsRole() + "-")))
+        .filter(each -> each.nodes().stream().anyMatch(node -> node.startsWith(prefix)))
         .anyMatch(each -> each.when().overlaps(loss.when(), 0));
   }
 
@@ -245,12 +238,8 @@ final class Leadership {
               "%s restarted at about %s; this is treated as the work of its Patroni."
                   .formatted(server.name(), Units.time(when.first())));
         } else {
-          evidence.add(
-              DetectedFault.of(
-                  KILLED,
-                  server,
-                  when,
-                  "PostgreSQL stopped or restarted while its Patroni was running."));
+          String text = "PostgreSQL stopped or restarted while its Patroni was running.";
+          evidence.add(DetectedFault.of(KILLED, server, when, text));
         }
       }
     }
@@ -262,23 +251,15 @@ final class Leadership {
       Episode when = crash.when();
       if (!when.isOpen() && !crash.flags().contains("power") && timedOut(server, when)) {
         evidence.remove(crash);
-        evidence.add(
-            DetectedFault.of(
-                Kind.PAUSE,
-                server,
-                when,
-                "The scrapes of its Patroni timed out, which then restarted it."));
+        String text = "The scrapes of its Patroni timed out, which then restarted it.";
+        evidence.add(DetectedFault.of(Kind.PAUSE, server, when, text));
       }
     }
   }
 
   private static boolean timedOut(RecordedServer server, Episode when) {
-    return server
-            .companion(PATRONI)
-            .max(MetricNames.SCRAPE_DURATION)
-            .between(when.first(), when.last())
-            .median()
-        > TIMEOUT_SECONDS;
+    Curve seconds = server.companion(PATRONI).max(MetricNames.SCRAPE_DURATION);
+    return seconds.between(when.first(), when.last()).median() > TIMEOUT_SECONDS;
   }
 
   /**
@@ -291,34 +272,20 @@ final class Leadership {
             .map(DetectedFault::when)
             .filter(each -> !each.isOpen() && !each.equals(restart))
             .map(each -> each.startingIn(each.last() - CYCLE_MILLIS, each.last()));
-    return Stream.of(
-            returns,
-            losses.stream().map(DetectedFault::when),
-            takeovers.stream()
-                .map(
-                    each ->
-                        each.when.startingIn(each.when.before() - CYCLE_MILLIS, each.when.first())))
+    Stream<Episode> handovers =
+        takeovers.stream()
+            .map(Takeover::when)
+            .map(each -> each.startingIn(each.before() - CYCLE_MILLIS, each.first()));
+    return Stream.of(returns, losses.stream().map(DetectedFault::when), handovers)
         .flatMap(Function.identity())
-        .anyMatch(
-            each ->
-                each.before() <= restart.first()
-                    && restart.before() <= each.after() + REJOIN_MILLIS);
+        .filter(each -> each.before() <= restart.first())
+        .anyMatch(each -> restart.before() <= each.after() + REJOIN_MILLIS);
   }
 
   private void report(Takeover takeover) {
+    Kind[] failures = {Kind.CRASH, Kind.PAUSE, Kind.PARTITION, Kind.DISK_STALL, KILLED, FROZEN};
     boolean isForced =
-        Stream.concat(
-                losses.stream(),
-                evidence
-                    .on(
-                        List.of(takeover.former),
-                        Kind.CRASH,
-                        Kind.PAUSE,
-                        Kind.PARTITION,
-                        Kind.DISK_STALL,
-                        KILLED,
-                        FROZEN)
-                    .stream())
+        Stream.concat(losses.stream(), evidence.on(List.of(takeover.former), failures).stream())
             .anyMatch(each -> each.when().covers(takeover.when.first(), REJOIN_MILLIS));
     Kind kind =
         !PostgresAnalysis.hasPatroni(cluster) ? PROMOTION : isForced ? FAILOVER : SWITCHOVER;
@@ -326,12 +293,8 @@ final class Leadership {
         "It became the primary in place of "
             + takeover.former.name()
             + (isForced ? ", which had failed." : ".");
-    evidence.add(
-        DetectedFault.of(
-            kind,
-            takeover.next,
-            Episode.startingBetween(takeover.when.before(), takeover.when.first()),
-            text));
+    Episode when = Episode.startingBetween(takeover.when.before(), takeover.when.first());
+    evidence.add(DetectedFault.of(kind, takeover.next, when, text));
   }
 
   /** The mode applies to the whole cluster, so the member with the most samples shows it. */
@@ -342,19 +305,11 @@ final class Leadership {
             .max(Comparator.comparingInt(Curve::size))
             .orElseThrow();
     for (Episode each : paused.episodes(value -> value == 1)) {
-      evidence.add(
-          DetectedFault.of(
-              PAUSED,
-              names(),
-              Episode.startingBetween(each.before() - CYCLE_MILLIS, each.first()),
-              "Patroni was paused."));
+      Episode start = Episode.startingBetween(each.before() - CYCLE_MILLIS, each.first());
+      evidence.add(DetectedFault.of(PAUSED, names(), start, "Patroni was paused."));
       if (!each.isOpen()) {
-        evidence.add(
-            DetectedFault.of(
-                RESUMED,
-                names(),
-                Episode.startingBetween(each.last(), each.after()),
-                "Patroni was resumed."));
+        Episode end = Episode.startingBetween(each.last(), each.after());
+        evidence.add(DetectedFault.of(RESUMED, names(), end, "Patroni was resumed."));
       }
     }
   }
@@ -379,12 +334,11 @@ final class Leadership {
   }
 
   private void note(List<Episode> episodes, String template) {
-    episodes.stream()
-        .filter(each -> each.samples() > 1)
-        .forEach(
-            each ->
-                evidence.note(
-                    template.formatted(Units.time(each.first()), Units.time(each.last()))));
+    for (Episode each : episodes) {
+      if (each.samples() > 1) {
+        evidence.note(template.formatted(Units.time(each.first()), Units.time(each.last())));
+      }
+    }
   }
 
   private static Kind handover(String label, ChaosLine command) {

@@ -15,6 +15,7 @@ import dev.skew.rehearse.incident.metrics.Signal;
 import dev.skew.system.postgres.server.PostgresSettings;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -70,15 +71,8 @@ public final class PostgresAnalysis {
   public static AnalysisSpec spec() {
     List<String> metrics =
         Stream.of(
-                List.of(
-                    UP,
-                    VERSION,
-                    STARTED,
-                    MAX_CONNECTIONS,
-                    CONNECTIONS,
-                    SESSIONS,
-                    OLDEST_TRANSACTION),
-                List.of(LOCKS, ARCHIVED, NOT_ARCHIVED, COMMITS, SENT),
+                List.of(UP, VERSION, STARTED, MAX_CONNECTIONS, CONNECTIONS, SESSIONS),
+                List.of(OLDEST_TRANSACTION, LOCKS, ARCHIVED, NOT_ARCHIVED, COMMITS, SENT),
                 CHANGED_ROWS,
                 IS_STANDBY,
                 LAG,
@@ -101,16 +95,14 @@ public final class PostgresAnalysis {
         .uses(cluster -> hasPatroni(cluster) ? Map.of(PostgresSettings.dcsRole(), 3) : Map.of())
         .section(PostgresSettings.ROLE, PostgresAnalysis::settings)
         .detector(Stage.PARTITIONS, (cluster, out) -> new Leadership(cluster, out).detect())
-        .detector(
-            Stage.SYMPTOMS,
-            (cluster, out) ->
-                cluster.servers().forEach(each -> new SessionFaults(each, out).detect()))
-        .detector(
-            Stage.SYMPTOMS,
-            (cluster, out) ->
-                cluster.servers().forEach(each -> new WalFaults(cluster, each, out).detect()))
+        .detector(Stage.SYMPTOMS, PostgresAnalysis::detectSymptoms)
         .detector(Stage.UNEXPLAINED, (cluster, out) -> new Leadership(cluster, out).notePrimaries())
         .detector(Stage.BLIND_SPOTS, PostgresAnalysis::noteBlindSpots);
+  }
+
+  private static void detectSymptoms(RecordedCluster cluster, DetectorResults results) {
+    cluster.servers().forEach(each -> new SessionFaults(each, results).detect());
+    cluster.servers().forEach(each -> new WalFaults(cluster, each, results).detect());
   }
 
   static boolean hasPatroni(RecordedCluster cluster) {
@@ -121,12 +113,17 @@ public final class PostgresAnalysis {
   static Curve isPrimary(RecordedServer server) {
     RecordedTarget patroni = server.companion(PATRONI);
     Curve standby = server.target().max(IS_STANDBY);
-    return answers(server)
-        .compute(time -> 1 - standby.at(time, Episode.OPEN))
-        .orElse(
-            patroni
-                .max(IS_PRIMARY)
-                .with(patroni.max(RUNNING), (primary, runs) -> runs == 1 ? primary : Double.NaN));
+    Curve reported =
+        patroni
+            .max(IS_PRIMARY)
+            .with(patroni.max(RUNNING), (primary, runs) -> runs == 1 ? primary : Double.NaN);
+    return answers(server).compute(time -> 1 - standby.at(time, Episode.OPEN)).orElse(reported);
+  }
+
+  /** A curve without the samples from a server's time as a standby. */
+  static Curve asPrimary(RecordedServer server, Curve curve) {
+    Curve isPrimary = isPrimary(server);
+    return curve.without(time -> isPrimary.at(time, Episode.OPEN) == 0);
   }
 
   /**
@@ -153,28 +150,21 @@ public final class PostgresAnalysis {
   private static Curve startTime(RecordedServer server) {
     Curve seen =
         server.companion(PATRONI).max(PATRONI_STARTED).map(time -> time > 0 ? time : Double.NaN);
-    return server
-        .target()
-        .max(STARTED)
-        .orElse(
-            answers(server)
-                .compute(
-                    time -> {
-                      int next = seen.indexAt(time) + 1;
-                      return next < seen.size() && 1000 * seen.value(next) <= time
-                          ? seen.value(next)
-                          : seen.at(time, Episode.OPEN);
-                    }));
+    LongToDoubleFunction startedBy =
+        time -> {
+          int next = seen.indexAt(time) + 1;
+          boolean hasRestarted = next < seen.size() && 1000 * seen.value(next) <= time;
+          return hasRestarted ? seen.value(next) : seen.at(time, Episode.OPEN);
+        };
+    return server.target().max(STARTED).orElse(answers(server).compute(startedBy));
   }
 
   /** The sum of a counter over the databases of applications. */
   private static Curve ofApplications(RecordedTarget target, String metric) {
-    return target.sum(
-        metric,
-        "datname",
+    Stream<String> names =
         target.values(metric, "datname").stream()
-            .filter(name -> !name.matches("postgres|template[01]"))
-            .toArray(String[]::new));
+            .filter(name -> !name.matches("postgres|template[01]"));
+    return target.sum(metric, "datname", names.toArray(String[]::new));
   }
 
   private static void signals(Signal.Builder out) {
@@ -183,31 +173,19 @@ public final class PostgresAnalysis {
     out.add("replication lag", "s", 15, target.max(LAG));
     out.rate("commits", ofApplications(target, COMMITS));
     out.growth("connection growth", connections(out.server()), 100);
-    out.add(
-        "oldest idle transaction",
-        "s",
-        30,
-        target.max(OLDEST_TRANSACTION, "state", IDLE_IN_TRANSACTION));
-    out.add(
-        "clients waiting for the pool",
-        "",
-        20,
-        out.server().companion(PGBOUNCER).sum(WAITING_CLIENTS));
+    Curve idle = target.max(OLDEST_TRANSACTION, "state", IDLE_IN_TRANSACTION);
+    out.add("oldest idle transaction", "s", 30, idle);
+    Curve waiting = out.server().companion(PGBOUNCER).sum(WAITING_CLIENTS);
+    out.add("clients waiting for the pool", "", 20, waiting);
   }
 
   /** A transaction can change many rows, so their number is only an upper bound of the writes. */
   private static RequestRates load(RecordedCluster cluster) {
     RecordedServer first = cluster.servers().get(0);
-    Curve isPrimary = isPrimary(first);
-    ToDoubleFunction<String> asPrimary =
-        metric ->
-            first.usualRate(
-                each ->
-                    ofApplications(each, metric)
-                        .without(time -> isPrimary.at(time, Episode.OPEN) == 0));
+    ToDoubleFunction<String> rate =
+        metric -> first.usualRate(each -> asPrimary(first, ofApplications(each, metric)));
     double writes =
-        Math.min(
-            CHANGED_ROWS.stream().mapToDouble(asPrimary).sum(), asPrimary.applyAsDouble(COMMITS));
+        Math.min(CHANGED_ROWS.stream().mapToDouble(rate).sum(), rate.applyAsDouble(COMMITS));
     return new RequestRates(COMMITS)
         .add("one", cluster.usualRate(each -> ofApplications(each, COMMITS)) - writes)
         .add("write", writes);

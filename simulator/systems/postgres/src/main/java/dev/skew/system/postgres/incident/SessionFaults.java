@@ -20,6 +20,7 @@ import dev.skew.rehearse.incident.metrics.RecordedServer;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.system.postgres.fault.PostgresFault;
 import java.util.List;
+import java.util.function.LongToDoubleFunction;
 
 /**
  * Finds the faults that clients cause on one server: locks, open transactions and leaked
@@ -63,12 +64,9 @@ record SessionFaults(RecordedServer server, DetectorResults evidence) {
    * long, and others pile up. A standby only replays the locks of its primary.
    */
   private void detectLocks() {
-    Curve isPrimary = PostgresAnalysis.isPrimary(server);
     Curve exclusive =
-        server
-            .target()
-            .sum(LOCKS, "mode", "accessexclusivelock")
-            .without(time -> isPrimary.at(time, Episode.OPEN) == 0);
+        PostgresAnalysis.asPrimary(
+            server, server.target().sum(LOCKS, "mode", "accessexclusivelock"));
     for (Episode locked : exclusive.episodes(count -> count > 0)) {
       double seconds = oldest(ACTIVE).at(locked.last(), 0);
       long startMillis = locked.last() - Math.round(1000 * seconds);
@@ -86,12 +84,9 @@ record SessionFaults(RecordedServer server, DetectorResults evidence) {
               ? locked.startingIn(startMillis - 500, startMillis)
               : locked;
       if (oldest(IDLE_IN_TRANSACTION).at(locked.last(), 0) >= seconds - 1) {
-        evidence.add(
-            DetectedFault.of(
-                LOCK_QUEUE,
-                server,
-                when,
-                "Statements waited behind a request for an exclusive lock, and an older transaction was idle."));
+        String text =
+            "Statements waited behind a request for an exclusive lock, and an older transaction was idle.";
+        evidence.add(DetectedFault.of(LOCK_QUEUE, server, when, text));
       } else {
         long endMillis = locked.last() + server.intervalMillis() / 2;
         evidence.add(
@@ -127,18 +122,14 @@ record SessionFaults(RecordedServer server, DetectorResults evidence) {
     Curve growth = used.changes(server.intervalMillis());
     Curve runs = server.companion(PATRONI).max(RUNNING);
     // An exporter that is refused shows nothing, so the last growth must have led to the limit.
-    Curve spare =
-        server
-            .target()
-            .max(UP)
-            .compute(
-                time ->
-                    limit.at(time, Episode.OPEN)
-                        - used.at(time, Episode.OPEN)
-                        - (Double.isNaN(used.at(time, 0))
-                                && runs.at(time, server.intervalMillis()) != 0
-                            ? 2 * growth.at(time, Episode.OPEN)
-                            : 0));
+    LongToDoubleFunction spareAt =
+        time -> {
+          boolean isRefused =
+              Double.isNaN(used.at(time, 0)) && runs.at(time, server.intervalMillis()) != 0;
+          double unseen = isRefused ? 2 * growth.at(time, Episode.OPEN) : 0;
+          return limit.at(time, Episode.OPEN) - used.at(time, Episode.OPEN) - unseen;
+        };
+    Curve spare = server.target().max(UP).compute(spareAt);
     for (Episode full : spare.episodes(count -> count <= SPARE_CONNECTIONS)) {
       double peak = used.at(full.first(), Episode.OPEN);
       if (activeSessions().at(full.first(), Episode.OPEN) > (peak - used.baseline()) / 2) {
@@ -167,18 +158,13 @@ record SessionFaults(RecordedServer server, DetectorResults evidence) {
                 / (used.time(last - 1) - used.time(first))
             : used.rates(server.intervalMillis()).between(used.time(first), used.time(last)).max();
     evidence.on(List.of(server), Kind.CRASH, Kind.PAUSE).stream()
-        .filter(
-            each ->
-                full.covers(each.when().first(), 0)
-                    && (each.kind().equals(Kind.PAUSE) || each.when().isOpen()))
+        .filter(each -> full.covers(each.when().first(), 0))
+        .filter(each -> each.kind().equals(Kind.PAUSE) || each.when().isOpen())
         .filter(each -> server.target().max(UP).at(each.when().first(), 0) == 0)
         .forEach(evidence::remove);
+    String text = "Its connections rose to max_connections, and most were idle.";
     evidence.add(
-        DetectedFault.of(
-                LEAK,
-                server,
-                full.startingIn(before, used.time(first)),
-                "Its connections rose to max_connections, and most were idle.")
+        DetectedFault.of(LEAK, server, full.startingIn(before, used.time(first)), text)
             .withFlags(rate > 0 ? "--rate " + Units.rate(Math.min(100, rate)) : ""));
   }
 }

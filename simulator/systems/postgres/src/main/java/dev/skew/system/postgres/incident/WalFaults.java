@@ -47,37 +47,25 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
     detectLag();
   }
 
-  /** The scrapes at which it answered as a primary. */
-  private Curve asPrimary() {
-    Curve isPrimary = PostgresAnalysis.isPrimary(server);
-    return PostgresAnalysis.answers(server).without(time -> isPrimary.at(time, Episode.OPEN) == 0);
-  }
-
   private void detectSlots() {
     RecordedTarget target = server.target();
     String metric = SLOT_ACTIVE.stream().filter(target::has).findFirst().orElse("");
-    Curve scrapes = asPrimary();
+    Curve scrapes = PostgresAnalysis.asPrimary(server, PostgresAnalysis.answers(server));
     for (String name : target.values(metric, "slot_name")) {
       Curve active = target.max(metric, "slot_name", name);
       boolean isLogical =
           target.series(metric).keySet().stream()
-              .anyMatch(
-                  each ->
-                      each.get("slot_name").equals(name)
-                          && (each.has("database") || each.get("slot_type").equals("logical")));
+              .filter(each -> each.get("slot_name").equals(name))
+              .anyMatch(each -> each.has("database") || each.get("slot_type").equals("logical"));
       for (Episode idle :
           scrapes.compute(time -> active.at(time, 0) == 0 ? 1 : 0).episodes(value -> value == 1)) {
         if (idle.last() - idle.first() >= MIN_INACTIVE_MILLIS
             && (isLogical || !involvesStandby(idle))) {
           // The slots of the simulated standbys have names of this form.
           boolean isFree = name.matches("(?!postgres_\\d+$)[a-z0-9_]{1,63}");
+          String text = "Its replication slot " + (isFree ? name + " " : "") + "had no consumer.";
           evidence.add(
-              DetectedFault.of(
-                      SLOT,
-                      server,
-                      idle,
-                      "Its replication slot " + (isFree ? name + " " : "") + "had no consumer.")
-                  .withFlags(isFree ? "--name " + name : ""));
+              DetectedFault.of(SLOT, server, idle, text).withFlags(isFree ? "--name " + name : ""));
         }
       }
     }
@@ -129,12 +117,8 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
     evidence.add(pause);
     Episode when = pause.when();
     if (!when.isOpen()) {
-      evidence.add(
-          DetectedFault.of(
-              RESUMED,
-              server,
-              Episode.startingBetween(when.last(), when.after()),
-              "Its replay advanced again."));
+      Episode end = Episode.startingBetween(when.last(), when.after());
+      evidence.add(DetectedFault.of(RESUMED, server, end, "Its replay advanced again."));
     }
   }
 
@@ -156,25 +140,15 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
           Math.abs(behind.first() - 1000 * lag.at(behind.first(), 0) - stoppedMillis) < 1000;
       boolean hasWrites =
           cluster.peers(server).stream()
-              .anyMatch(
-                  each ->
-                      each.target()
-                              .max(SENT)
-                              .increases()
-                              .between(stoppedMillis + 2 * each.intervalMillis(), behind.last())
-                              .median()
-                          > 0);
+              .anyMatch(each -> keptWriting(each, stoppedMillis, behind.last()));
       if (hasStopped
           && behind.samples() > 1
           && hasWrites
           && causes.stream().allMatch(WalFaults::letsReplayGoOn)) {
-        DetectedFault pause =
-            DetectedFault.of(
-                PAUSED,
-                server,
-                behind.startingIn(stoppedMillis, stoppedMillis + 1000),
-                "It replayed nothing for %s while its primary wrote."
-                    .formatted(Units.duration(seconds)));
+        String text =
+            "It replayed nothing for " + Units.duration(seconds) + " while its primary wrote.";
+        Episode when = behind.startingIn(stoppedMillis, stoppedMillis + 1000);
+        DetectedFault pause = DetectedFault.of(PAUSED, server, when, text);
         addPause(server.target().has(LAG.get(0)) ? pause : pause.withAlternatives(Kind.PARTITION));
       } else if (causes.isEmpty()) {
         evidence.note(
@@ -182,6 +156,11 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
                 .formatted(server.name(), Units.duration(seconds), Units.time(behind.last())));
       }
     }
+  }
+
+  private static boolean keptWriting(RecordedServer peer, long fromMillis, long toMillis) {
+    Curve written = peer.target().max(SENT).increases();
+    return written.between(fromMillis + 2 * peer.intervalMillis(), toMillis).median() > 0;
   }
 
   private static boolean letsReplayGoOn(Kind fault) {

@@ -63,11 +63,10 @@ record StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
   /** The smaller side of a partition has marked more nodes as down than the larger side. */
   private void attribute(Episode when, Map<RecordedServer, Curve> unreachable) {
     Map<RecordedServer, Double> counts = new LinkedHashMap<>();
-    unreachable.forEach(
-        (node, curve) -> {
-          double count = curve.between(when.first(), when.last()).max();
-          counts.put(node, count > 0 ? count : 0);
-        });
+    for (var each : unreachable.entrySet()) {
+      double count = each.getValue().between(when.first(), when.last()).max();
+      counts.put(each.getKey(), count > 0 ? count : 0);
+    }
     double maxDown = Collections.max(counts.values());
     List<RecordedServer> side =
         cluster.servers().stream()
@@ -80,13 +79,11 @@ record StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
     boolean isOneLink = maxDown == 1 && witnesses == 2 && side.size() == 2;
     if (isOneLink || (witnesses > 1 && side.size() + maxDown == cluster.servers().size())) {
       List<RecordedServer> cut = isOneLink ? side.subList(0, 1) : side;
+      List<String> names = cut.stream().map(RecordedServer::name).toList();
+      String text =
+          "Running nodes marked each other as down: " + Units.number(maxDown) + " on this side.";
       evidence.add(
-          DetectedFault.of(
-                  Kind.PARTITION,
-                  cut.stream().map(RecordedServer::name).toList(),
-                  withDetectionDelay(when, cut),
-                  "Running nodes marked each other as down: %s on this side."
-                      .formatted(Units.number(maxDown)))
+          DetectedFault.of(Kind.PARTITION, names, withDetectionDelay(when, cut), text)
               .withFlags(isOneLink ? "--peers " + side.get(1).name() : ""));
     } else {
       evidence.note(
@@ -128,14 +125,8 @@ record StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
 
   /** A distant node is slow in every request that it coordinates, and other nodes in only some. */
   void detectDelays() {
-    List<DetectedFault> causes =
-        evidence.on(
-            cluster.servers(),
-            Kind.CRASH,
-            Kind.PAUSE,
-            Kind.PARTITION,
-            Kind.SLOW_DISK,
-            Kind.DISK_STALL);
+    Kind[] others = {Kind.CRASH, Kind.PAUSE, Kind.PARTITION, Kind.SLOW_DISK, Kind.DISK_STALL};
+    List<DetectedFault> causes = evidence.on(cluster.servers(), others);
     LongPredicate isExplained =
         DetectorResults.during(causes, cluster.intervalMillis() + RECOVERY_MILLIS);
     List<DetectedFault> candidates = new ArrayList<>();
@@ -164,12 +155,9 @@ record StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
         double added = latency.between(each.first(), each.last()).median() - baseline;
         String text =
             "The requests that it coordinated took %s longer, unlike those of most nodes.";
+        Episode when = each.ofIntervals(node.intervalMillis());
         DetectedFault fault =
-            DetectedFault.of(
-                    Kind.LINK_DELAY,
-                    node,
-                    each.ofIntervals(node.intervalMillis()),
-                    text.formatted(Units.duration(added)))
+            DetectedFault.of(Kind.LINK_DELAY, node, when, text.formatted(Units.duration(added)))
                 .withEstimatedSize(added / 2);
         boolean mayLosePackets = node.retransmissions().isEmpty() || node.losesPackets(each);
         periods.add(
