@@ -2,6 +2,7 @@ package dev.skew.serve.incident;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,11 @@ record Curve(String name, String unit, String note, List<Line> lines) {
     Stream.concat(first.stream(), second.stream())
         .forEach(curve -> byName.merge(curve.name, curve, Curve::plus));
     return List.copyOf(byName.values());
+  }
+
+  /** The values of all its lines. */
+  DoubleSummaryStatistics range() {
+    return lines.stream().flatMapToDouble(line -> Arrays.stream(line.values())).summaryStatistics();
   }
 
   private Curve plus(Curve other) {

@@ -36,11 +36,9 @@ record IncidentReplay(
 
   static IncidentReplay run(Incident incident, long seed, SimulationRunner runner) {
     MonitoredRun outcome = MonitoredRun.of(incident, incident.request(seed), runner);
-    List<Curve> recorded = new ArrayList<>();
     List<String> warnings = new ArrayList<>(outcome.warnings());
-    recorded.addAll(fromDump(incident.metrics(), outcome, warnings));
-    recorded.addAll(fromRows(incident, outcome, warnings));
-    List<Curve> curves = new ArrayList<>(recorded);
+    List<Curve> curves = new ArrayList<>(fromDump(incident.metrics(), outcome, warnings));
+    curves.addAll(fromRows(incident, outcome, warnings));
     curves.addAll(SimulatedCurves.notable(SimulatedCurves.of(outcome, Curve.SIMULATED)));
     return new IncidentReplay(
         seed,
@@ -80,10 +78,6 @@ record IncidentReplay(
     return shown.stream().limit(MAX_RECORDED_CURVES).map(each -> curve(each, outcome)).toList();
   }
 
-  private static String title(ComparedSeries series) {
-    return series.node().isEmpty() ? series.name() : series.node() + ": " + series.name();
-  }
-
   /** Missed scrapes become a gap, so that a chart does not draw a line across an outage. */
   private static Line line(
       String source, List<dev.skew.rehearse.incident.fit.Point> samples, MonitoredRun outcome) {
@@ -110,14 +104,12 @@ record IncidentReplay(
           case "/s" -> "per-second";
           default -> "";
         };
+    String title = series.node().isEmpty() ? series.name() : series.node() + ": " + series.name();
+    String error = String.format(Locale.ROOT, "error %.0f%%", 100 * series.error());
     return new Curve(
-        title(series),
+        title,
         unit,
-        String.format(
-            Locale.ROOT,
-            "error %.0f%%%s",
-            100 * series.error(),
-            series.explained() ? "" : ", not explained"),
+        series.explained() ? error : error + ", not explained",
         List.of(
             line(Curve.RECORDED, series.recorded(), outcome),
             line(Curve.SIMULATED, series.simulated(), outcome)));

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,17 +171,14 @@ public record IncidentSource(
   }
 
   private Timeline selected(List<Timeline> incidents) {
-    return incidents.stream()
-        .filter(each -> select == null ? incidents.size() == 1 : each.incident().equals(select))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                IncidentException.invalid(
-                    "select one of these incidents: "
-                        + incidents.stream()
-                            .limit(20)
-                            .map(each -> "'" + each.incident() + "'")
-                            .collect(Collectors.joining(", "))));
+    for (Timeline each : incidents) {
+      if (select == null ? incidents.size() == 1 : each.incident().equals(select)) {
+        return each;
+      }
+    }
+    List<String> names =
+        incidents.stream().limit(20).map(each -> "'" + each.incident() + "'").toList();
+    throw IncidentException.invalid("select one of these incidents: " + String.join(", ", names));
   }
 
   private static void requireFewEvents(Timeline timeline) {
@@ -210,14 +206,12 @@ public record IncidentSource(
   }
 
   private @Nullable ZoneId zoneId() {
+    String message =
+        "zone: '%s' is not a unique time zone; use a name such as UTC, +01:00 or Europe/Paris";
     return zone == null
         ? null
         : TimeZones.of(zone.strip())
-            .orElseThrow(
-                () ->
-                    IncidentException.invalid(
-                        "zone: '%s' is not a unique time zone; use a name such as UTC, +01:00 or Europe/Paris"
-                            .formatted(zone)));
+            .orElseThrow(() -> IncidentException.invalid(message.formatted(zone)));
   }
 
   private @Nullable LocalDate localDate() {

@@ -6,7 +6,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
@@ -39,10 +38,7 @@ record ReportChart(
   record Path(String source, String data) {}
 
   static ReportChart of(Curve curve, double duration, IncidentDocument incident) {
-    DoubleSummaryStatistics range =
-        curve.lines().stream()
-            .flatMapToDouble(line -> Arrays.stream(line.values()))
-            .summaryStatistics();
+    DoubleSummaryStatistics range = curve.range();
     double low = Math.min(0, range.getMin());
     double highest = Math.max(0, range.getMax());
     double high = highest == low ? 1 : highest;

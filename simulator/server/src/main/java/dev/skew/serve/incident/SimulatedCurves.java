@@ -9,7 +9,6 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.serve.incident.Curve.Line;
 import dev.skew.serve.incident.Curve.Point;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +57,7 @@ final class SimulatedCurves {
   }
 
   private static boolean isNotable(Curve curve) {
-    DoubleSummaryStatistics values =
-        curve.lines().stream()
-            .flatMapToDouble(line -> Arrays.stream(line.values()))
-            .summaryStatistics();
+    DoubleSummaryStatistics values = curve.range();
     return values.getCount() > 0
         && QUERIES.stream()
             .filter(query -> query.name().equals(curve.name()))
