@@ -3855,6 +3855,7 @@ components:
                 properties:
                   name: { type: string }
                   state: { enum: [paged, fired, pending, unrelated, untested, silent] }
+                  recordedDelay: { type: [number, "null"], description: "When the record says that it fired, in seconds after the first fault." }
                   delay: { type: [number, "null"] }
                   detail: { type: string }
             warnings: { type: array, items: { type: string } }

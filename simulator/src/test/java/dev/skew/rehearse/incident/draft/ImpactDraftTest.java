@@ -426,7 +426,7 @@ class ImpactDraftTest {
     return summary;
   }
 
-  private static Draft read(String file) throws Exception {
+  static Draft read(String file) throws Exception {
     return of(text(file));
   }
 
@@ -434,7 +434,7 @@ class ImpactDraftTest {
     return BundledText.read(ImpactDraftTest.class, "/postmortems/" + file);
   }
 
-  private static Draft of(String text) throws Exception {
+  static Draft of(String text) throws Exception {
     return Draft.of(
         TimelineReader.read(
                 List.of(new TimelineFile("postmortem.md", text)),

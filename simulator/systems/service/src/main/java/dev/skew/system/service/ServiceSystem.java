@@ -77,11 +77,6 @@ public final class ServiceSystem
   }
 
   @Override
-  public String vocabulary() {
-    return BundledText.read(ServiceSystem.class, "vocabulary.txt");
-  }
-
-  @Override
   public Optional<RecordedApplication.Reader> applicationReader() {
     return Optional.of(new ApplicationReader());
   }

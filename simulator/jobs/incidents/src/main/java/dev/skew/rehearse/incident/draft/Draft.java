@@ -241,10 +241,17 @@ public final class Draft {
     return plan.impact().kind();
   }
 
-  /** The facts to ask for. There are none if rows or metrics give the fault. */
+  /**
+   * The facts to ask for. If rows give the fault, that is at most the service of a stated impact.
+   */
   public List<FactSummary> questions() {
     boolean isNeeded = kind() == ReplayKind.NONE || plan.impact().entry().isPresent();
-    return facts().stream().filter(fact -> isNeeded && fact.isOpen()).toList();
+    boolean hasUsers =
+        inputs.metrics() == null
+            && impact().severity().filter(each -> each.doubt().isEmpty()).isPresent();
+    return facts().stream()
+        .filter(fact -> fact.isOpen() && (isNeeded || (hasUsers && fact.topic() == Topic.AFFECTED)))
+        .toList();
   }
 
   /** The faults that can be named as the cause, the likeliest first; none if there are metrics. */

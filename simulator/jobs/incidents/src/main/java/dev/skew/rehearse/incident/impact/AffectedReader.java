@@ -22,7 +22,7 @@ public final class AffectedReader {
   /** The place of a name, as in "the booking service" and "35% of checkout requests". */
   private static final Pattern NAME =
       Pattern.compile(
-          "(?:^|\\b(?:the|our|of|all|some|most) )(?!(?:the|our|all|some|most|these|other) )"
+          "(?:^|\\b(?:the|our|of|all|some|most) )(?!(?:the|our|all|some|most|these|other|whole|entire) )"
               + "([a-z][\\w-]{2,40}) (?:service|api|app|site|requests|success)\\b");
 
   private AffectedReader() {}
