@@ -2,18 +2,14 @@ package dev.skew.serve.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.TestScenarios;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a what-if and a rule check may conclude from a replay. */
+/** What a what-if may conclude from a replay. */
 class IncidentVerdictsTest {
 
   private static final String TWO_TARGETS =
@@ -72,32 +68,6 @@ class IncidentVerdictsTest {
   void aHarmlessFaultGivesNoLengths() {
     assertThat(verdict(TWO_TARGETS.formatted("slow --service web --factor 2")))
         .isEqualTo("Requests are not affected in either run.");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "unknown, 35%, probe_success, ''",
-    "unknown, 35%, probe_success * kube_pod_info, ''",
-    "unknown, 35%, kube_pod_info, kube_pod_info",
-    "unknown, 35%, probe_success * node_load1, node_load1",
-    "unknown, 35%, probe_duration_seconds, probe_duration_seconds",
-    "unknown, 2s, probe_duration_seconds, ''",
-    "release, 35%, node_load1, ''"
-  })
-  void aSymptomTestsOnlyTheRulesWhoseInputsItDrives(
-      String cause, String severity, String recorded, String undriven) throws Exception {
-    Incident incident = incident(Map.of("cause", cause, "severity", severity, "start", "row-1"));
-    String rules =
-        "groups: [{ name: a, rules: [{ record: 'a:b', expr: '%s' }, { alert: A, expr: 'a:b > 1' }] }]"
-            .formatted(recorded);
-    List<RuleGroup> groups =
-        RuleFile.read("rules.yml", rules, incident.scenario().monitoring().dialect()).groups();
-
-    assertThat(
-            new SymptomCoverage(incident.document(), incident.scenario(), groups)
-                .untested(groups.get(0).rules().get(1))
-                .orElse(""))
-        .isEqualTo(undriven.isEmpty() ? "" : "the replayed symptom does not drive " + undriven);
   }
 
   private static String verdict(String scenario) {

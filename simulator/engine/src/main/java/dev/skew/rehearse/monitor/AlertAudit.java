@@ -119,7 +119,8 @@ public final class AlertAudit {
     return rulesOf(episode).anyMatch(this::firesWithoutData);
   }
 
-  private Stream<Rule.Alerting> rulesOf(AlertEpisode episode) {
+  /** Rules may share a name and differ in a label, such as the severity. */
+  public Stream<Rule.Alerting> rulesOf(AlertEpisode episode) {
     return config.alerts().stream()
         .filter(rule -> rule.name().equals(episode.alertName()))
         .filter(

@@ -87,6 +87,33 @@ public final class ApplicableFaults {
         .toList();
   }
 
+  /** The faults whose commands and targets are in the timeline of a scenario, at any size. */
+  public static List<ApplicableFault> injectedBy(Scenario run) {
+    return of(run).faults().stream().filter(each -> isInjected(each, run)).toList();
+  }
+
+  /** Only a run knows the nodes of a selector such as {@code leader}, so that fits any target. */
+  private static boolean isInjected(ApplicableFault fault, Scenario run) {
+    String elsewhere = ".*--nodes (?!(\\S+,)?\\Q" + fault.component() + "\\E-\\d)\\S+-\\d.*";
+    List<String> injected =
+        run.timeline().stream()
+            .flatMap(entry -> Stream.of(FaultGrammar.render(entry.script()).split(" && ")))
+            .filter(command -> !command.matches(elsewhere))
+            .map(ApplicableFaults::kind)
+            .toList();
+    String line = PlannedFault.lasting(fault.fault().command(), PlanTiming.MIN_FAULT_MILLIS);
+    return RoutineScript.entry("line", 0, line).script().steps().stream()
+        .allMatch(step -> injected.contains(kind(FaultGrammar.render(step.command()))));
+  }
+
+  /** A command without its sizes and nodes. A release or a setting stands for its effect. */
+  private static String kind(String command) {
+    return command
+        .replaceFirst("(release|configure)( .*) --(fail|slow|leak-\\w+) \\S+", "$3$2")
+        .replaceAll(
+            " --(version|set|nodes|role|region|require) \\S+| --(?!status)\\S+ -?\\d\\S*", "");
+  }
+
   /** The routine events that fit the topology, whatever their rates. */
   public List<RoutineEvent> events() {
     return Stream.of(RoutineEvent.values())

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Finds the row that reports the first page. It is a default that the user can change. */
+/** Finds the rows that report alerts. The first page is a default that the user can change. */
 final class FirstPage {
 
   private static final String PAGER = "(pager ?duty|pager|opsgenie|victorops|pingdom)";
@@ -29,8 +30,24 @@ final class FirstPage {
   private static final Pattern NEGATION = Pattern.compile("(?i)" + NOT);
   private static final Pattern NO_PAGE =
       Pattern.compile("(?i)" + NOT + " (\\S+ ){0,2}(page|alert|notif)");
+  private static final String FIRES = "\\b(fire[sd]?|firing|trigger(s|ed)|page[sd])\\b";
+  private static final String NOT_FIRING =
+      "\\b(neither|none|will|could|if|to (fire|trigger|page)|todo|add(s|ed|ing)?|creat(e|es|ed|ing)|silent|resolve[sd]|clear(s|ed))\\b";
 
   private FirstPage() {}
+
+  /** Whether a message names an alert, whatever the case and separators, as one that fired. */
+  static boolean saysFired(String message, String alert) {
+    String name = String.join("[\\W_]*", alert.replaceAll("[^\\p{L}\\d]", "").split(""));
+    String marked = message.replaceAll("(?iu)(?<![\\p{L}\\d])" + name + "(?![\\p{L}\\d])", "\0");
+    // A name of one word, such as Down, also occurs in prose.
+    String context = alert.matches("\\p{L}\\p{Ll}*") ? FIRES + "|\\b" + ALERT + "\\b" : "";
+    return Stream.of(marked.split("[.;]\\s|\\s(but|because)\\s"))
+        .filter(
+            it -> !name.isEmpty() && it.contains("\0") && it.matches("(?is).*(" + context + ").*"))
+        .map(clause -> clause.replaceFirst("(?is)(\0.*?" + FIRES + ").*", "$1"))
+        .anyMatch(clause -> !clause.matches("(?is).*(" + NOT + "|" + NOT_FIRING + ").*"));
+  }
 
   /**
    * The first such row from the start of the impact on, or else the first of all.

@@ -5,6 +5,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
+import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.monitor.AlertDelivery;
@@ -12,7 +13,10 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.tune.advice.ReplayedFaults;
+import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.serve.sandbox.MonitoringSetup;
+import dev.skew.world.fault.TimelineEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,8 +56,14 @@ record RuleCheck(
    *
    * @param state the label of a {@link State}
    * @param delay until it paged, fired or became pending
+   * @param recordedDelay until the row that says that it fired; null if there is none
    */
-  record Result(String name, String state, @Nullable Double delay, String detail) {}
+  record Result(
+      String name,
+      String state,
+      @Nullable Double delay,
+      String detail,
+      @Nullable Double recordedDelay) {}
 
   /**
    * Validates the request without simulating anything.
@@ -102,11 +112,11 @@ record RuleCheck(
       List<String> notes) {
 
     RuleCheck run(SimulationRunner runner) {
-      Double builtIn = firstPage(results(MonitoredRun.of(incident, request, runner)));
+      Double builtIn = firstPage(MonitoredRun.of(incident, request, runner));
       MonitoredRun outcome = MonitoredRun.of(incident, request, alerting, runner);
       List<Result> results = new ArrayList<>(results(outcome));
       for (SkippedRule rule : alerting.skipped()) {
-        results.add(new Result(rule.name(), State.UNTESTED.label(), null, rule.reason()));
+        results.add(result(rule.name(), State.UNTESTED, null, rule.reason()));
       }
       results.sort(
           Comparator.<Result, State>comparing(
@@ -127,25 +137,27 @@ record RuleCheck(
       long untested =
           results.stream().filter(each -> each.state().equals(State.UNTESTED.label())).count();
       boolean isSymptom = incident.document().replays(ReplayKind.SYMPTOM);
-      return new RuleCheck(
-          request.seed(),
+      String verdict =
           new RuleVerdict(check, isSymptom, results.size(), untested, delay, recorded, builtIn)
-              .text(),
-          check,
-          delay,
-          recorded,
-          builtIn,
-          results,
-          warnings);
+              .text();
+      verdict += beforeImpact(" The first page comes %s before the impact.", delay);
+      var names = results.stream().map(Result::name).distinct();
+      String missed = String.join(", ", names.filter(each -> isMissed(each, outcome)).toList());
+      if (!missed.isEmpty()) {
+        verdict += " The replay does not reproduce these recorded alerts: " + missed + ".";
+      }
+      return new RuleCheck(
+          request.seed(), verdict, check, delay, recorded, builtIn, results, warnings);
     }
 
     private List<Result> results(MonitoredRun outcome) {
+      List<TimelineEntry> entries = new ArrayList<>(request.scenario().timeline());
+      entries.removeAll(Draft.routineEntries(request.scenario()));
+      var faults =
+          ReplayedFaults.of(outcome.monitoring(), request.scenario().withTimeline(entries));
       List<AlertDelivery> pages = outcome.audit().pages();
-      List<RuleGroup> groups = outcome.monitoring().ruleGroups();
-      SymptomCoverage symptom =
-          new SymptomCoverage(incident.document(), request.scenario(), groups);
-      return AlertingConfig.of(groups).alerts().stream()
-          .map(rule -> result(rule, outcome, pages, symptom))
+      return AlertingConfig.of(outcome.monitoring().ruleGroups()).alerts().stream()
+          .map(rule -> result(rule, outcome, pages, faults))
           .toList();
     }
 
@@ -153,9 +165,11 @@ record RuleCheck(
         Rule.Alerting rule,
         MonitoredRun outcome,
         List<AlertDelivery> pages,
-        SymptomCoverage symptom) {
+        ReplayedFaults faults) {
       List<AlertEpisode> own =
-          outcome.monitoring().episodes().stream().filter(each -> belongsTo(rule, each)).toList();
+          outcome.monitoring().episodes().stream()
+              .filter(each -> outcome.audit().rulesOf(each).anyMatch(rule::equals))
+              .toList();
       long faultMillis = outcome.monitoring().millisAt(faultNanos);
       List<AlertEpisode> caused =
           own.stream()
@@ -168,43 +182,103 @@ record RuleCheck(
           ownPages.stream().flatMapToLong(each -> each.notifiedMillis().stream()).min();
       OptionalLong fired =
           caused.stream().flatMapToLong(each -> each.firedAtMillis().stream()).min();
-      if (paged.isPresent()) {
+      boolean isCutShort = lacksLeadUp(rule, own, faults, faultMillis);
+      if (paged.isPresent() && !isCutShort) {
+        double delay = (paged.getAsLong() - faultMillis) / 1e3;
         String firing =
             "fired after " + Units.wholeSeconds((fired.orElseThrow() - faultMillis) / 1e3);
-        return timed(rule, State.PAGED, paged.getAsLong() - faultMillis, firing);
+        return result(
+            rule.name(),
+            State.PAGED,
+            delay,
+            firing + beforeImpact("; paged %s before the impact", delay));
       }
-      if (fired.isPresent()) {
-        return timed(rule, State.FIRED, fired.getAsLong() - faultMillis, whyNoPage(ownPages));
+      if (fired.isPresent() && !isCutShort) {
+        return result(
+            rule.name(), State.FIRED, (fired.getAsLong() - faultMillis) / 1e3, whyNoPage(ownPages));
       }
       Optional<String> untested = outcome.audit().untested(rule);
-      if (untested.isPresent()) {
-        return new Result(rule.name(), State.UNTESTED.label(), null, untested.get());
-      }
-      if (own.stream().anyMatch(each -> each.firedAtMillis().isPresent())) {
+      if (untested.isEmpty()
+          && fired.isEmpty()
+          && own.stream().anyMatch(each -> each.firedAtMillis().isPresent())) {
         String reason = "active before the first fault, or only because series are missing";
-        return new Result(rule.name(), State.UNRELATED.label(), null, reason);
+        return result(rule.name(), State.UNRELATED, null, reason);
       }
-      return caused.isEmpty()
-          ? symptom
-              .untested(rule)
-              .map(reason -> new Result(rule.name(), State.UNTESTED.label(), null, reason))
-              .orElse(new Result(rule.name(), State.SILENT.label(), null, ""))
-          : timed(
-              rule,
-              State.PENDING,
-              caused.get(0).activeAtMillis() - faultMillis,
-              caused.stream().anyMatch(each -> each.endedAtMillis().isEmpty())
-                  ? "still pending at the end of the run"
-                  : "the condition cleared before its for duration");
+      if (untested.isEmpty() && isCutShort) {
+        untested = Optional.of("it needs a longer lead-up to the impact than the replay has");
+      } else if (untested.isEmpty() && caused.isEmpty()) {
+        long endNanos = outcome.report().virtualNanos();
+        untested =
+            faults.whyNotExercised(rule, faultNanos, endNanos).map("not exercised: "::concat);
+      }
+      String doubt = untested.orElseGet(() -> doubt(rule, outcome));
+      if (!doubt.isEmpty() || caused.isEmpty()) {
+        return result(rule.name(), doubt.isEmpty() ? State.SILENT : State.UNTESTED, null, doubt);
+      }
+      return result(
+          rule.name(),
+          State.PENDING,
+          (caused.get(0).activeAtMillis() - faultMillis) / 1e3,
+          caused.stream().anyMatch(each -> each.endedAtMillis().isEmpty())
+              ? "still pending at the end of the run"
+              : "the condition cleared before its for duration");
     }
 
-    /** Rules may share a name and differ in a label, such as the severity. */
-    private static boolean belongsTo(Rule.Alerting rule, AlertEpisode episode) {
-      return rule.name().equals(episode.alertName())
-          && rule.labels().entrySet().stream()
-              .filter(label -> label.getValue().isConstant())
-              .allMatch(
-                  label -> label.getValue().text().equals(episode.labels().get(label.getKey())));
+    /** Whether a rule on the cause cannot fire by the impact, as the replay starts too late. */
+    private boolean lacksLeadUp(
+        Rule.Alerting rule, List<AlertEpisode> own, ReplayedFaults faults, long faultMillis) {
+      RuleInputs needs = new RuleInputs.Resolver(faults.run().ruleGroups()).of(rule);
+      double impact = faultMillis + 1e3 * leadUp();
+      // Records give whole minutes, so a symptom can be pending just before the impact.
+      boolean isEarly = own.stream().anyMatch(each -> each.activeAtMillis() < impact - 60_000);
+      return faultMillis + needs.forMillis() + needs.windowMillis() + needs.intervalMillis()
+              > impact
+          && own.stream().noneMatch(each -> each.firedAtMillis().orElse(Long.MAX_VALUE) < impact)
+          && impact().isPresent()
+          && (isEarly || faults.watchesSlowCause(rule));
+    }
+
+    /** Why the incident may have fired an exercised rule that the replay did not; else empty. */
+    private String doubt(Rule rule, MonitoredRun outcome) {
+      Check check = Check.of(incident.document(), outcome);
+      var open = incident.document().facts().stream().filter(IncidentDocument.Fact::open);
+      if (isMissed(rule.name(), outcome)) {
+        return "the replay does not reproduce this alert";
+      } else if (impact().isPresent() && open.anyMatch(each -> each.topic().equals("severity"))) {
+        return "the severity of the impact is only assumed";
+      }
+      boolean isCompared = check.rows().stream().anyMatch(each -> each.agrees() != null);
+      boolean isUnlike = check.fails() || (impact().isPresent() && !isCompared);
+      return isUnlike ? "the replay does not match the record" : "";
+    }
+
+    /** Empty unless the record or the draft says that users were affected. */
+    private Optional<IncidentDocument.Impact> impact() {
+      return Optional.ofNullable(incident.document().impact())
+          .filter(it -> !it.service().isEmpty());
+    }
+
+    /** The seconds from the first fault to the impact. */
+    private double leadUp() {
+      return impact().map(each -> each.start() - Documents.seconds(faultNanos)).orElse(0.0);
+    }
+
+    private String beforeImpact(String text, @Nullable Double delay) {
+      double gain = delay == null ? 0 : leadUp() - delay;
+      return gain < 1 ? "" : text.formatted(Units.wholeSeconds(gain));
+    }
+
+    private boolean isMissed(String alert, MonitoredRun outcome) {
+      var fired = outcome.audit().deliveries().stream().map(each -> each.episode().alertName());
+      return recordedDelay(alert) != null && fired.noneMatch(alert::equals);
+    }
+
+    private @Nullable Double recordedDelay(String alert) {
+      return incident.document().events().stream()
+          .filter(each -> FirstPage.saysFired(each.message(), alert))
+          .map(each -> delayOf(incident, each.row(), faultNanos))
+          .min(Comparator.comparing(delay -> delay < 0))
+          .orElse(null);
     }
 
     private static String whyNoPage(List<AlertDelivery> pages) {
@@ -215,8 +289,22 @@ record RuleCheck(
       return problem.isEmpty() ? "the run ended before its notification was due" : problem;
     }
 
-    private static Result timed(Rule rule, State state, long delayMillis, String detail) {
-      return new Result(rule.name(), state.label(), delayMillis / 1e3, detail);
+    private Result result(String name, State state, @Nullable Double delay, String detail) {
+      Double at = recordedDelay(name);
+      if (at != null) {
+        String when = Units.wholeSeconds(Math.abs(at)) + (at < 0 ? " before" : " after");
+        detail += "; in the record, it fired " + when + " the first fault";
+      }
+      return new Result(name, state.label(), delay, detail.replaceFirst("^; ", ""), at);
+    }
+
+    private @Nullable Double firstPage(MonitoredRun outcome) {
+      long faultMillis = outcome.monitoring().millisAt(faultNanos);
+      return outcome.audit().pages().stream()
+          .filter(each -> each.episode().activeAtMillis() >= faultMillis)
+          .flatMap(each -> each.notifiedMillis().stream().mapToObj(at -> (at - faultMillis) / 1e3))
+          .min(Comparator.naturalOrder())
+          .orElse(null);
     }
 
     private static @Nullable Double firstPage(List<Result> results) {

@@ -33,6 +33,31 @@ class FirstPageTest {
     assertThat(FirstPage.find(List.of(row(0, message)), 0).isPresent()).isEqualTo(isPage);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "HighErrorRate | [FIRING:1] HighErrorRate | true",
+        "HighErrorRate | PagerDuty: high error-rate | true",
+        "HighErrorRate | high_error_rate fires, and nobody notices | true",
+        "HighErrorRate | DiskFull did not fire, but HighErrorRate did | true",
+        "NoLeader | No leader fires | true",
+        "Down | The alert Down fires | true",
+        "Down | The shop is down | false",
+        "HighErrorRate | HighErrorRateCritical fires | false",
+        "HighErrorRate | HighErrorRate did not fire | false",
+        "HighErrorRate | HighErrorRate, DiskFull and Down didn't fire | false",
+        "HighErrorRate | DiskFull fires, but HighErrorRate stays silent | false",
+        "HighErrorRate | HighErrorRate failed to fire | false",
+        "HighErrorRate | HighErrorRate should have fired | false",
+        "HighErrorRate | Action item: add HighErrorRate | false",
+        "HighErrorRate | HighErrorRate resolved | false",
+        "-- | On-call is paged | false"
+      })
+  void recognizesAnAlertThatFired(String alert, String message, boolean hasFired) {
+    assertThat(FirstPage.saysFired(message, alert)).isEqualTo(hasFired);
+  }
+
   @Test
   void prefersAPageFromTheStartOfTheImpactOn() {
     List<Row> rows = List.of(row(0, "Paged"), row(5, "Paged"), row(9, "Paged"));

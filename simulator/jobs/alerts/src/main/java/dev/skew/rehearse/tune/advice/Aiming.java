@@ -1,6 +1,7 @@
 package dev.skew.rehearse.tune.advice;
 
 import dev.skew.observe.binding.Binding;
+import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.CheckRequests;
 import dev.skew.rehearse.adopt.Reading;
@@ -19,7 +20,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Matches the aims of planned faults with what one alert reads. */
@@ -63,6 +66,14 @@ final class Aiming {
     /** Whether it reads only health checks, which the faults of requests do not affect. */
     boolean isOfHealthChecks() {
       return reading.series().stream().allMatch(CheckRequests::areOfRuntime);
+    }
+
+    /** Whether it is the total of a ratio, a source of labels, or a minimum of traffic. */
+    boolean isAuxiliary() {
+      boolean isTraffic = signal().matches(TRAFFIC) && part() == Aim.Part.COUNT;
+      return trigger.trend() == Trend.NONE
+          || metric().matches(".*_(info|labels)")
+          || (isTraffic && trigger.trend() == Trend.RISES && selects(Map.of("status", "200")));
     }
 
     private boolean hasSeries(Map<String, String> labels) {
@@ -141,6 +152,23 @@ final class Aiming {
   boolean fits(List<Aim> aims) {
     return aims.stream()
         .anyMatch(aim -> targets.stream().anyMatch(target -> fits(aim, target, true)));
+  }
+
+  /** The selectors at which none of some faults is aimed. */
+  Set<String> unaimed(List<PlannedFault> faults) {
+    Set<String> open = new TreeSet<>();
+    targets.forEach(each -> open.add(PromqlEngine.format(each.reading.selector())));
+    for (Hit hit : hits(faults)) {
+      Optional<List<Aim>> aims = hit.fault().use().map(FaultUse::aims);
+      for (Target each : targets) {
+        boolean isAimed =
+            aims.isEmpty() || aims.get().stream().anyMatch(it -> fits(it, each, true));
+        if (isAimed || each.isAuxiliary()) {
+          open.remove(PromqlEngine.format(each.reading.selector()));
+        }
+      }
+    }
+    return open;
   }
 
   /** Whether only the fallback aims of a system, if any, fit the alert. */

@@ -37,21 +37,8 @@ record SystemAims(
       List<ApplicableFault> faults,
       Components components) {
     Set<String> watched = components.withConsumers(components.readBy(alert));
-    Set<String> jobs = new TreeSet<>();
-    alert.readings().forEach(each -> jobs.add(each.job()));
-    boolean readsClocks =
-        alert.metrics().stream().anyMatch(each -> each.matches(SystemChoice.OF_CLOCKS));
-    // A fault without aims is for the rules on the exporter of its data store, or else on clocks.
-    Predicate<ApplicableFault> isOfRule =
-        each ->
-            (each.target().kind().equals(each.component())
-                    && !each.component().equals(Targets.SYSTEM))
-                ? jobs.contains(each.component())
-                : readsClocks;
     Map<String, ApplicableFault> byName = new LinkedHashMap<>();
-    faults.stream()
-        .filter(each -> each.fault().use().isPresent() || isOfRule.test(each))
-        .forEach(each -> byName.put(each.name(), each));
+    faults.stream().filter(canAimAt(alert)).forEach(each -> byName.put(each.name(), each));
     Function<Aiming.Hit, ApplicableFault> faultOf =
         hit -> Objects.requireNonNull(byName.get(hit.fault().name()));
     List<Aiming.Hit> all =
@@ -88,6 +75,20 @@ record SystemAims(
         watched,
         near.stream().filter(isChosen).toList(),
         all.stream().filter(hit -> !near.contains(hit) || !isChosen.test(hit)).toList());
+  }
+
+  /** A fault without aims is for the rules on the exporter of its data store, or else on clocks. */
+  static Predicate<ApplicableFault> canAimAt(AdoptedAlert alert) {
+    Set<String> jobs = new TreeSet<>();
+    alert.readings().forEach(each -> jobs.add(each.job()));
+    boolean readsClocks =
+        alert.metrics().stream().anyMatch(each -> each.matches(SystemChoice.OF_CLOCKS));
+    return each ->
+        each.fault().use().isPresent()
+            || ((each.target().kind().equals(each.component())
+                    && !each.component().equals(Targets.SYSTEM))
+                ? jobs.contains(each.component())
+                : readsClocks);
   }
 
   /** How long a fault must last for the alert to fire and notify; 0 if no run can be that long. */
