@@ -194,7 +194,7 @@ class RuleCheckTest {
         "service slow --service shop --factor 9 | app-latency | app-errors",
         "service certificate --service ingress --expires-in 2h | app-certificate | app-errors",
         "host log-growth --rate 1MiB/s --nodes shop-1 | host-disk-growing | host-inodes",
-        "node crash --kind power --nodes shop-0,shop-1 | app-instances | app-site-down",
+        "node crash --kind kill --nodes shop-0,shop-1 | app-instances | app-site-down",
         "node crash --nodes role:service | app-instances | app-errors"
       })
   void aCommandStandsForTheCatalogFaultsOfItsKindAndTarget(

@@ -106,12 +106,12 @@ public final class ApplicableFaults {
         .allMatch(step -> injected.contains(kind(FaultGrammar.render(step.command()))));
   }
 
-  /** A command without its sizes and nodes. A release or a setting stands for its effect. */
+  /** A command without sizes, nodes and the kind of a crash. A release stands for its effect. */
   private static String kind(String command) {
     return command
         .replaceFirst("(release|configure)( .*) --(fail|slow|leak-\\w+) \\S+", "$3$2")
         .replaceAll(
-            " --(version|set|nodes|role|region|require) \\S+| --(?!status)\\S+ -?\\d\\S*", "");
+            " --(version|set|kind|nodes|role|region|require) \\S+| --(?!status)\\S+ -?\\d\\S*", "");
   }
 
   /** The routine events that fit the topology, whatever their rates. */
