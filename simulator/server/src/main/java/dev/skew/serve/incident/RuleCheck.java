@@ -215,13 +215,14 @@ record RuleCheck(
       if (!doubt.isEmpty() || caused.isEmpty()) {
         return result(rule.name(), doubt.isEmpty() ? State.SILENT : State.UNTESTED, null, doubt);
       }
-      return result(
-          rule.name(),
-          State.PENDING,
-          (caused.get(0).activeAtMillis() - faultMillis) / 1e3,
-          caused.stream().anyMatch(each -> each.endedAtMillis().isEmpty())
-              ? "still pending at the end of the run"
-              : "the condition cleared before its for duration");
+      double delay = (caused.get(0).activeAtMillis() - faultMillis) / 1e3;
+      return result(rule.name(), State.PENDING, delay, whyPending(caused));
+    }
+
+    private static String whyPending(List<AlertEpisode> episodes) {
+      return episodes.stream().anyMatch(each -> each.endedAtMillis().isEmpty())
+          ? "still pending at the end of the run"
+          : "the condition cleared before its for duration";
     }
 
     /** Whether a rule on the cause cannot fire by the impact, as the replay starts too late. */
