@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /** An immutable sequence of finite values in time order. Times are milliseconds since the epoch. */
 public final class Curve {
-  static final Curve EMPTY = new Curve(new Samples());
+  public static final Curve EMPTY = new Curve(new Samples());
 
   /** A longer gap between two samples, in scrape intervals, means that one is missing. */
   private static final double MAX_SPACING = 1.6;

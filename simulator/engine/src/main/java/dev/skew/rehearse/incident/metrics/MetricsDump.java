@@ -169,25 +169,19 @@ public final class MetricsDump {
       }
     }
     Set<String> disputed = new TreeSet<>();
-    byLabels.forEach(
-        (labels, curves) -> {
-          Curve merged =
-              Curve.merge(
-                  curves,
-                  (first, second) -> {
-                    if (first != second) {
-                      disputed.add(
-                          labels.get(
-                              labels.metric().equals(SheetSeries.METRIC)
-                                  ? SheetSeries.SERVICE
-                                  : Labels.NAME));
-                    }
-                    return first;
-                  });
-          for (int i = 0; i < merged.size(); i++) {
-            store.offer(labels, merged.time(i), merged.value(i));
-          }
-        });
+    for (var each : byLabels.entrySet()) {
+      Labels labels = each.getKey();
+      Curve first = Curve.merge(each.getValue(), (one, other) -> one);
+      if (each.getValue().stream()
+          .skip(1)
+          .anyMatch(one -> one.with(first, (a, b) -> Math.abs(a - b)).sum() > 0)) {
+        boolean isSheet = labels.metric().equals(SheetSeries.METRIC);
+        disputed.add(labels.get(isSheet ? SheetSeries.SERVICE : Labels.NAME));
+      }
+      for (int i = 0; i < first.size(); i++) {
+        store.offer(labels, first.time(i), first.value(i));
+      }
+    }
     RecordedMetrics all = RecordedMetrics.of(String.join(", ", names), store).plusNotes(notes);
     return disputed.isEmpty()
         ? all

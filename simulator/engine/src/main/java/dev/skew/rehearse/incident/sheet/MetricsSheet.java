@@ -26,7 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the series of services from a CSV file of Grafana or a spreadsheet. */
@@ -40,7 +42,6 @@ public final class MetricsSheet {
   private static final int MAX_SERIES = 10_000;
   private static final int MAX_NAME = 1000;
   private static final int MAX_LISTED = 8;
-  private static final String SEPARATORS = ",;\t|";
   private static final Map<String, String> REMEDIES =
       Map.of(
           "signal",
@@ -72,18 +73,14 @@ public final class MetricsSheet {
 
   /** Whether it is such a table and cannot be a timeline, which has messages or queries. */
   public static boolean isSheet(byte[] content) {
-    return head(content)
-        .filter(table -> !table.roles().contains(Role.TEXT))
-        .map(
-            table ->
-                table.columns(Role.LABEL).stream()
-                    .map(i -> SheetTable.key(table.headers().get(i)))
-                    .toList())
-        .filter(
-            labels ->
-                !labels.contains("metric")
-                    || labels.stream().anyMatch(each -> SheetWords.is(each, "service")))
-        .isPresent();
+    return head(content).filter(table -> !isTimeline(table)).isPresent();
+  }
+
+  private static boolean isTimeline(SheetTable table) {
+    List<String> labels = table.columns(Role.LABEL).stream().map(table::key).toList();
+    return table.roles().contains(Role.TEXT)
+        || (labels.contains("metric")
+            && labels.stream().noneMatch(each -> SheetWords.is(each, "service")));
   }
 
   private static Optional<SheetTable> head(byte[] content) {
@@ -105,16 +102,11 @@ public final class MetricsSheet {
 
   /** The one that gives the most columns. A {@code sep=} line counts as a title. */
   private static Optional<Character> separator(String text) {
-    return SEPARATORS
-        .chars()
-        .mapToObj(
-            each ->
-                Map.entry(
-                    (char) each,
-                    first(text, (char) each).map(table -> table.headers().size()).orElse(0)))
-        .filter(each -> each.getValue() > 0)
-        .max(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey);
+    ToIntFunction<Character> columns =
+        each -> first(text, each).map(table -> table.headers().size()).orElse(0);
+    return Stream.of(',', ';', '\t', '|')
+        .max(Comparator.comparingInt(columns))
+        .filter(each -> columns.applyAsInt(each) > 0);
   }
 
   private static Optional<SheetTable> first(String text, char separator) {
@@ -188,20 +180,14 @@ public final class MetricsSheet {
         }
       }
       Map<String, String> labels = new TreeMap<>();
-      labelColumns.forEach(
-          i -> labels.put(SheetTable.key(table.headers().get(i)), SheetTable.text(row, i)));
+      labelColumns.forEach(i -> labels.put(table.key(i), SheetTable.text(row, i)));
       Map<Integer, Long> millis = new HashMap<>(); // never iterated
       for (int column : valueColumns) {
         if (!SheetNumbers.isMissing(SheetTable.text(row, column))) {
           int time = table.timeColumn(column);
           long at = millis.containsKey(time) ? millis.get(time) : millis(table, row, time, labels);
           millis.put(time, at);
-          add(
-              row.get(column),
-              at,
-              table.headers().get(column),
-              List.of(table.headers().get(column), column, labels),
-              labels);
+          add(row.get(column), at, table.headers().get(column), column, labels);
         }
       }
     }
@@ -222,9 +208,9 @@ public final class MetricsSheet {
     }
   }
 
-  private void add(
-      Cell cell, long millis, String header, List<Object> key, Map<String, String> labels)
+  private void add(Cell cell, long millis, String header, int column, Map<String, String> labels)
       throws BadFileException {
+    List<Object> key = List.of(header, column, labels);
     if (!series.containsKey(key)
         && (series.size() >= MAX_SERIES || key.toString().length() > MAX_NAME)) {
       throw error(
@@ -262,13 +248,10 @@ public final class MetricsSheet {
         table ->
             table.columns(Role.TEXT).forEach(i -> skip.accept("text", table.headers().get(i))));
     unused.remove("");
-    List<String> notes = new ArrayList<>();
-    unused.forEach(
-        (reason, names) ->
-            notes.add(
-                "%s: ignored %s, because %s."
-                    .formatted(file, listed(names), REMEDIES.get(reason))));
-    return notes;
+    String note = "%s: ignored %s, because %s.";
+    return unused.entrySet().stream()
+        .map(each -> note.formatted(file, listed(each.getValue()), REMEDIES.get(each.getKey())))
+        .toList();
   }
 
   /** The samples can come from several columns or tables with the same name. */

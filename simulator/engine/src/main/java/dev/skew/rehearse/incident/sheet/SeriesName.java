@@ -73,6 +73,10 @@ record SeriesName(String service, String signal, List<String> words) {
     while (end > 0 && describes(words.get(end - 1))) {
       end--;
     }
+    // A status ends the name of the service, whatever remarks follow it.
+    for (int i = end - 1; i > 0; i--) {
+      end = SheetWords.is(words.get(i), "status") && !describes(words.get(i - 1)) ? i : end;
+    }
     boolean hasSignal = !signalOf(parts(words.subList(end, words.size()))).isEmpty();
     int start = 0;
     while (start < end
@@ -103,6 +107,9 @@ record SeriesName(String service, String signal, List<String> words) {
   private static List<String> split(String text) {
     String plain =
         text.toLowerCase(Locale.ROOT)
+            .replaceAll("\\bno[nt][- ]?5xx", "2xx")
+            .replaceAll("\\bno[nt][- ]?2xx", "failed")
+            .replaceFirst("^([\\w-]+)\\.[\\w-]+ : ", "$1 ") // Istio's "workload.namespace : status"
             .replaceAll("per[ _](second|minute)", "req/$1")
             .replace("/second", "/s")
             .replace("/minute", "/m");

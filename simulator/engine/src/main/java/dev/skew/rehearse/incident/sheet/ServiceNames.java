@@ -24,7 +24,10 @@ public final class ServiceNames {
             .replaceAll("[^a-z0-9]+", "-")
             .replaceAll("^-|-$", "");
     String name = GENERATED.matcher(plain).replaceFirst("").replaceFirst("^(\\d.*[a-z])", "s-$1");
-    return name.matches("[a-z].*") && name.length() <= MAX_LENGTH ? name : "";
+    if (name.length() > MAX_LENGTH) {
+      name = name.substring(0, MAX_LENGTH - 4) + "%04x".formatted(name.hashCode() & 0xffff);
+    }
+    return name.matches("[a-z].*") ? name : "";
   }
 
   /** The same for a pod or a machine, whose name can end in a number. */

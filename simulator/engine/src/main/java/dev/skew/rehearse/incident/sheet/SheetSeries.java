@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.sheet;
 
 import dev.skew.kernel.text.CsvSource.Cell;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.incident.sheet.SheetWords.Unit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,6 +34,9 @@ public final class SheetSeries {
 
   /** The label with the HTTP status, if it counts only some of the requests. */
   public static final String STATUS = "__status";
+
+  /** The label with its kind of signal in {@code words.txt}. */
+  public static final String SIGNAL = "__signal";
 
   private static final Pattern LABEL =
       Pattern.compile("([\\w.]{1,100})\\s*=~?\\s*(?:\"([^\"]*+)\"|([^,}\"]*+))");
@@ -124,6 +128,7 @@ public final class SheetSeries {
             .with("__column", text)
             .with(SERVICE, name.service())
             .with(QUANTITY, quantity.get().name())
+            .with(SIGNAL, signal)
             .with(UNIT, unit.base())
             .with(STATUS, name.first("status"));
     samples.forEach(
@@ -165,7 +170,23 @@ public final class SheetSeries {
         .flatMap(Function.identity())
         .filter(each -> !each.base().isEmpty() && fits(signal, each.base()))
         .findFirst()
-        .orElse(Unit.NONE);
+        .orElseGet(() -> impliedUnit(signal, name));
+  }
+
+  /** Successes that peak near 1 or 100 are a share, and sums of whole requests are per sample. */
+  private Unit impliedUnit(String signal, SeriesName name) {
+    double peak = samples.stream().mapToDouble(Sample::value).max().orElse(0);
+    double whole = peak > 1 ? 100 : 1;
+    if (signal.equals("success") && peak <= whole) {
+      boolean isShare = peak >= 0.9 * whole || name.words().contains("availability");
+      return isShare ? new Unit("%", 1 / whole) : Unit.NONE;
+    }
+    Map<Long, Double> values = new TreeMap<>();
+    samples.forEach(each -> values.put(each.millis, each.value));
+    long step = Curve.of(values).spacingMillis();
+    boolean isCount =
+        name.words().contains("sum") && values.values().stream().allMatch(each -> each % 1 == 0);
+    return signal.equals("traffic") && isCount && step > 0 ? new Unit("/s", 1e3 / step) : Unit.NONE;
   }
 
   private static boolean fits(String signal, String base) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A header and its rows. Grafana writes one after the other if series are not joined.
@@ -51,9 +52,7 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
   }
 
   private static boolean isHeader(List<Cell> row, List<Cell> next) {
-    return row.stream().filter(cell -> !cell.text().isBlank()).count()
-                + (text(row, 0).isEmpty() ? 1 : 0)
-            > 1
+    return (hasNames(row) || (row.size() > 1 && namesTime(text(row, 0))))
         && row.stream().noneMatch(cell -> isTime(cell.text()))
         && IntStream.range(0, row.size())
             .anyMatch(i -> isTimeColumn(i, text(row, i), text(next, i)));
@@ -78,35 +77,55 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
     return isTime(cell) && (column == 0 || namesTime(header) || cell.contains(":"));
   }
 
-  /** A row of only units belongs to the names above it. */
+  private static boolean hasNames(List<Cell> row) {
+    return row.stream().skip(1).anyMatch(cell -> !cell.text().isBlank());
+  }
+
+  /** Joins the rows of a header. An upper one can name the services, or have merged cells. */
   private static List<String> headers(List<List<Cell>> rows, int index) {
-    List<Cell> row = rows.get(index);
-    boolean hasUnits =
-        index > 0
-            && row.stream()
-                .skip(1)
-                .map(cell -> cell.text().replaceAll("[()\\[\\]]", "").strip())
+    List<String> names = rows.get(index).stream().map(cell -> cell.text().strip()).toList();
+    for (int i = index - 1; i >= 0 && continues(rows.get(i), names); i--) {
+      List<Cell> above = rows.get(i);
+      boolean isService = SheetWords.is(key(text(above, 0)), "service");
+      List<String> joined = new ArrayList<>(List.of((text(above, 0) + " " + names.get(0)).strip()));
+      String name = "";
+      for (int column = 1; column < Math.max(names.size(), above.size()); column++) {
+        name = text(above, column).isEmpty() ? name : text(above, column);
+        String below = column < names.size() ? names.get(column) : "";
+        joined.add(((isService ? "{app=\"" + name + "\"}" : name) + " " + below).strip());
+      }
+      names = joined;
+    }
+    return names;
+  }
+
+  /** Whether a row is part of the header below it, and not a title. */
+  private static boolean continues(List<Cell> row, List<String> below) {
+    List<String> names =
+        below.stream()
+            .skip(1)
+            .filter(each -> !SheetNumbers.isMissing(each) && !namesTime(each))
+            .toList();
+    boolean isIncomplete =
+        names.stream().distinct().count() < names.size()
+            || names.stream()
                 .allMatch(
-                    cell -> SheetNumbers.isMissing(cell) || SheetWords.unit(cell).isPresent());
-    return IntStream.range(0, row.size())
-        .mapToObj(
-            i ->
-                hasUnits
-                    ? (text(rows.get(index - 1), i) + " " + text(row, i)).strip()
-                    : text(row, i))
-        .toList();
+                    each -> SheetWords.unit(each.replaceAll("[()\\[\\]]", "").strip()).isPresent());
+    boolean isLevel =
+        row.size() == below.size()
+            && (text(row, 0).isEmpty() || SheetWords.is(key(text(row, 0)), "service", "series"));
+    return hasNames(row)
+        && row.stream().noneMatch(cell -> isTime(cell.text()))
+        && (isIncomplete || isLevel);
   }
 
   private static SheetTable of(List<String> headers, List<List<Cell>> rows) {
     List<Role> roles = new ArrayList<>();
     for (int i = 0; i < headers.size(); i++) {
       int column = i;
+      Stream<String> all = rows.stream().map(row -> text(row, column));
       List<String> cells =
-          rows.stream()
-              .map(row -> text(row, column))
-              .filter(cell -> !SheetNumbers.isMissing(cell))
-              .limit(SAMPLED_ROWS)
-              .toList();
+          all.filter(cell -> !SheetNumbers.isMissing(cell)).limit(SAMPLED_ROWS).toList();
       roles.add(cells.isEmpty() ? Role.EMPTY : role(column, headers.get(i), cells));
       if (i > 0
           && roles.get(i) == Role.TIME
@@ -132,6 +151,10 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
   /** A header as the name of a label. */
   static String key(String header) {
     return header.strip().toLowerCase(Locale.ROOT).replace(' ', '_');
+  }
+
+  String key(int column) {
+    return key(headers.get(column));
   }
 
   static String text(List<Cell> row, int column) {

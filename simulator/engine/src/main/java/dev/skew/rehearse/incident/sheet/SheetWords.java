@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The tables {@code words.txt} and {@code units.txt}. */
 final class SheetWords {
@@ -15,8 +17,6 @@ final class SheetWords {
 
   /** Grafana scales any rate, as in "1.2K req/s". */
   private static final Pattern SCALED = Pattern.compile("(k|mil|m) ?(.{3,})");
-
-  private record Word(String kind, Pattern spellings) {}
 
   /**
    * A unit as written.
@@ -28,13 +28,13 @@ final class SheetWords {
     static final Unit NONE = new Unit("", 1);
   }
 
-  private static final List<Word> WORDS = new ArrayList<>();
+  private static final Map<String, List<Pattern>> WORDS = new TreeMap<>();
   private static final List<Map.Entry<Pattern, Unit>> UNITS = new ArrayList<>();
 
   static {
     for (String line : BundledText.lines(SheetWords.class, "words.txt")) {
       String[] cells = line.split(" +", 2);
-      WORDS.add(new Word(cells[0], Pattern.compile(cells[1])));
+      WORDS.computeIfAbsent(cells[0], kind -> new ArrayList<>()).add(Pattern.compile(cells[1]));
     }
     for (String line : BundledText.lines(SheetWords.class, "units.txt")) {
       String[] cells = line.split(" +", 3);
@@ -48,21 +48,16 @@ final class SheetWords {
   /** Whether a word in lowercase is of one of the kinds. */
   static boolean is(String word, String... kinds) {
     return word.length() <= MAX_WORD
-        && WORDS.stream()
-            .anyMatch(
-                each ->
-                    List.of(kinds).contains(each.kind) && each.spellings.matcher(word).matches());
+        && Stream.of(kinds)
+            .flatMap(kind -> WORDS.getOrDefault(kind, List.of()).stream())
+            .anyMatch(each -> each.matcher(word).matches());
   }
 
   /** The value of the most specific label of a kind; empty if there is none. */
   static String value(Map<String, String> labels, String kind) {
-    return WORDS.stream()
-        .filter(each -> each.kind.equals(kind))
-        .flatMap(
-            each ->
-                labels.entrySet().stream()
-                    .filter(label -> each.spellings.matcher(label.getKey()).matches()))
-        .map(Map.Entry::getValue)
+    return WORDS.getOrDefault(kind, List.of()).stream()
+        .flatMap(each -> labels.keySet().stream().filter(each.asMatchPredicate()))
+        .map(key -> labels.getOrDefault(key, ""))
         .filter(value -> !value.isEmpty())
         .findFirst()
         .orElse("");

@@ -66,6 +66,10 @@ class MetricsSheetTest {
           a.csv | time,service,metric,value,unit~1772719200,web,latency_p95,20,ms | web P95 0.02s
           a.csv | Time (UTC),Service,Requests/min,Availability %~2026-03-05 14:00,Web Shop,120,99 | web-shop ERRORS 0.01%, web-shop TRAFFIC 2/s
           a.csv | Export~Date;Time;web Latency (ms);api cpu~05.03.2026;15:00;1.234,5;~05.03.2026;15:01;1,5; | web LATENCY 1.23s
+          a.csv | microservice,Load_Time,Load_Time,Load_Time~metric,latency,requests,availability~statistic,p90,Sum,Average~unix_timestamp,,,~1772719200.0,0.2,600,99.0~1772719500.0,0.2,300,100.0 | load-time ERRORS 0.01%, load-time P90 0.2, load-time TRAFFIC 2/s
+          a.csv | Report,,,,~,web,,api,~Time,latency,errors,latency,errors~,ms,%,s,%~1772719200,20,5,1,0 | api ERRORS 0%, api LATENCY 1s, web ERRORS 0.05%, web LATENCY 0.02s
+          a.csv | Exported by,alice,~Time,web cpu,api cpu~1772719200,1,2 | api CPU 2, web CPU 1
+          a.csv | Time,web non-2xx %,api.shop : 503 (mTLS)~1772719200,2,6 cpm | api FAILURES 0.1/s, web ERRORS 0.02%
           a.csv | time,load-generator_cpu,front-end_lat_90,db_lod~1772719200,1,2,3 | db TRAFFIC 3, front-end P90 2, load-generator CPU 1
           """)
   void assignsColumns(String file, String text, String expected) throws BadFileException {
@@ -111,6 +115,12 @@ class MetricsSheetTest {
           """)
   void locatesErrors(String text, String expected) {
     assertThatThrownBy(() -> read("a.csv", text)).hasMessageContaining(expected);
+  }
+
+  @Test
+  void longNamesStayDistinct() {
+    String name = "orders-".repeat(8);
+    assertThat(ServiceNames.of(name + "a")).hasSize(50).isNotEqualTo(ServiceNames.of(name + "b"));
   }
 
   @Test
