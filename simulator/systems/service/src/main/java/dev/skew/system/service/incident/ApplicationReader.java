@@ -41,18 +41,13 @@ public final class ApplicationReader implements RecordedApplication.Reader {
       Counters counters = raw.counters();
       List<Measured> computed = new ArrayList<>();
       if (raw.hasRequests()) {
-        computed.addAll(raw.requests(counters));
+        computed.addAll(raw.requests(counters).values());
         calls = raw.calls(counters);
       }
       computed.addAll(raw.resources(counters, services(computed)));
       scraped = computed.stream().filter(each -> each.curve().size() > 1).toList();
-      computed.removeIf(
-          each ->
-              series.stream()
-                  .anyMatch(
-                      other ->
-                          other.service().equals(each.service())
-                              && other.quantity() == each.quantity()));
+      List<String> given = series.stream().map(Measured::name).toList();
+      computed.removeIf(each -> given.contains(each.name()));
       series.addAll(computed);
     }
     series.removeIf(each -> each.curve().size() < 2);

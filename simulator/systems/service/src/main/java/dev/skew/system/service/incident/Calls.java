@@ -7,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +63,13 @@ final class Calls {
     return reachable(caller).contains(callee) && !reachable(callee).contains(caller);
   }
 
-  private Set<String> reachable(String caller) {
-    Set<String> seen = new LinkedHashSet<>();
+  boolean isCalled(String callee, Collection<String> callers) {
+    return callers.stream().anyMatch(each -> isAbove(each, callee));
+  }
+
+  /** A service, and those that it calls, directly or not. */
+  Set<String> reachable(String caller) {
+    Set<String> seen = new LinkedHashSet<>(List.of(caller));
     Deque<String> pending = new ArrayDeque<>(List.of(caller));
     while (!pending.isEmpty()) {
       from(pending.remove()).keySet().stream().filter(seen::add).forEach(pending::add);
@@ -75,12 +79,6 @@ final class Calls {
 
   /** Orders services so that each comes before those that it is above. */
   List<String> inOrder(Collection<String> services) {
-    Map<String, Integer> reach = new HashMap<>(); // never iterated
-    for (String each : services) {
-      Set<String> below = reachable(each);
-      below.add(each);
-      reach.put(each, -below.size());
-    }
-    return services.stream().sorted(Comparator.comparing(reach::get)).toList();
+    return services.stream().sorted(Comparator.comparing(each -> -reachable(each).size())).toList();
   }
 }

@@ -22,15 +22,18 @@ record Change(Measured series, Episode when, double usual, double level, double 
   private static final long MIN_LENGTH_MILLIS = 30_000;
 
   /** A change reaches this multiple of the top of the normal range. */
-  private static final double MIN_FACTOR = 2;
+  static final double MIN_FACTOR = 2;
 
-  private static final double MIN_MEMORY_FACTOR = 1.5;
+  private static final double MIN_SMALL_FACTOR = 1.5;
 
   /** Higher values before a change are an earlier incident, not the normal range. */
   private static final double MAX_NORMAL_FACTOR = 5;
 
   /** Load that takes longer than this to change follows the time of day. */
   private static final long SUDDEN_MILLIS = 600_000;
+
+  /** In a shorter series, one sample can be the normal period. */
+  private static final int FEW_SAMPLES = 8;
 
   /** Whether a series has enough samples for a normal level and a change. */
   static boolean isLongEnough(Curve curve) {
@@ -50,7 +53,7 @@ record Change(Measured series, Episode when, double usual, double level, double 
     }
     double[] values =
         curve.values().map(each -> isRise ? each + floor : 1 / (each + floor)).toArray();
-    int normal = samples(curve, MIN_NORMAL_MILLIS, 3) - 1;
+    int normal = samples(curve, MIN_NORMAL_MILLIS, values.length < FEW_SAMPLES ? 2 : 3) - 1;
     int length = samples(curve, MIN_LENGTH_MILLIS, 2);
     double peak = 0;
     for (int i = normal; i + length <= values.length; i += Math.max(1, length / 6)) {
@@ -65,11 +68,10 @@ record Change(Measured series, Episode when, double usual, double level, double 
     while (start > normal && values[start - 1] > raised) {
       start--;
     }
-    double factor = series.quantity() == Quantity.MEMORY ? MIN_MEMORY_FACTOR : MIN_FACTOR;
     boolean followsDay = series.quantity() == Quantity.TRAFFIC || series.quantity() == Quantity.CPU;
     double level = quantile(values, core[0], core[1], 0.5);
     boolean isChange =
-        level >= factor * top(values, start)
+        level >= (followsDay ? MIN_FACTOR : MIN_SMALL_FACTOR) * top(values, start)
             && (!followsDay || isExceptional(values, core, samples(curve, SUDDEN_MILLIS, 2)));
     return isChange ? Optional.of(of(series, floor, start, core)) : Optional.empty();
   }
@@ -81,18 +83,12 @@ record Change(Measured series, Episode when, double usual, double level, double 
     IntStream.range(0, curve.size()).forEach(i -> mirrored.put(-curve.time(i), curve.value(i)));
     return find(series.with(Curve.of(mirrored)), floor, true)
         .filter(each -> each.when.isOpen() && each.strength() >= StrictMath.log(MAX_NORMAL_FACTOR))
-        .map(
-            each -> {
-              long first = curve.time(0);
-              Episode when =
-                  new Episode(
-                      first - 1,
-                      first,
-                      -each.when.first(),
-                      -each.when.before(),
-                      each.when.samples());
-              return new Change(series, when, each.usual, each.level, floor);
-            });
+        .map(each -> new Change(series, mirrored(each.when), each.usual, each.level, floor));
+  }
+
+  private static Episode mirrored(Episode open) {
+    return new Episode(
+        -open.last() - 1, -open.last(), -open.first(), -open.before(), open.samples());
   }
 
   private boolean isAtStart() {
@@ -108,11 +104,8 @@ record Change(Measured series, Episode when, double usual, double level, double 
 
   /** Whether a range begins with a step, to a level that the rest of the series seldom has. */
   private static boolean isExceptional(double[] values, int[] core, int near) {
-    double[] outside =
-        IntStream.range(0, values.length)
-            .filter(i -> i < core[0] || i >= core[1])
-            .mapToDouble(i -> values[i])
-            .toArray();
+    double[] outside = Arrays.copyOf(values, values.length - (core[1] - core[0]));
+    System.arraycopy(values, core[1], outside, core[0], values.length - core[1]);
     double before = quantile(values, Math.max(0, core[0] - near), core[0], 0.5);
     return quantile(values, core[0], Math.min(core[1], core[0] + near), 0.5)
         >= MIN_FACTOR * Math.max(before, quantile(outside, 0, outside.length, 0.75));
@@ -131,9 +124,8 @@ record Change(Measured series, Episode when, double usual, double level, double 
       last--;
     }
     long after = last + 1 < values.length ? curve.time(last + 1) : Episode.OPEN;
-    Episode when =
-        new Episode(
-            curve.time(start - 1), curve.time(start), curve.time(last), after, last - start + 1);
+    long before = curve.time(start - 1);
+    var when = new Episode(before, curve.time(start), curve.time(last), after, last - start + 1);
     return new Change(series, when, usual, level, floor);
   }
 
@@ -174,6 +166,14 @@ record Change(Measured series, Episode when, double usual, double level, double 
     return series.quantity();
   }
 
+  double rise() {
+    return level - usual;
+  }
+
+  double base() {
+    return usual + floor;
+  }
+
   boolean isRise() {
     return level > usual;
   }
@@ -188,26 +188,55 @@ record Change(Measured series, Episode when, double usual, double level, double 
     return Math.abs(StrictMath.log((level + floor) / (usual + floor)));
   }
 
+  /**
+   * By how many standard errors a rise of errors or latency exceeds a factor. Failures are rare
+   * events, and the slowest requests decide a latency: a tenth, or those above its percentile.
+   *
+   * @param rate the requests per second of its service; the result is NaN if this is
+   */
+  double deviations(double factor, double rate) {
+    Curve normal = normal(series.curve());
+    double perSample = rate * series.curve().spacingMillis() / 1000;
+    if (quantity().isLatency()) {
+      double slowest = perSample * Math.min(0.1, 1 - quantity().rank());
+      double variance = (1.0 / normal.size() + 1.0 / when.samples()) / slowest;
+      return (strength() - StrictMath.log(factor)) / Math.sqrt(variance);
+    }
+    double variance = (level / when.samples() + usual / normal.size()) / perSample;
+    return (level - factor * usual) / Math.sqrt(variance);
+  }
+
+  /** Whether it reaches twice the top of the normal range. */
+  boolean isLarge() {
+    double[] normal = normal(series.curve()).values().map(each -> each + floor).toArray();
+    return level + floor >= MIN_FACTOR * top(normal, normal.length);
+  }
+
+  private Curve normal(Curve curve) {
+    return isAtStart()
+        ? curve.between(when.after(), Episode.OPEN)
+        : curve.between(0, when.before());
+  }
+
+  /** What another series did at the same time. A level without samples is NaN. */
+  Change seenIn(Measured other, double otherFloor) {
+    double during = other.curve().between(when.first(), when.last()).median();
+    return new Change(other, when, normal(other.curve()).median(), during, otherFloor);
+  }
+
   /** Such as {@code latency rose from 20ms to 1.2s at TIME, until TIME}. */
   String describe() {
+    String label = quantity().label();
+    String from = series.format(usual);
+    String to = series.format(level);
     if (isAtStart()) {
       return "%s was %s from the start of the data until %s, and %s later"
-          .formatted(
-              quantity().label(),
-              series.format(level),
-              Units.time(when.last()),
-              series.format(usual));
+          .formatted(label, to, Units.time(when.last()), from);
     }
-    boolean isInGap =
-        when.first() - when.before() > ServiceAnalysis.maxGap(series.curve().spacingMillis());
-    return "%s %s from %s to %s %s %s%s"
-        .formatted(
-            quantity().label(),
-            isRise() ? "rose" : "fell",
-            series.format(usual),
-            series.format(level),
-            isInGap ? "by" : "at",
-            Units.time(when.first()),
-            when.isOpen() ? "" : ", until " + Units.time(when.last()));
+    long gap = ServiceAnalysis.maxGap(series.curve().spacingMillis());
+    String start = (when.first() - when.before() > gap ? "by " : "at ") + Units.time(when.first());
+    String end = when.isOpen() ? "" : ", until " + Units.time(when.last());
+    return "%s %s from %s to %s %s%s"
+        .formatted(label, isRise() ? "rose" : "fell", from, to, start, end);
   }
 }

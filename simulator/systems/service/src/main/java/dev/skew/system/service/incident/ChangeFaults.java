@@ -65,7 +65,7 @@ record ChangeFaults(ApplicationDraft draft, Period period, Optional<Scenario> ow
         own.map(each -> each.machinery().services().serviceNames())
             .orElse(draft.services())
             .contains(service);
-    double rise = change.level() - change.usual();
+    double rise = change.rise();
     if (change.quantity() == Quantity.TRAFFIC) {
       double factor = change.level() / Math.max(change.usual(), 1e-9);
       return Optional.of(

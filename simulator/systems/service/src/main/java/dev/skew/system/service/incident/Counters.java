@@ -1,7 +1,6 @@
 package dev.skew.system.service.incident;
 
 import dev.skew.rehearse.incident.metrics.Curve;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,27 +47,24 @@ final class Counters {
 
   /** The total increase per second. It has no sample where no counter covers the window. */
   Curve rate(List<Curve> counters) {
-    List<Curve> rates = new ArrayList<>();
-    for (Curve counter : counters) {
-      Curve total = withoutResets(counter);
-      long gap = MAX_GAP * counter.spacingMillis();
-      rates.add(
-          instants.compute(
-              time ->
-                  1000
-                      * (at(total, time, gap) - at(total, time - windowMillis, gap))
-                      / windowMillis));
-    }
-    return Curve.merge(rates, Double::sum);
+    List<Curve> rates =
+        counters.stream()
+            .map(Counters::withoutResets)
+            .map(
+                total ->
+                    before(total, 0).with(before(total, windowMillis), (now, then) -> now - then))
+            .toList();
+    return Curve.merge(rates, Double::sum).map(increase -> 1000 * increase / windowMillis);
   }
 
   Curve sum(List<Curve> gauges) {
-    List<Curve> values = new ArrayList<>();
-    for (Curve gauge : gauges) {
-      long gap = MAX_GAP * gauge.spacingMillis();
-      values.add(instants.compute(time -> at(gauge, time, gap)));
-    }
-    return Curve.merge(values, Double::sum);
+    return Curve.merge(gauges.stream().map(each -> before(each, 0)).toList(), Double::sum);
+  }
+
+  /** The values at a time before each instant. */
+  private Curve before(Curve curve, long millis) {
+    long gap = MAX_GAP * curve.spacingMillis();
+    return instants.compute(time -> at(curve, time - millis, gap));
   }
 
   private static Curve withoutResets(Curve counter) {

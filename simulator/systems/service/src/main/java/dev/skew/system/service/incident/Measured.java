@@ -20,6 +20,10 @@ record Measured(String service, Quantity quantity, String unit, Curve curve) {
     return isRole ? service + "-service" : service;
   }
 
+  String name() {
+    return service + " " + quantity.label();
+  }
+
   Measured with(Curve other) {
     return new Measured(service, quantity, unit, other);
   }

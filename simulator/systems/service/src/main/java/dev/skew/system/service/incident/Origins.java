@@ -4,117 +4,107 @@ import dev.skew.rehearse.incident.metrics.Ranking;
 import dev.skew.rehearse.incident.metrics.Ranking.Candidate;
 import dev.skew.rehearse.incident.sheet.Quantity;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Ranks services by the changes that no change of another service explains. */
 final class Origins {
-  /** A callee explains a caller's errors or latency if its own rose by this part of them. */
-  private static final double MIN_INHERITED = 0.1;
+  /** A callee explains a caller's errors or latency if it accounts for this part of them. */
+  private static final double MIN_INHERITED = 0.25;
 
   /** A candidate with this part of the first one's score cannot be separated from it. */
   private static final double TIE = 0.8;
 
-  private final List<Measured> series;
+  private final Weights weights;
   private final List<Change> changes;
   private final Calls calls;
-  private final long marginMillis;
 
-  /** Why a change is an effect; empty if it is not. Never iterated. */
-  private final Map<Change, String> explanations = new HashMap<>();
+  /** The cause of each change that is an effect. Never iterated. */
+  private final Map<Change, Change> causes = new HashMap<>();
 
+  private final Map<String, Double> scores = new LinkedHashMap<>();
   private final List<String> order;
 
-  /**
-   * Explains and ranks the changes.
-   *
-   * @param marginMillis how much later than its effect a cause can appear
-   */
-  Origins(List<Measured> series, List<Change> changes, Calls calls, long marginMillis) {
-    this.series = series;
-    this.changes = changes;
+  /** Explains and ranks the changes. A cause can appear later than its effect by the margin. */
+  Origins(Weights weights, List<Change> found, Calls calls, long marginMillis) {
+    this.weights = weights;
     this.calls = calls;
-    this.marginMillis = marginMillis;
-    changes.forEach(each -> explanations.put(each, explain(each)));
-    this.order =
-        changes.stream()
-            .sorted(Comparator.comparingDouble(each -> -each.strength()))
-            .map(Change::service)
-            .distinct()
-            .sorted(Comparator.comparingDouble(each -> -score(each)))
-            .toList();
+    changes = found.stream().sorted(Comparator.comparingDouble(each -> -each.strength())).toList();
+    for (Change effect : changes) {
+      changes.stream()
+          .filter(each -> !each.equals(effect) && each.when().overlaps(effect.when(), 0))
+          .filter(each -> each.when().before() <= effect.when().first() + marginMillis)
+          .filter(each -> canCause(each, effect))
+          .reduce((one, other) -> calls.isAbove(one.service(), other.service()) ? other : one)
+          .ifPresent(cause -> causes.put(effect, cause));
+    }
+    // Traffic between services varies with their work, so it is no incident by itself.
+    if (changes.stream()
+        .anyMatch(each -> each.quantity() != Quantity.TRAFFIC || isFromUsers(each))) {
+      // A change of resources is local, so it adds to the evidence of the requests.
+      changes.forEach(
+          each ->
+              scores.computeIfAbsent(each.service(), key -> score(key, true) + score(key, false)));
+    }
+    // Whatever fails shows at the entry, so it loses a tie.
+    scores.computeIfPresent(weights.entry, (entry, score) -> TIE * score);
+    order = scores.keySet().stream().sorted(Comparator.comparing(scores::get).reversed()).toList();
   }
 
-  /** The unexplained changes of the first candidate. */
+  /** The unexplained changes of the first candidate, by quantity. */
   List<Change> first() {
-    return order.isEmpty() ? List.of() : own(order.get(0));
+    return order.isEmpty()
+        ? List.of()
+        : own(order.get(0)).sorted(Comparator.comparing(Change::quantity)).toList();
   }
 
-  private List<Change> own(String service) {
-    return changes.stream()
-        .filter(each -> each.service().equals(service) && "".equals(explanations.get(each)))
-        .toList();
+  private Stream<Change> of(String service) {
+    return changes.stream().filter(each -> each.service().equals(service));
   }
 
-  /** A change of resources is local, so it adds to the evidence of the requests. */
-  private double score(String service) {
-    return strongest(own(service), true) + strongest(own(service), false);
+  private Stream<Change> own(String service) {
+    return of(service).filter(each -> !causes.containsKey(each));
   }
 
-  private static double strongest(List<Change> changes, boolean isResource) {
-    return changes.stream()
+  private double score(String service, boolean isResource) {
+    return own(service)
         .filter(each -> each.quantity().isResource() == isResource)
-        .mapToDouble(Change::strength)
+        .mapToDouble(weights::score)
         .max()
         .orElse(0);
   }
 
-  /** The changes that began early enough to cause another, the strongest first. */
-  private Stream<Change> causesOf(Change effect) {
-    return changes.stream()
-        .filter(each -> !each.equals(effect) && each.when().overlaps(effect.when(), 0))
-        .filter(each -> each.when().before() <= effect.when().first() + marginMillis)
-        .sorted(Comparator.comparingDouble(each -> -each.strength()));
-  }
-
-  private String explain(Change change) {
-    if (change.quantity() == Quantity.TRAFFIC) {
-      return explainTraffic(change);
+  private boolean canCause(Change cause, Change effect) {
+    boolean isTraffic = effect.quantity() == Quantity.TRAFFIC;
+    if (isFromUsers(effect) && effect.isRise()) {
+      return false;
     }
-    Optional<String> inherited =
-        causesOf(change)
-            .filter(
-                each -> calls.isAbove(change.service(), each.service()) && canPassOn(each, change))
-            .reduce((one, other) -> calls.isAbove(one.service(), other.service()) ? other : one)
-            .map(each -> "inherited from " + each.service());
-    return inherited.orElseGet(
-        () ->
-            causesOf(change)
-                .filter(
-                    each -> each.isRise() && isFromUsers(each) && reaches(each, change.service()))
-                // Resources grow about in proportion to the load, and latency without bound.
-                .filter(
-                    each ->
-                        change.isSymptom()
-                            || change.strength() < each.strength() + StrictMath.log(2))
-                .findFirst()
-                .map(each -> "follows the traffic")
-                .orElse(""));
+    if (isFromUsers(cause) && !isFromUsers(effect)) {
+      // Resources grow about in proportion to the load, and latency without bound.
+      boolean isInReach =
+          effect.isSymptom() || effect.strength() < cause.strength() + StrictMath.log(2);
+      return (isTraffic ? isAlike(cause, effect) : cause.isRise() && isInReach)
+          && reaches(cause, effect.service());
+    }
+    if (isTraffic) {
+      // Errors and latency drive requests away, or cause retries.
+      boolean isCaller =
+          calls.isEmpty() || calls.reachable(cause.service()).contains(effect.service());
+      return cause.isSymptom() && (!effect.isRise() || isCaller);
+    }
+    return calls.isAbove(effect.service(), cause.service()) && canPassOn(cause, effect);
   }
 
   /** Whether the load of a service changes with the traffic of this or another one. */
   private boolean reaches(Change traffic, String service) {
-    boolean isSteady =
-        has(service, Quantity.TRAFFIC::equals)
-            && changes.stream()
-                .noneMatch(each -> each.service().equals(service) && isAlike(each, traffic));
-    return traffic.service().equals(service)
-        || (!isSteady && (!calls.contains(service) || calls.isAbove(traffic.service(), service)));
+    return Double.isNaN(weights.rate(service))
+        ? !calls.contains(service) || calls.isAbove(traffic.service(), service)
+        : of(service).anyMatch(each -> isAlike(each, traffic));
   }
 
   /** Whether a change of a callee is large enough to cause that of a caller. */
@@ -124,131 +114,72 @@ final class Origins {
     }
     if (callee.quantity().isResource()) {
       return caller.quantity().isLatency()
-          && !has(callee.service(), Quantity::isLatency)
+          && weights.of(callee.service(), Quantity::isLatency).isEmpty()
           && callee.strength() >= caller.strength() / 2;
     }
     // Between kinds, timeouts turn latency into errors, and retries turn errors into latency.
     return callee.series().unit().equals(caller.series().unit())
-        ? callee.level() - callee.usual() >= MIN_INHERITED * (caller.level() - caller.usual())
-        : callee.strength() >= caller.strength() / 2;
-  }
-
-  private String explainTraffic(Change change) {
-    if (!change.isRise()
-        && causesOf(change).anyMatch(each -> each.isSymptom() && !isDownstreamOfSurge(each))) {
-      return "can follow from the errors or latency";
-    }
-    Optional<Change> upstream =
-        causesOf(change)
-            .filter(each -> isAlike(each, change) && isFromUsers(each))
-            .filter(
-                each ->
-                    isFromUsers(change) ? isBusier(each, change) : reaches(each, change.service()))
-            .findFirst();
-    if (upstream.isPresent()) {
-      return "follows the traffic of " + upstream.get().service();
-    }
-    boolean isRetried =
-        change.isRise()
-            && !isFromUsers(change)
-            && causesOf(change)
-                .anyMatch(
-                    each ->
-                        each.isSymptom()
-                            && (calls.isEmpty()
-                                || each.service().equals(change.service())
-                                || calls.isAbove(each.service(), change.service())));
-    return isRetried ? "can be retries" : "";
-  }
-
-  private boolean isDownstreamOfSurge(Change symptom) {
-    return causesOf(symptom).anyMatch(each -> each.isRise() && isFromUsers(each));
+        ? weights.passedOn(callee, caller.service())
+            >= MIN_INHERITED * weights.passedOn(caller, caller.service())
+        : weights.score(callee) >= weights.score(caller) / 2;
   }
 
   private static boolean isAlike(Change one, Change other) {
     return one.quantity() == other.quantity() && one.isRise() == other.isRise();
   }
 
-  private boolean isBusier(Change one, Change other) {
-    return one.usual() == other.usual()
-        ? changes.indexOf(one) < changes.indexOf(other)
-        : one.usual() > other.usual();
-  }
-
-  /**
-   * Whether it is a change of traffic at an entry or, without a graph, of most services and
-   * requests.
-   */
+  /** Whether it is of traffic at an entry or, without a graph, at the busiest and most services. */
   boolean isFromUsers(Change change) {
-    if (change.quantity() != Quantity.TRAFFIC) {
+    String service = change.service();
+    if (change.quantity() != Quantity.TRAFFIC || calls.contains(service)) {
+      return change.quantity() == Quantity.TRAFFIC
+          && !calls.isCalled(service, weights.rates.keySet());
+    }
+    return weights.rate(service) == Collections.max(weights.rates.values())
+        && 2 * changes.stream().filter(each -> isAlike(each, change)).count()
+            > weights.rates.size();
+  }
+
+  /** Whether a change leaves open that its service, and not that of the first, is the origin. */
+  private boolean rivals(Change other, Change first) {
+    String service = other.service();
+    String leader = first.service();
+    boolean isApart = !other.when().overlaps(first.when(), 0);
+    if (isApart || service.equals(leader) || calls.isAbove(service, leader)) {
       return false;
     }
-    List<Measured> traffic =
-        series.stream().filter(each -> each.quantity() == Quantity.TRAFFIC).toList();
-    if (calls.contains(change.service())) {
-      return traffic.stream().noneMatch(each -> calls.isAbove(each.service(), change.service()));
+    boolean isLocal = score(leader, true) > 0;
+    boolean isKnown = calls.contains(leader) && calls.contains(service);
+    // A callee that is down and one that is no longer called both lose their traffic.
+    boolean isSilent = other.quantity() == Quantity.TRAFFIC && other.level() < other.usual() / 10;
+    if (isSilent && first.quantity().isError()) {
+      return !isLocal && (!isKnown || calls.from(leader).containsKey(service));
     }
-    List<Change> alike =
-        changes.stream()
-            .filter(each -> isAlike(each, change) && each.when().overlaps(change.when(), 0))
-            .toList();
-    double steady =
-        traffic.stream()
-            .filter(each -> alike.stream().noneMatch(other -> other.series().equals(each)))
-            .mapToDouble(each -> each.curve().median())
-            .sum();
-    return 2 * alike.size() > traffic.size()
-        && alike.stream().mapToDouble(Change::usual).sum() > steady;
+    return !causes.containsKey(other)
+        && (scores.getOrDefault(service, 0.0) >= TIE * scores.getOrDefault(leader, 0.0)
+            || (!isLocal && !isKnown && canPassOn(other, first)));
   }
 
-  private boolean has(String service, Predicate<Quantity> quantity) {
-    return series.stream()
-        .anyMatch(each -> each.service().equals(service) && quantity.test(each.quantity()));
+  private Candidate candidate(String service) {
+    List<Change> first = first();
+    boolean isTied =
+        of(service).anyMatch(each -> first.stream().anyMatch(own -> rivals(each, own)));
+    List<String> evidence = of(service).map(this::evidence).toList();
+    return new Candidate(service, own(service).findAny().isPresent(), isTied, evidence);
   }
 
-  /** Whether the data leaves open that the incident began in another than the first candidate. */
-  private boolean isTied(String service) {
-    String leader = order.get(0);
-    if (service.equals(leader) || calls.isAbove(service, leader)) {
-      return false;
-    }
-    boolean isLocal = strongest(first(), true) > 0;
-    boolean isUnrelated = calls.contains(leader) && calls.contains(service);
-    for (Change effect : first()) {
-      for (Change each : changes) {
-        if (each.service().equals(service) && each.when().overlaps(effect.when(), 0)) {
-          boolean isOwn = own(service).contains(each);
-          // A callee that is down and one that is no longer called both lose their traffic.
-          boolean isSilenced =
-              each.quantity() == Quantity.TRAFFIC
-                  && each.level() < MIN_INHERITED * each.usual()
-                  && (!isUnrelated || calls.from(leader).containsKey(service));
-          if ((isOwn && score(service) >= TIE * score(leader))
-              || (isOwn && !isLocal && !isUnrelated && canPassOn(each, effect))
-              || (isSilenced && !isLocal && effect.quantity().isError())) {
-            return true;
-          }
-        }
-      }
-    }
-    return false;
-  }
-
-  /**
-   * The result.
-   *
-   * @param graph where the calls come from, for the summary
-   */
+  /** The result, given the source of the call graph. */
   Ranking ranking(String graph) {
-    List<Candidate> candidates =
-        order.stream()
-            .map(each -> new Candidate(each, !own(each).isEmpty(), isTied(each), evidence(each)))
-            .toList();
+    List<Candidate> candidates = order.stream().map(this::candidate).toList();
     if (first().isEmpty()) {
       String none =
+          order.isEmpty()
+              ? "Only traffic between services changed"
+              : "Each change can follow from another";
+      none =
           changes.isEmpty()
               ? "No service has a lasting change."
-              : "Each change can follow from another, so no origin is named.";
+              : none + ", so no origin is named.";
       return new Ranking(List.of(none), candidates);
     }
     String leader = order.get(0);
@@ -264,7 +195,7 @@ final class Origins {
                 .formatted(origin, String.join(", ", tied)));
     List<String> unmeasured =
         calls.from(leader).keySet().stream()
-            .filter(each -> !has(each, quantity -> quantity.isLatency() || quantity.isError()))
+            .filter(each -> weights.of(each, kind -> kind.isLatency() || kind.isError()).isEmpty())
             .toList();
     if (!unmeasured.isEmpty() && first().stream().allMatch(Change::isSymptom)) {
       summary.add(
@@ -278,16 +209,11 @@ final class Origins {
     return new Ranking(summary, candidates);
   }
 
-  private List<String> evidence(String service) {
-    return changes.stream()
-        .filter(each -> each.service().equals(service))
-        .sorted(Comparator.comparingDouble(each -> -each.strength()))
-        .map(
-            each ->
-                each.describe()
-                    + ("".equals(explanations.get(each))
-                        ? ""
-                        : " (" + explanations.get(each) + ")"))
-        .toList();
+  private String evidence(Change change) {
+    Change cause = causes.get(change);
+    return cause == null
+        ? change.describe()
+        : "%s (can follow from the %s of %s)"
+            .formatted(change.describe(), cause.quantity().label(), cause.service());
   }
 }

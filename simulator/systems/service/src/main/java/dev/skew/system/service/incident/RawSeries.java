@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Computes the quantities of services, and their calls, from raw Prometheus series. */
@@ -90,42 +88,35 @@ final class RawSeries {
   }
 
   /** The error ratio is the highest that anyone saw, because a dead instance counts nothing. */
-  List<Measured> requests(Counters counters) {
+  Map<String, Measured> requests(Counters counters) {
     Map<String, Measured> found = new TreeMap<>();
-    Consumer<Measured> add =
-        each -> {
-          if (!each.curve().isEmpty()) {
-            found.merge(each.service() + " " + each.quantity(), each, RawSeries::combine);
-          }
-        };
     for (RequestMetric metric : metrics) {
-      Map<String, Map<Labels, Curve>> sums = group(metric.timer() + "_sum", metric::serviceOf);
-      Map<String, Map<Labels, Curve>> counts = group(metric.timer() + "_count", metric::serviceOf);
-      group(metric.counter(), metric::serviceOf)
-          .forEach(
-              (service, series) -> {
-                Curve total = counters.rate(matching(series, any -> true));
-                add.accept(new Measured(service, Quantity.TRAFFIC, "/s", total));
-                if (series.keySet().stream().anyMatch(RequestMetric::hasStatus)
-                    || metric.isOfCallers()) {
-                  Curve failed = counters.rate(matching(series, RequestMetric::isFailure));
-                  Curve ratio =
-                      total.with(failed, (all, bad) -> (Double.isNaN(bad) ? 0 : bad) / all);
-                  add.accept(new Measured(service, Quantity.ERRORS, "%", ratio));
-                }
-                Curve time =
-                    counters.rate(matching(sums.getOrDefault(service, Map.of()), any -> true));
-                Curve timed =
-                    counters.rate(matching(counts.getOrDefault(service, Map.of()), any -> true));
-                add.accept(
-                    new Measured(
-                        service,
-                        Quantity.LATENCY,
-                        "s",
-                        time.with(timed, (sum, count) -> metric.seconds() * sum / count)));
-              });
+      var failed =
+          group(
+              metric.counter(),
+              each -> RequestMetric.isFailure(each) ? metric.serviceOf(each) : "");
+      var judged =
+          group(metric.counter(), each -> metric.hasOutcome(each) ? metric.serviceOf(each) : "");
+      var sums = group(metric.timer() + "_sum", metric::serviceOf);
+      var counts = group(metric.timer() + "_count", metric::serviceOf);
+      for (var each : group(metric.counter(), metric::serviceOf).entrySet()) {
+        String service = each.getKey();
+        Curve total = counters.rate(each.getValue());
+        Curve failures = counters.rate(failed.getOrDefault(service, List.of()));
+        Curve ratio = total.with(failures, (all, bad) -> (Double.isNaN(bad) ? 0 : bad) / all);
+        Curve time = counters.rate(sums.getOrDefault(service, List.of()));
+        Curve timed = counters.rate(counts.getOrDefault(service, List.of()));
+        Curve mean = time.with(timed, (sum, count) -> metric.seconds() * sum / count);
+        Stream.of(
+                new Measured(service, Quantity.TRAFFIC, "/s", total),
+                new Measured(service, Quantity.ERRORS, "%", ratio),
+                new Measured(service, Quantity.LATENCY, "s", mean))
+            .filter(one -> !one.curve().isEmpty())
+            .filter(one -> one.quantity() != Quantity.ERRORS || judged.containsKey(service))
+            .forEach(one -> found.merge(one.name(), one, RawSeries::combine));
+      }
     }
-    return List.copyOf(found.values());
+    return found;
   }
 
   private static Measured combine(Measured first, Measured second) {
@@ -137,36 +128,27 @@ final class RawSeries {
   /** CPU and memory of every container, and of the processes of the given services. */
   List<Measured> resources(Counters counters, Set<String> services) {
     List<Measured> found = new ArrayList<>();
-    Function<Labels, String> process =
-        series ->
-            services.contains(RequestMetric.exporterOf(series))
-                ? RequestMetric.exporterOf(series)
-                : "";
-    Map<String, Map<Labels, Curve>> cpu = group(PROCESS_CPU, process);
-    cpu.putAll(group(CONTAINER_CPU, RawSeries::workloadOf));
-    cpu.forEach(
-        (service, series) ->
-            found.add(
-                new Measured(
-                    service, Quantity.CPU, "cores", counters.rate(List.copyOf(series.values())))));
-    Map<String, Map<Labels, Curve>> memory = group(PROCESS_MEMORY, process);
-    memory.putAll(group(CONTAINER_MEMORY, RawSeries::workloadOf));
-    memory.forEach(
-        (service, series) ->
-            found.add(
-                new Measured(
-                    service, Quantity.MEMORY, "B", counters.sum(List.copyOf(series.values())))));
+    for (var each : usage(PROCESS_CPU, CONTAINER_CPU, services).entrySet()) {
+      found.add(new Measured(each.getKey(), Quantity.CPU, "cores", counters.rate(each.getValue())));
+    }
+    for (var each : usage(PROCESS_MEMORY, CONTAINER_MEMORY, services).entrySet()) {
+      found.add(new Measured(each.getKey(), Quantity.MEMORY, "B", counters.sum(each.getValue())));
+    }
     return found;
+  }
+
+  private Map<String, List<Curve>> usage(String process, String container, Set<String> services) {
+    Map<String, List<Curve>> usage = group(process, RequestMetric::exporterOf);
+    usage.keySet().retainAll(services);
+    usage.putAll(group(container, RawSeries::workloadOf));
+    return usage;
   }
 
   /** cAdvisor also reports the sums of pods and machines, without a container. */
   private static String workloadOf(Labels series) {
-    String name =
-        series.has("pod")
-            ? series.get("container").matches("|POD")
-                ? ""
-                : ServiceNames.ofInstance(series.get("pod"))
-            : ServiceNames.of(series.get("container_label_com_docker_compose_service"));
+    String pod = series.get("container").matches("|POD") ? "" : series.get("pod");
+    String compose = series.get("container_label_com_docker_compose_service");
+    String name = series.has("pod") ? ServiceNames.ofInstance(pod) : ServiceNames.of(compose);
     return name.isEmpty() ? "" : Measured.nameOf(name);
   }
 
@@ -174,35 +156,27 @@ final class RawSeries {
   Calls calls(Counters counters) {
     Calls calls = new Calls();
     for (RequestMetric metric : metrics) {
-      Function<Labels, String> edge =
-          series ->
-              metric.callerOf(series).isEmpty() || metric.serviceOf(series).isEmpty()
-                  ? ""
-                  : metric.callerOf(series) + " " + metric.serviceOf(series);
-      group(metric.counter(), edge)
-          .forEach(
-              (names, series) -> {
-                Curve rate = counters.rate(List.copyOf(series.values()));
-                String[] ends = names.split(" ", 2);
-                calls.add(ends[0], ends[1], rate);
-              });
+      for (var each :
+          group(
+                  metric.counter(),
+                  series -> metric.callerOf(series) + " " + metric.serviceOf(series))
+              .entrySet()) {
+        String[] ends = each.getKey().split(" ", 2);
+        if (!ends[0].isEmpty() && !ends[1].isEmpty()) {
+          calls.add(ends[0], ends[1], counters.rate(each.getValue()));
+        }
+      }
     }
     return calls;
   }
 
   /** A percentile of a simulated service's latency. */
   Curve percentile(Counters counters, String service, double rank) {
-    SortedMap<Double, List<Curve>> buckets = new TreeMap<>();
-    series(BUCKETS)
-        .forEach(
-            (series, curve) -> {
-              if (SIMULATED.serviceOf(series).equals(service)) {
-                double bound = Double.parseDouble(series.get("le").replace("Inf", "Infinity"));
-                buckets.computeIfAbsent(bound, key -> new ArrayList<>()).add(curve);
-              }
-            });
     SortedMap<Double, Curve> rates = new TreeMap<>();
-    buckets.forEach((bound, curves) -> rates.put(bound, counters.rate(curves)));
+    group(BUCKETS, each -> SIMULATED.serviceOf(each).equals(service) ? each.get("le") : "")
+        .forEach(
+            (bound, all) ->
+                rates.put(Double.valueOf(bound.replace("Inf", "Infinity")), counters.rate(all)));
     return Curve.merge(rates.values(), Math::max)
         .compute(
             time -> {
@@ -213,22 +187,14 @@ final class RawSeries {
   }
 
   /** Series with an empty key are left out. */
-  private Map<String, Map<Labels, Curve>> group(String metric, Function<Labels, String> key) {
-    Map<String, Map<Labels, Curve>> groups = new TreeMap<>();
-    series(metric)
-        .forEach(
-            (labels, curve) ->
-                groups
-                    .computeIfAbsent(key.apply(labels), any -> new TreeMap<>())
-                    .put(labels, curve));
+  private Map<String, List<Curve>> group(String metric, Function<Labels, String> key) {
+    Map<String, List<Curve>> groups = new TreeMap<>();
+    for (var each : series(metric).entrySet()) {
+      groups
+          .computeIfAbsent(key.apply(each.getKey()), any -> new ArrayList<>())
+          .add(each.getValue());
+    }
     groups.remove("");
     return groups;
-  }
-
-  private static List<Curve> matching(Map<Labels, Curve> series, Predicate<Labels> filter) {
-    return series.entrySet().stream()
-        .filter(each -> filter.test(each.getKey()))
-        .map(Map.Entry::getValue)
-        .toList();
   }
 }

@@ -130,8 +130,9 @@ record RequestMetric(
         .orElse("");
   }
 
-  static boolean hasStatus(Labels series) {
-    return series.names().stream().anyMatch(STATUS.asMatchPredicate());
+  /** Whether a series tells failures from successes. */
+  boolean hasOutcome(Labels series) {
+    return isOfCallers() || series.names().stream().anyMatch(STATUS.asMatchPredicate());
   }
 
   static boolean isFailure(Labels series) {

@@ -15,17 +15,14 @@ import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,8 +33,7 @@ final class ServiceAnalysis implements RecordedApplication {
 
   private final List<Measured> series;
   private final long scrapeMillis;
-  private final Map<Measured, Double> medians = new HashMap<>(); // never iterated
-  private final Map<Measured, Double> resolutions = new HashMap<>(); // never iterated
+  private final Weights weights;
   private final List<Change> changes;
   private final Set<String> assumptions;
   private final List<String> notes = new ArrayList<>();
@@ -58,7 +54,6 @@ final class ServiceAnalysis implements RecordedApplication {
     this.series = series;
     this.scrapeMillis = scrapeMillis;
     this.assumptions = assumptions;
-    changes = findChanges();
     long step = Counters.spacing(series.stream().map(Measured::curve).toList());
     Calls planned = own.map(Calls::of).orElseGet(Calls::new);
     String source =
@@ -66,20 +61,21 @@ final class ServiceAnalysis implements RecordedApplication {
             ? "the metrics' labels"
             : recorded.isEmpty() ? "the scenario" : "the metrics' labels and the scenario";
     Calls calls = recorded.and(planned);
-    Origins origins = new Origins(series, changes, calls, 60_000 + 2 * step);
+    weights = new Weights(series, calls);
+    changes = findChanges();
+    Origins origins = new Origins(weights, changes, calls, 60_000 + 2 * step);
     ranking = origins.ranking(source);
     List<Change> first = origins.first();
-    long onset =
-        first.stream()
-            .max(Comparator.comparingDouble(Change::strength))
-            .map(each -> each.when().first())
-            .orElse(Long.MAX_VALUE);
+    Optional<Change> largest = first.stream().max(Comparator.comparingDouble(Change::strength));
+    long onset = largest.map(each -> each.when().first()).orElse(Long.MAX_VALUE);
     period = period(step, onset);
-    draft =
-        new ApplicationDraft(
-            series, calls, this::usual, rate -> rate.between(0, onset - step).median(), seconds());
+    double seconds = Math.max(1, (period.lastMillis() - period.firstMillis()) / 1000.0);
+    ToDoubleFunction<Curve> normal = rate -> rate.between(0, onset - step).median();
+    draft = new ApplicationDraft(series, calls, this::usual, normal, seconds);
     translator = new ChangeFaults(draft, period, own);
-    addFaults(first.stream().filter(each -> isInPeriod(each.when())).toList(), origins);
+    Predicate<Episode> isInPeriod =
+        when -> when.first() <= period.lastMillis() && when.last() >= period.firstMillis();
+    addFaults(first.stream().filter(each -> isInPeriod.test(each.when())).toList(), origins);
     noteLimits(own.isPresent());
   }
 
@@ -88,13 +84,13 @@ final class ServiceAnalysis implements RecordedApplication {
     List<Change> later = new ArrayList<>();
     List<Change> atStart = new ArrayList<>();
     for (Measured each : series) {
-      double floor = floor(each);
+      double floor = weights.floor(each);
       Optional<Change> rise = Change.find(each, floor, true);
       if (each.quantity() == Quantity.TRAFFIC) {
         rise.or(() -> Change.find(each, floor, false)).ifPresent(later::add);
       } else {
-        rise.ifPresent(later::add);
-        Change.findAtStart(each, floor).ifPresent(atStart::add);
+        rise.filter(weights::isReal).ifPresent(later::add);
+        Change.findAtStart(each, floor).filter(weights::isReal).ifPresent(atStart::add);
       }
     }
     ToDoubleFunction<List<Change>> strongest =
@@ -105,37 +101,6 @@ final class ServiceAnalysis implements RecordedApplication {
   /** A longer time without samples separates two periods. */
   static long maxGap(long stepMillis) {
     return Math.max(600_000, 5 * stepMillis);
-  }
-
-  /** The size below which a quantity does not matter, or is dominated by chance. */
-  private double floor(Measured measured) {
-    Quantity quantity = measured.quantity();
-    if (quantity == Quantity.ERRORS) {
-      double perMinute =
-          60
-              * medians(
-                      each ->
-                          each.service().equals(measured.service())
-                              && each.quantity() == Quantity.TRAFFIC)
-                  .findFirst()
-                  .orElse(Double.POSITIVE_INFINITY);
-      return Math.min(0.25, Math.max(0.005, 3 / perMinute));
-    }
-    if (quantity.isResource()) {
-      double[] peers =
-          medians(each -> each.quantity() == quantity && each.unit().equals(measured.unit()))
-              .sorted()
-              .toArray();
-      return Math.max(
-          measured.unit().matches("cores|%") ? 0.01 : 1e-9, peers[(peers.length - 1) / 2] / 10);
-    }
-    return quantity.isLatency() ? 0.001 : 0.2;
-  }
-
-  private DoubleStream medians(Predicate<Measured> filter) {
-    return series.stream()
-        .filter(filter)
-        .mapToDouble(each -> medians.computeIfAbsent(each, key -> key.curve().median()));
   }
 
   /** The stretch of the data without a long gap that contains a time, or else the last. */
@@ -157,14 +122,6 @@ final class ServiceAnalysis implements RecordedApplication {
     return new Period(all.time(first), all.time(last), step);
   }
 
-  private double seconds() {
-    return Math.max(1, (period.lastMillis() - period.firstMillis()) / 1000.0);
-  }
-
-  private boolean isInPeriod(Episode when) {
-    return when.first() <= period.lastMillis() && when.last() >= period.firstMillis();
-  }
-
   private Curve inPeriod(Measured measured) {
     return measured.curve().between(period.firstMillis(), period.lastMillis());
   }
@@ -180,10 +137,8 @@ final class ServiceAnalysis implements RecordedApplication {
   /** Of several latencies, the first is the mean or the lowest percentile. */
   private void addFaults(List<Change> first, Origins origins) {
     for (Change change : first) {
-      Optional<DetectedFault> fault =
-          translator
-              .of(change)
-              .filter(any -> change.quantity() != Quantity.TRAFFIC || origins.isFromUsers(change));
+      boolean isInternal = change.quantity() == Quantity.TRAFFIC && !origins.isFromUsers(change);
+      Optional<DetectedFault> fault = isInternal ? Optional.empty() : translator.of(change);
       if (fault.isEmpty()) {
         notes.add(
             "The change of %s in %s is not replayed: %s."
@@ -229,25 +184,16 @@ final class ServiceAnalysis implements RecordedApplication {
       note(
           each ->
               each.quantity() != Quantity.TRAFFIC
-                  && Change.find(each, floor(each), false).isPresent(),
+                  && Change.find(each, weights.floor(each), false).isPresent(),
           "The data starts with higher values than it has later in %s. If the incident had begun, export an earlier period too.");
       notes.add(
           "Changes are found within the data, so an incident that lasts throughout is not found.");
     }
-    List<String> missing = new ArrayList<>();
-    Map<String, Predicate<Quantity>> kinds =
-        Map.of(
-            "errors",
-            Quantity::isError,
-            "latency",
-            Quantity::isLatency,
-            "traffic",
-            Quantity.TRAFFIC::equals);
-    new TreeMap<>(kinds)
-        .forEach(
-            (name, test) ->
-                missing.add(series.stream().map(Measured::quantity).anyMatch(test) ? "" : name));
-    missing.removeIf(String::isEmpty);
+    List<String> missing = new ArrayList<>(List.of("errors", "latency", "traffic"));
+    for (Measured each : series) {
+      Quantity kind = each.quantity();
+      missing.remove(kind.isError() ? "errors" : kind.isLatency() ? "latency" : kind.label());
+    }
     if (!missing.isEmpty()) {
       notes.add("The data has no " + String.join(" or ", missing) + " of any service.");
     }
@@ -267,11 +213,7 @@ final class ServiceAnalysis implements RecordedApplication {
   }
 
   private void note(Predicate<Measured> isAffected, String template) {
-    List<String> names =
-        series.stream()
-            .filter(isAffected)
-            .map(each -> each.service() + " " + each.quantity().label())
-            .toList();
+    List<String> names = series.stream().filter(isAffected).map(Measured::name).toList();
     if (!names.isEmpty()) {
       notes.add(template.formatted(MetricsSheet.listed(names)));
     }
@@ -370,12 +312,9 @@ final class ServiceAnalysis implements RecordedApplication {
   }
 
   private Signal signal(Measured recorded, Curve curve) {
+    String unit = recorded.unit().replace("%", "");
     return new Signal(
-        recorded.quantity().label(),
-        recorded.service(),
-        recorded.unit().replace("%", ""),
-        resolutions.computeIfAbsent(recorded, this::resolution),
-        curve);
+        recorded.quantity().label(), recorded.service(), unit, resolution(recorded), curve);
   }
 
   @Override
@@ -386,14 +325,12 @@ final class ServiceAnalysis implements RecordedApplication {
   @Override
   public Simulated observe(SeriesSource simulation) {
     long margin = 2 * windowMillis() + 60_000;
-    RawSeries raw =
-        new RawSeries(
-            new RecordedMetrics(
-                "", simulation, period.firstMillis() - margin, period.lastMillis() + margin));
-    Counters counters =
-        new Counters(
-            Curve.merge(series.stream().map(this::inPeriod).toList(), Math::max), windowMillis());
-    List<Measured> simulated = raw.requests(counters);
+    long from = period.firstMillis();
+    long to = period.lastMillis();
+    RawSeries raw = new RawSeries(new RecordedMetrics("", simulation, from - margin, to + margin));
+    Curve times = Curve.merge(series.stream().map(this::inPeriod).toList(), Math::max);
+    Counters counters = new Counters(times, windowMillis());
+    Map<String, Measured> simulated = raw.requests(counters);
     List<Signal> signals = new ArrayList<>();
     List<DetectedFault> observed = new ArrayList<>();
     for (Measured recorded : series) {
@@ -404,27 +341,13 @@ final class ServiceAnalysis implements RecordedApplication {
         replayed.map(faults::get).ifPresent(observed::add);
         continue;
       }
-      Curve curve =
-          recorded.quantity().rank() > 0
-              ? raw.percentile(counters, recorded.service(), recorded.quantity().rank())
-              : simulated.stream()
-                  .filter(
-                      each ->
-                          each.service().equals(recorded.service())
-                              && each.quantity() == recorded.quantity())
-                  .map(Measured::curve)
-                  .findFirst()
-                  .orElse(Curve.of(Map.of()));
+      double rank = recorded.quantity().rank();
+      Curve curve = simulated.getOrDefault(recorded.name(), recorded.with(Curve.EMPTY)).curve();
+      curve = rank > 0 ? raw.percentile(counters, recorded.service(), rank) : curve;
       signals.add(signal(recorded, curve));
       // The normal level can lie outside the run.
-      Curve whole =
-          Curve.merge(
-              List.of(
-                  recorded
-                      .curve()
-                      .without(time -> time >= period.firstMillis() && time <= period.lastMillis()),
-                  curve),
-              Math::max);
+      Curve outside = recorded.curve().without(time -> time >= from && time <= to);
+      Curve whole = Curve.merge(List.of(outside, curve), Math::max);
       replayed
           .flatMap(change -> change.findIn(whole))
           .flatMap(translator::of)

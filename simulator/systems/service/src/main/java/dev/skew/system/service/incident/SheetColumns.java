@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /** Combines the series of CSV files by service and quantity, and supplies missing units. */
 final class SheetColumns {
@@ -23,46 +23,59 @@ final class SheetColumns {
 
   private final Map<Labels, Curve> columns;
   private final Set<String> assumptions;
+  private final Map<Quantity, Unit> inferred = new EnumMap<>(Quantity.class);
+
+  /** Zero at each time of the data. */
+  private final Curve zeros;
 
   private SheetColumns(Map<Labels, Curve> columns, Set<String> assumptions) {
     this.columns = columns;
     this.assumptions = assumptions;
+    zeros = Curve.merge(columns.values(), Math::max).map(value -> 0);
   }
 
   /** Adds a sentence to the assumptions for each unit that it has to infer. */
   static List<Measured> of(Map<Labels, Curve> columns, Set<String> assumptions) {
-    Map<String, Map<Quantity, Map<Labels, Curve>>> byService = new TreeMap<>();
-    columns.forEach(
-        (labels, curve) ->
-            byService
-                .computeIfAbsent(
-                    Measured.nameOf(labels.get(SheetSeries.SERVICE)),
-                    key -> new EnumMap<>(Quantity.class))
-                .computeIfAbsent(quantityOf(labels), key -> new TreeMap<>())
-                .put(labels, curve.map(value -> Math.max(0, value))));
     SheetColumns sheet = new SheetColumns(columns, assumptions);
-    Map<Quantity, Unit> units = new EnumMap<>(Quantity.class);
+    Map<String, Map<Quantity, Map<Labels, Curve>>> byService = new TreeMap<>();
+    for (var each : columns.entrySet()) {
+      Labels labels = each.getKey();
+      String service = Measured.nameOf(labels.get(SheetSeries.SERVICE));
+      byService
+          .computeIfAbsent(service, key -> new EnumMap<>(Quantity.class))
+          .computeIfAbsent(quantityOf(labels), key -> new TreeMap<>())
+          .put(labels, sheet.filled(labels, each.getValue()).map(value -> Math.max(0, value)));
+    }
     List<Measured> all = new ArrayList<>();
-    byService.forEach(
-        (service, quantities) -> {
-          Map<Quantity, Measured> own = new EnumMap<>(Quantity.class);
-          quantities.forEach(
-              (quantity, series) -> {
-                Measured each =
-                    sheet.combine(
-                        service,
-                        quantity,
-                        series,
-                        () -> units.computeIfAbsent(quantity, sheet::infer));
-                own.putIfAbsent(each.quantity(), each);
-              });
-          boolean isByStatus =
-              quantities.getOrDefault(Quantity.TRAFFIC, Map.of()).keySet().stream()
-                  .allMatch(each -> each.has(SheetSeries.STATUS));
-          relateFailures(own, isByStatus);
-          all.addAll(own.values());
-        });
+    for (var service : byService.entrySet()) {
+      Map<Quantity, Measured> own = new EnumMap<>(Quantity.class);
+      for (var series : service.getValue().entrySet()) {
+        Measured each = sheet.combine(service.getKey(), series.getKey(), series.getValue());
+        own.putIfAbsent(each.quantity(), each);
+      }
+      Set<Labels> traffic = service.getValue().getOrDefault(Quantity.TRAFFIC, Map.of()).keySet();
+      relateFailures(own, traffic.stream().allMatch(each -> each.has(SheetSeries.STATUS)));
+      all.addAll(own.values());
+    }
     return all;
+  }
+
+  /** A series of errors that is never zero exists only while there are errors. */
+  private Curve filled(Labels series, Curve curve) {
+    boolean isSparse =
+        quantityOf(series).isError()
+            && !series.get(SheetSeries.SIGNAL).equals("success")
+            && curve.quantile(0) > 0;
+    long step = Math.max(curve.spacingMillis(), zeros.spacingMillis()) - 1;
+    Curve gaps =
+        isSparse ? zeros.without(time -> curve.at(time + step, 2 * step) > 0) : Curve.EMPTY;
+    if (gaps.isEmpty()) {
+      return curve;
+    }
+    assumptions.add(
+        "Where the errors of %s have no value, they are read as zero."
+            .formatted(series.get(SheetSeries.SERVICE)));
+    return Curve.merge(List.of(curve, gaps), Math::max);
   }
 
   private record Unit(Quantity quantity, String base, double factor) {}
@@ -72,8 +85,7 @@ final class SheetColumns {
   }
 
   /** Pods and routes add up, or are averaged. A total takes precedence over parts by status. */
-  private Measured combine(
-      String service, Quantity quantity, Map<Labels, Curve> series, Supplier<Unit> inferred) {
+  private Measured combine(String service, Quantity quantity, Map<Labels, Curve> series) {
     boolean hasTotal = series.keySet().stream().anyMatch(each -> !each.has(SheetSeries.STATUS));
     Unit unit = null;
     Map<Map<String, String>, Map<String, Curve>> bySource = new LinkedHashMap<>();
@@ -83,7 +95,10 @@ final class SheetColumns {
         continue;
       }
       String written = each.getKey().get(SheetSeries.UNIT);
-      Unit own = written.isEmpty() ? inferred.get() : new Unit(quantity, written, 1);
+      Unit own =
+          written.isEmpty()
+              ? inferred.computeIfAbsent(quantity, this::infer)
+              : new Unit(quantity, written, 1);
       unit = unit == null ? own : unit;
       if (!own.base.equals(unit.base)) {
         assumptions.add(
@@ -124,16 +139,12 @@ final class SheetColumns {
   private static Curve total(Map<String, Curve> byStatus, Quantity quantity) {
     List<Curve> failed = new ArrayList<>();
     List<Curve> others = new ArrayList<>();
-    byStatus.forEach(
-        (status, curve) -> {
-          boolean isIncluded =
-              status.matches("\\d+")
-                  && (byStatus.containsKey(status.charAt(0) + "xx")
-                      || byStatus.containsKey(status.charAt(0) + ".."));
-          if (!isIncluded) {
-            (status.startsWith("5") ? failed : others).add(curve);
-          }
-        });
+    for (var each : byStatus.entrySet()) {
+      String digit = each.getKey().matches("\\d+") ? each.getKey().substring(0, 1) : "";
+      if (!byStatus.containsKey(digit + "xx") && !byStatus.containsKey(digit + "..")) {
+        (each.getKey().startsWith("5") ? failed : others).add(each.getValue());
+      }
+    }
     // A share of successes is stored as its complement.
     double overlap = quantity == Quantity.ERRORS ? 1 : 0;
     return failed.isEmpty()
@@ -152,12 +163,9 @@ final class SheetColumns {
               : traffic.curve();
       // Panels are exported one by one, so their times can differ.
       long age = Math.max(0, failures.curve().spacingMillis() - 1);
+      Curve failed = total.compute(time -> failures.curve().at(time, age));
       Curve ratio =
-          total.compute(
-              time -> {
-                double failed = failures.curve().at(time, age);
-                return Math.min(1, (Double.isNaN(failed) ? 0 : failed) / total.at(time, 0));
-              });
+          total.with(failed, (all, bad) -> Math.min(1, (Double.isNaN(bad) ? 0 : bad) / all));
       own.put(Quantity.TRAFFIC, traffic.with(total));
       own.putIfAbsent(
           Quantity.ERRORS, new Measured(traffic.service(), Quantity.ERRORS, "%", ratio));
@@ -166,14 +174,11 @@ final class SheetColumns {
 
   /** Changes are found by ratios, so the unit matters mostly for the scenario. */
   private Unit infer(Quantity quantity) {
+    Predicate<Quantity> isAlike = quantity.isLatency() ? Quantity::isLatency : quantity::equals;
     List<Curve> curves =
         columns.entrySet().stream()
             .filter(each -> !each.getKey().has(SheetSeries.UNIT) && !each.getValue().isEmpty())
-            .filter(
-                each ->
-                    quantity.isLatency()
-                        ? quantityOf(each.getKey()).isLatency()
-                        : quantityOf(each.getKey()) == quantity)
+            .filter(each -> isAlike.test(quantityOf(each.getKey())))
             .map(Map.Entry::getValue)
             .toList();
     double usual = curves.stream().mapToDouble(Curve::baseline).max().orElse(0);
