@@ -43,6 +43,7 @@ final class IncidentEndpoints {
 
   private static final String INCIDENTS = "/api/incidents";
   private static final String INCIDENT = INCIDENTS + "/{incident}";
+  private static final MonitoringRequest BUILT_IN = new MonitoringRequest(null, null, null);
 
   private final Incidents incidents;
   private final SandboxFactory factory;
@@ -57,7 +58,13 @@ final class IncidentEndpoints {
   record SeedRequest(@Nullable Long seed) {}
 
   record WhatIfRequest(
-      @Nullable String sooner, @Nullable List<String> changes, @Nullable Long seed) {}
+      @Nullable String sooner,
+      @Nullable List<String> changes,
+      @Nullable List<String> items,
+      @Nullable JsonNode rules,
+      @Nullable String routing,
+      @Nullable String profile,
+      @Nullable Long seed) {}
 
   record CauseRequest(@Nullable String cause, @Nullable Long seed) {}
 
@@ -103,6 +110,7 @@ final class IncidentEndpoints {
                 post("fit", SeedRequest.class, StatusCodes.CREATED, this::fit),
                 post("causes", CauseRequest.class, StatusCodes.CREATED, this::tryCauses),
                 post("what-if", WhatIfRequest.class, StatusCodes.CREATED, this::whatIf),
+                Access.SERVER.get(INCIDENT + "/action-items", call -> ok(() -> suggest(id(call)))),
                 post("rules", RulesRequest.class, StatusCodes.CREATED, this::checkRules),
                 Access.SERVER.get(INCIDENT + "/report", this::report)));
     for (AnalysisKind kind : AnalysisKind.values()) {
@@ -164,6 +172,14 @@ final class IncidentEndpoints {
   }
 
   private String whatIf(String id, WhatIfRequest request) {
+    var given = new MonitoringRequest(request.rules(), request.routing(), request.profile());
+    if (request.items() == null
+        ? !given.equals(BUILT_IN)
+        : request.sooner() != null || request.changes() != null) {
+      throw HttpProblem.badRequest("give either sooner and changes, or items and their rules");
+    } else if (request.items() != null) {
+      return incidents.whatIf(id, request.items(), rules(given), seed(request.seed()));
+    }
     String text = HttpProblem.required(request.sooner(), "sooner", "a duration such as 10m or -5m");
     Duration sooner = HttpProblem.parse("sooner", () -> Quantities.signedDuration(text));
     return incidents.whatIf(id, sooner, request.changes(), seed(request.seed()));
@@ -173,11 +189,17 @@ final class IncidentEndpoints {
     MonitoringRequest given =
         new MonitoringRequest(request.rules(), request.routing(), request.profile());
     given.requireRules();
-    Incidents.Rules rules =
-        new Incidents.Rules(
-            scenario -> given.readProfile().map(scenario::withMonitoring).orElse(scenario),
-            scenario -> factory.monitoring(given, scenario));
-    return incidents.checkRules(id, rules, request.firstPage(), seed(request.seed()));
+    return incidents.checkRules(id, rules(given), request.firstPage(), seed(request.seed()));
+  }
+
+  private String suggest(String id) {
+    return incidents.suggestItems(id, rules(BUILT_IN));
+  }
+
+  private Incidents.Rules rules(MonitoringRequest given) {
+    return new Incidents.Rules(
+        scenario -> given.readProfile().map(scenario::withMonitoring).orElse(scenario),
+        scenario -> factory.monitoring(given, scenario));
   }
 
   private CompletionStage<HttpResponse> report(Call call) {

@@ -4,7 +4,6 @@ import dev.skew.rehearse.scenario.Scenario;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -36,9 +35,8 @@ final class DrillScenarios {
             .toList());
     drill.put(
         "expect",
-        list(scenario, "expect").stream()
+        invariants(scenario).stream()
             .map(each -> ((Map<?, ?>) each).get("invariant"))
-            .filter(Objects::nonNull)
             .map(name -> new TreeMap<>(Map.of("invariant", name, "verdict", "open")))
             .toList());
     drill.put("description", "A drill based on a real incident.");
@@ -67,11 +65,21 @@ final class DrillScenarios {
     return dump(scenario);
   }
 
-  private static Map<?, ?> load(String text) {
-    return (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(text);
+  static List<?> invariants(Map<?, ?> scenario) {
+    return list(scenario, "expect").stream()
+        .filter(each -> ((Map<?, ?>) each).containsKey("invariant"))
+        .toList();
   }
 
-  private static String dump(Map<?, ?> scenario) {
+  static Map<?, ?> load(String text) {
+    return (Map<?, ?>) parse(text);
+  }
+
+  static Object parse(String text) {
+    return new Load(LoadSettings.builder().build()).loadFromString(text);
+  }
+
+  static String dump(Map<?, ?> scenario) {
     return new Dump(DumpSettings.builder().build()).dumpToString(scenario);
   }
 

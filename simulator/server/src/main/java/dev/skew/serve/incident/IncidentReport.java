@@ -110,9 +110,12 @@ record IncidentReport(IncidentDocument incident) {
         whatIf,
         "verdict",
         Objects.requireNonNullElse(whatIf.verdict(), ""),
-        "shift",
-        ReportChart.format(Math.abs(whatIf.sooner()), "seconds")
-            + (whatIf.sooner() > 0 ? " sooner" : " later"),
+        "title",
+        whatIf.sooner() == 0
+            ? "Would these action items have helped?"
+            : "What if we had acted "
+                + ReportChart.format(Math.abs(whatIf.sooner()), "seconds")
+                + (whatIf.sooner() > 0 ? " sooner" : " later"),
         "moves",
         whatIf.moves().stream()
             .map(

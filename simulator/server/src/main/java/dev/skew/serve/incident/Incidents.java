@@ -251,6 +251,35 @@ public final class Incidents {
         id, AnalysisKind.WHAT_IF, incident -> WhatIf.prepare(incident, sooner, changes, seed));
   }
 
+  /** Compares each action item with the replay. Without rules, the built-in ones page. */
+  public String whatIf(String id, List<String> items, Rules rules, long seed) {
+    ActionItems.validate(items);
+    return start(
+        id,
+        AnalysisKind.WHAT_IF,
+        incident -> {
+          long unused = incident.firstFaultNanos();
+          ActionItems replay = actionItems(incident, rules, seed);
+          return new AnalysisQueue.Work(
+              1 + items.size(), runner -> WhatIf.of(incident, replay, items, runner));
+        });
+  }
+
+  public String suggestItems(String id, Rules rules) {
+    return Documents.write(Map.of("items", actionItems(incident(id), rules, 1).suggestions()));
+  }
+
+  private ActionItems actionItems(Incident incident, Rules rules, long seed) {
+    Scenario scenario = rules.profile().apply(incident.scenario());
+    return new ActionItems(
+        incident.document().scenario(),
+        incident.request(seed).withScenario(scenario),
+        rules.setup().apply(scenario).alerting(),
+        Optional.ofNullable(incident.document().impact()).map(IncidentDocument.Impact::recorded),
+        incident.document().replays(ReplayKind.SYMPTOM),
+        builder.parser()::apply);
+  }
+
   /**
    * The user's monitoring, which depends on the scenario.
    *

@@ -73,7 +73,7 @@ record TimelineChange(int entry, boolean isEnd, long atNanos, String command, bo
   }
 
   /** A restart is a repair unless it is the first thing that happens. */
-  private static boolean isResponse(TimelineEntry entry, List<TimelineEntry> timeline) {
+  static boolean isResponse(TimelineEntry entry, List<TimelineEntry> timeline) {
     boolean isFirst =
         timeline.stream()
             .noneMatch(other -> other.window().from().compareTo(entry.window().from()) < 0);

@@ -7,6 +7,7 @@ import dev.skew.rehearse.incident.impact.Ending;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.whatif.ComparisonJson;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.world.fault.Quantities;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdict null in a result of an earlier release, as is the check
  * @param check of the run as it happened
  * @param duration of both runs, in virtual seconds
+ * @param outcomes null unless action items are compared instead
  */
 record WhatIf(
     long seed,
@@ -41,7 +43,8 @@ record WhatIf(
     List<Move> moves,
     List<Difference> measures,
     List<Curve> curves,
-    List<String> warnings) {
+    List<String> warnings,
+    @Nullable List<ActionItems.Outcome> outcomes) {
 
   record Move(String id, String description, double from, double to) {}
 
@@ -209,7 +212,31 @@ record WhatIf(
             Curve.overlay(
                 SimulatedCurves.of(first, Curve.SIMULATED),
                 SimulatedCurves.of(second, Curve.WHAT_IF))),
-        warnings);
+        warnings,
+        null);
+  }
+
+  static WhatIf of(
+      Incident incident, ActionItems replay, List<String> items, SimulationRunner runner) {
+    MonitoredRun base = replay.run(List.of(), runner);
+    List<ActionItems.Outcome> all = replay.compare(items, base, runner);
+    Check check = Check.of(incident.document(), base);
+    String verdict =
+        all.stream()
+            .skip(1)
+            .map(each -> each.item() + ": " + each.verdict() + ".")
+            .collect(Collectors.joining(" "));
+    return new WhatIf(
+        base.report().seed(),
+        check.qualify(verdict),
+        check,
+        0,
+        incident.document().duration(),
+        List.of(),
+        List.of(),
+        List.of(),
+        base.warnings(),
+        all);
   }
 
   private static String verdict(

@@ -2,10 +2,12 @@ package dev.skew.rehearse.incident;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.incident.ImpactRecorder.Request;
+import dev.skew.rehearse.meter.Units;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How long the same requests are affected in two runs of an incident.
@@ -21,6 +23,56 @@ public record ImpactChange(String target, Length base, Length changed) {
    */
   public record Length(Duration duration, boolean isOver) {
     private static final Length NONE = new Length(Duration.ZERO, true);
+  }
+
+  /**
+   * The simulated requests from the first fault on.
+   *
+   * @param slow those that took over half the recorded latency; null if the record has none
+   * @param hasImpact whether they fared worse than before the fault
+   */
+  public record Tally(
+      long total, long failed, double failedShare, @Nullable Long slow, boolean hasImpact) {
+
+    public static Tally of(ImpactRecorder run, long faultNanos) {
+      var all = run.requests().stream().filter(each -> each.startNanos() >= faultNanos).toList();
+      var served = all.stream().filter(Request::isServed).map(Request::latencyNanos).toList();
+      long failed = all.size() - served.size();
+      Long slow =
+          run.recorded()
+              .flatMap(RecordedImpact::latency)
+              .map(limit -> served.stream().filter(each -> each > limit.toNanos() / 2).count())
+              .orElse(null);
+      double share = failed / Math.max(1.0, all.size());
+      return new Tally(all.size(), failed, share, slow, impactNanos(run).isPresent());
+    }
+
+    /** When the impact began; empty if there was none. */
+    public static Optional<Long> impactNanos(ImpactRecorder run) {
+      Optional<Duration> latency = run.recorded().flatMap(RecordedImpact::latency);
+      return UserRequests.toService(run.requests(), latency)
+          .orElseGet(() -> UserRequests.ofClients(run.requests(), latency))
+          .period()
+          .map(UserRequests.Period::startNanos);
+    }
+
+    /** A difference within two standard errors, or of less than 5%, is noise. */
+    public String verdict(Tally base) {
+      double now = failed + (slow == null ? 0 : slow);
+      double before =
+          (base.failed + (base.slow == null ? 0 : base.slow)) * total / Math.max(1.0, base.total);
+      double variance = (now + before) * (1 - (now + before) / Math.max(1, 2 * total));
+      if (Math.abs(now - before) <= Math.max(2 * Math.sqrt(variance), before / 20)) {
+        return base.hasImpact && before > 4 ? "no effect" : "not tested: too few requests fail";
+      }
+      long percent = (long) (100 * (1 - now / before));
+      return now > before ? "worse" : hasImpact ? "reduces by " + percent + "%" : "prevents";
+    }
+
+    public String describe() {
+      return "%s of %s requests failed (%s)".formatted(failed, total, Units.percent(failedShare))
+          + (slow == null ? "" : " and " + slow + " were slow");
+    }
   }
 
   /** For the recorded service, or else for each target; without those that neither run affects. */

@@ -46,6 +46,11 @@ public sealed class RunSource permits RunSelection {
     return source.scenario != null && Files.isRegularFile(source.scenario);
   }
 
+  /** The file or built-in name of {@code --scenario}. */
+  public @Nullable Path scenario() {
+    return source.scenario;
+  }
+
   /** Rejects {@code --model} when the command reads another source. */
   public void requireNoModel() {
     model.requireAbsent();

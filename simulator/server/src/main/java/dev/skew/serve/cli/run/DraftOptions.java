@@ -7,6 +7,8 @@ import dev.skew.serve.cli.input.InputFiles;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -20,7 +22,9 @@ final class DraftOptions {
       description = "Draft a scenario from the incident and write it to this file.")
   private @Nullable Path file;
 
-  @Option(names = "--force", description = "Replace the file of --write if it exists.")
+  @Option(
+      names = "--force",
+      description = "Replace the file of --write or --save-check if it exists.")
   private boolean force;
 
   @Option(
@@ -35,19 +39,32 @@ final class DraftOptions {
           "Write a drill: the faults last until they are repaired, and actions are removed.")
   private boolean drill;
 
+  @Option(
+      names = "--what-if",
+      paramLabel = "ITEM",
+      description = "Compare --scenario with an action item, such as 'pool web=50'. Repeatable.")
+  List<String> items = new ArrayList<>();
+
+  @Option(
+      names = "--save-check",
+      paramLabel = "FILE",
+      description = "Write --scenario with all action items as a regression check for skew run.")
+  @Nullable Path check;
+
   /**
    * Validates the options before any work is done, and returns whether there is a file to write.
    */
   boolean isGiven() {
-    if (file == null && (force || drill || sooner != null)) {
+    if (file == null && ((force && check == null) || drill || sooner != null)) {
       throw new BadInputException("--force, --sooner and --drill require --write FILE");
     }
     if (drill && sooner != null) {
       throw new BadInputException(
           "--sooner and --drill cannot be combined; a drill has no operator actions");
     }
-    if (file != null && !force && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw new BadInputException(file + ": already exists; add --force to replace it");
+    Path written = file == null ? check : file;
+    if (written != null && !force && Files.exists(written, LinkOption.NOFOLLOW_LINKS)) {
+      throw new BadInputException(written + ": already exists; add --force to replace it");
     }
     return file != null;
   }
@@ -55,6 +72,10 @@ final class DraftOptions {
   boolean replaces(Path other) {
     return file != null
         && file.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
+  }
+
+  boolean testsItems() {
+    return check != null || !items.isEmpty();
   }
 
   boolean isDrill() {

@@ -3,8 +3,10 @@ package dev.skew.serve.cli.run;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.kernel.text.YamlText;
 import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.incident.IncidentComparison;
+import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
@@ -23,11 +25,13 @@ import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.Project;
@@ -35,9 +39,14 @@ import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
 import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.incident.ActionItems;
+import dev.skew.serve.incident.ActionItems.Outcome;
+import dev.skew.serve.incident.IncidentException;
+import dev.skew.serve.result.DisplayText;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +115,9 @@ public final class ImportCommand extends CliCommand {
     if ((writes || hasMetrics) && (source.isSpecified() || start != null)) {
       throw new BadInputException(
           "--scenario, --recording and --begins compare a timeline with an existing run, and cannot be combined with --write or metrics");
+    }
+    if (output.testsItems() && source.scenario() == null) {
+      throw new BadInputException("--what-if and --save-check require --scenario FILE");
     }
     boolean diverged = false;
     List<Timeline> timelines = files.isEmpty() ? List.of(new Timeline("", List.of())) : read();
@@ -250,10 +262,10 @@ public final class ImportCommand extends CliCommand {
     RunRequest request = IncidentComparison.request(timeline, input.request(), clock);
     Monitoring monitoring = new Monitoring(request, alerting.rules());
     Optional<Draft> record = record(timeline);
+    Optional<RecordedImpact> recorded = record.flatMap(draft -> draft.recorded(clock));
+    List<Outcome> outcomes = output.testsItems() ? test(request, alerting, recorded) : List.of();
     ImpactRecorder recorder =
-        new ImpactRecorder(
-            record.flatMap(draft -> draft.recorded(clock)),
-            Draft.routineEntries(request.scenario()));
+        new ImpactRecorder(recorded, Draft.routineEntries(request.scenario()));
     RunListener listener =
         new Listeners(List.of(input.withComparison(request, monitoring), recorder));
     Report report = RunSelection.simulate(request, listener, services, console);
@@ -275,11 +287,42 @@ public final class ImportCommand extends CliCommand {
             ? compared.withNotifications(monitoring.alerts(alerting, report.virtualNanos()))
             : compared;
     if (!format.isJson()) {
-      new ImportText(console).write(report, comparison, check);
+      new ImportText(console).write(report, comparison, check, outcomes);
     } else {
-      console.printJson(json -> write(json, report, comparison, check));
+      console.printJson(
+          json -> write(json.putUnlessEmpty("outcomes", outcomes), report, comparison, check));
     }
     return input.reportDivergence(services, console);
+  }
+
+  /** Compares the action items, and saves the regression check. */
+  private List<Outcome> test(
+      RunRequest request, AlertingConfig alerting, Optional<RecordedImpact> recorded) {
+    if (!request.commands().isEmpty()) {
+      throw new BadInputException(
+          "the scenario lacks the timeline's faults; draft it with --write");
+    }
+    String text = ScenarioFile.read(Objects.requireNonNull(source.scenario()), null).text();
+    boolean isSymptom = text.contains("symptom replay") || text.contains("replay of its symptom");
+    ActionItems replay = new ActionItems(text, request, alerting, recorded, isSymptom, any -> {});
+    SimulationRunner runner =
+        (run, listener) -> RunSelection.simulate(run, listener, services, console);
+    Path file = output.check;
+    try {
+      List<Outcome> outcomes = replay.compare(output.items, runner);
+      if (file != null) {
+        String command =
+            "skew run %s --seed %s%s"
+                .formatted(
+                    DisplayText.quoted(file.toString()), request.seed(), options.arguments());
+        InputFiles.write(
+            file, YamlText.comment(command) + replay.regressionCheck(output.items, runner));
+        console.note("wrote the check; in CI, run: " + command);
+      }
+      return outcomes;
+    } catch (IncidentException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()));
+    }
   }
 
   /** A scenario on the project's system, such as a draft, gets the project's other files. */

@@ -11,6 +11,7 @@ import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
+import dev.skew.serve.incident.ActionItems.Outcome;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.world.fault.Quantities;
 import java.time.Instant;
@@ -40,7 +41,11 @@ record ImportText(Console console) {
     console.println();
   }
 
-  void write(Report report, IncidentComparison comparison, Optional<ReplayCheck> check) {
+  void write(
+      Report report,
+      IncidentComparison comparison,
+      Optional<ReplayCheck> check,
+      List<Outcome> outcomes) {
     line("", "incident", "simulation", "deviation");
     for (Entry each : comparison.entries()) {
       Row row = each.row();
@@ -56,6 +61,10 @@ record ImportText(Console console) {
       }
     }
     check.ifPresent(this::write);
+    for (Outcome each : outcomes) {
+      console.paragraph((each.item() + ": " + console.paint(Paint.STRONG, each.verdict())).strip());
+      console.println("  " + each.summary());
+    }
     Assumptions.lines(report.assumptions()).forEach(console::println);
     console.println();
     console.printf(

@@ -1,0 +1,279 @@
+package dev.skew.serve.incident;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlText;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.incident.ImpactChange.Tally;
+import dev.skew.rehearse.incident.ImpactRecorder;
+import dev.skew.rehearse.incident.RecordedImpact;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.measure.ClientTraffic;
+import dev.skew.rehearse.meter.Units;
+import dev.skew.rehearse.monitor.AlertAudit;
+import dev.skew.rehearse.monitor.AlertDelivery;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.serve.report.RunOverview;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tests action items on the replay of an incident. Methods throw {@link IncidentException}.
+ *
+ * @param text the source of the request's scenario
+ * @param limits rejects the text of a scenario that is too large
+ */
+public record ActionItems(
+    String text,
+    RunRequest request,
+    AlertingConfig alerting,
+    Optional<RecordedImpact> recorded,
+    boolean isSymptom,
+    Consumer<String> limits) {
+
+  private static final String ALERT = "ActionItem";
+
+  /** See {@code IncidentOutcome} in {@code openapi.yaml}. */
+  public record Outcome(
+      String item,
+      String effect,
+      String verdict,
+      String summary,
+      @Nullable Tally requests,
+      @Nullable Double pageDelay) {}
+
+  private record Variant(Map<?, ?> source, Scenario scenario, AlertingConfig alerting) {}
+
+  static void validate(List<String> items) {
+    if (items.isEmpty() || items.stream().map(ActionItem::of).toList().size() > 5) {
+      throw IncidentException.invalid("give 1 to 5 action items");
+    }
+  }
+
+  /** The replay as it happened, and then each item. */
+  public List<Outcome> compare(List<String> items, SimulationRunner runner) {
+    if (items.isEmpty()) {
+      return List.of();
+    }
+    validate(items);
+    return compare(items, run(List.of(), runner), runner);
+  }
+
+  List<Outcome> compare(List<String> items, MonitoredRun base, SimulationRunner runner) {
+    long startNanos = Tally.impactNanos(base.impact()).orElse(faultNanos());
+    Outcome before = outcome("as it happened", base, startNanos, null);
+    List<Outcome> all = new ArrayList<>(List.of(before));
+    for (String item : items) {
+      try {
+        all.add(outcome(item, run(List.of(item), runner), startNanos, before));
+      } catch (IncidentException e) {
+        if (e.kind() != IncidentException.Kind.INVALID) {
+          throw e;
+        }
+        all.add(new Outcome(item, "not-tested", "not tested", "" + e.getMessage(), null, null));
+      }
+    }
+    return all;
+  }
+
+  private Outcome outcome(String item, MonitoredRun run, long start, @Nullable Outcome before) {
+    Tally tally = Tally.of(run.impact(), faultNanos());
+    AlertDelivery page = pages(run).stream().findFirst().orElse(null);
+    Double delay = null;
+    String paged = "no page";
+    if (page != null) {
+      delay = Documents.seconds(run.nanosAt(page.notifiedMillis().orElseThrow()) - start);
+      String when = Units.wholeSeconds(Math.abs(delay)) + (delay < 0 ? " before" : " after");
+      paged = "%s paged %s the impact began".formatted(page.episode().alertName(), when);
+    }
+    String verdict = "";
+    if (before != null && before.requests != null) {
+      verdict =
+          ActionItem.of(item).alert().isEmpty()
+              ? tally.verdict(before.requests)
+              : verdict(before.pageDelay, delay);
+    }
+    String effect = verdict.replaceFirst(" by .*|:.*", "").replace(' ', '-');
+    return new Outcome(item, effect, verdict, tally.describe() + "; " + paged, tally, delay);
+  }
+
+  private static String verdict(@Nullable Double before, @Nullable Double delay) {
+    if (delay == null || before == null) {
+      return delay == null ? "no effect" : "pages sooner: no other rule pages";
+    }
+    // A smaller difference depends on when the rules happen to be evaluated.
+    return before - delay < 15
+        ? "no effect"
+        : "pages sooner by " + Units.wholeSeconds(before - delay);
+  }
+
+  /** The delivered pages that began after the first fault, in order. */
+  private List<AlertDelivery> pages(MonitoredRun run) {
+    return run.audit().pages().stream()
+        .filter(each -> each.notifiedMillis().isPresent())
+        .filter(each -> run.nanosAt(each.episode().activeAtMillis()) >= faultNanos())
+        .sorted(Comparator.comparingLong(each -> each.notifiedMillis().orElseThrow()))
+        .toList();
+  }
+
+  private long faultNanos() {
+    return new Response(request.scenario())
+        .firstFaultNanos()
+        .orElseThrow(() -> IncidentException.invalid("the replay has no fault"));
+  }
+
+  /** Throws if the run would not test an item. */
+  MonitoredRun run(List<String> items, SimulationRunner runner) {
+    Variant variant = variant(items);
+    RunRequest changed = request.withScenario(variant.scenario.withoutMeasuredExpectations());
+    MonitoredRun run = monitor(changed, variant.alerting, runner);
+    refuseIf(!items.isEmpty() && !run.warnings().isEmpty(), String.join("; ", run.warnings()));
+    refuseIf(
+        variant.scenario.timeline().size() > request.scenario().timeline().size()
+            && run.overview().faults().stream()
+                .anyMatch(each -> each.startNanos() == 0 && each.endNanos().isPresent()),
+        "the change is cleared during the run");
+    for (var rule : variant.alerting.alerts().stream().skip(alerting.alerts().size()).toList()) {
+      Optional<String> untested = run.audit().untested(rule);
+      refuseIf(untested.isPresent(), untested.orElse(""));
+      var own = run.audit().deliveries().stream().map(AlertDelivery::episode);
+      var first = own.filter(each -> each.alertName().equals(rule.name())).findFirst();
+      refuseIf(isSymptom && first.isEmpty(), "a symptom replay may not drive what the alert reads");
+      refuseIf(
+          first.filter(each -> run.nanosAt(each.activeAtMillis()) < faultNanos()).isPresent(),
+          "the alert is active before the first fault");
+    }
+    return run;
+  }
+
+  private MonitoredRun monitor(RunRequest run, AlertingConfig rules, SimulationRunner runner) {
+    ImpactRecorder impact = new ImpactRecorder(recorded, Draft.routineEntries(run.scenario()));
+    Monitoring monitoring = new Monitoring(run, rules.rules());
+    RunOverview overview = RunOverview.reading(run, monitoring);
+    Report report = runner.run(run, new Listeners(List.of(monitoring, overview, impact)));
+    var routing = Optional.of(rules.routingFor(run.scenario()));
+    var routed = new AlertingConfig(rules.rules(), rules.skipped(), routing, rules.ignored());
+    var audit =
+        new AlertAudit(monitoring, routed, new RuleErrors(monitoring), report.virtualNanos());
+    return new MonitoredRun(report, monitoring, overview, audit, impact);
+  }
+
+  private Variant variant(List<String> items) {
+    Scenario base = request.scenario();
+    Map<Object, Object> source = new LinkedHashMap<>(DrillScenarios.load(text));
+    source.put("model", base.model().number());
+    var groups = new ArrayList<>(alerting.rules());
+    try {
+      for (ActionItem item : items.stream().map(ActionItem::of).toList()) {
+        List<String> alert = item.alert();
+        refuseIf(isSymptom && alert.isEmpty(), "a symptom replay does not simulate the cause");
+        source.putAll(item.applyTo(source, base.machinery().services()));
+        if (!alert.isEmpty()) {
+          String rule =
+              "groups: [{name: %s, interval: 15s, rules: [{alert: %1$s, expr: %s, for: %s, labels: {severity: page}}]}]"
+                  .formatted(
+                      ALERT + (items.size() == 1 ? "" : items.indexOf(item.text())),
+                      YamlText.json(alert.get(0)),
+                      alert.size() == 1 ? "0s" : alert.get(1));
+          RuleFile file = RuleFile.read("alert", rule, base.monitoring().dialect());
+          refuseIf(!file.skipped().isEmpty(), String.join("; ", file.messages()));
+          groups.addAll(file.groups());
+        }
+      }
+      Scenario read = ScenarioReader.read("scenario", DrillScenarios.dump(source));
+      limits.accept(DrillScenarios.dump(source));
+      for (var added : read.timeline().stream().skip(base.timeline().size()).toList()) {
+        refuseIf(!TimelineChange.isResponse(added, List.of()), "it is not an operator action");
+        refuseIf(faultNanos() < 30e9, "a command needs 30 s before the first fault to settle");
+      }
+      return new Variant(
+          source,
+          read.withMonitoring(base.monitoring()).withHistory(base.history()),
+          new AlertingConfig(groups, alerting.skipped(), alerting.routing(), alerting.ignored()));
+    } catch (ScenarioException e) {
+      throw IncidentException.invalid(e.problems().get(0).message());
+    } catch (BadFileException e) {
+      throw IncidentException.invalid(e.problems().get(0).message());
+    }
+  }
+
+  private static void refuseIf(boolean condition, String reason) {
+    if (condition) {
+      throw IncidentException.invalid(reason);
+    }
+  }
+
+  /** The items that fit the recorded service. */
+  List<String> suggestions() {
+    List<String> fitting = new ArrayList<>();
+    for (Map<?, ?> kind : ActionItem.KINDS) {
+      String service = recorded.map(RecordedImpact::service).orElse("");
+      String item = String.valueOf(kind.get("suggestion")).replace("${service}", service);
+      try {
+        var unused = variant(List.of(item));
+        fitting.add(item);
+      } catch (IncidentException e) {
+        // It does not fit.
+      }
+    }
+    return fitting;
+  }
+
+  /** A scenario with all items, which expects no more failures and no later page than it has. */
+  public String regressionCheck(List<String> items, SimulationRunner runner) {
+    MonitoredRun run = run(items, runner);
+    List<Object> expect = new ArrayList<>();
+    for (var each : run.overview().traffic().byOperation().entrySet()) {
+      double failed = 1 - each.getValue().availability(0, ClientTraffic.INTERVALS);
+      double least = Math.floor(1e4 * Math.max(0, 0.999 - 1.1 * failed)) / 100;
+      String measure = each.getKey().replaceFirst("s$", "-availability");
+      expect.add(entry("measure: %s, comparator: at-least, value: %s%%", measure, least));
+    }
+    var page = pages(run).stream().map(AlertDelivery::episode);
+    for (var alert : page.filter(each -> !each.alertName().startsWith(ALERT)).limit(1).toList()) {
+      long firedNanos = run.nanosAt(alert.firedAtMillis().orElseThrow());
+      expect.add(entry("alert: %s, %s", YamlText.json(alert.alertName()), window(firedNanos)));
+    }
+    // A scenario cannot contain a rule, so it expects the condition of a new alert.
+    for (String item : items.stream().filter(each -> each.startsWith("alert ")).toList()) {
+      String name = ALERT + (items.size() == 1 ? "" : items.indexOf(item));
+      var own =
+          pages(run).stream().filter(each -> each.episode().alertName().equals(name)).toList();
+      refuseIf(own.isEmpty(), "'" + item + "' does not page");
+      expect.add(
+          entry(
+              "metric: %s, comparator: at-least, value: 1, edge: any, %s",
+              YamlText.json("count(%s) or vector(0)".formatted(ActionItem.of(item).alert().get(0))),
+              window(run.nanosAt(own.get(0).episode().activeAtMillis()))));
+    }
+    refuseIf(expect.isEmpty(), "the replay has neither requests nor a page to check");
+    Map<Object, Object> check = new LinkedHashMap<>(variant(items).source);
+    expect.addAll(DrillScenarios.invariants(check));
+    check.put("expect", expect);
+    return DrillScenarios.dump(check);
+  }
+
+  /** From the first fault to a minute after a time. */
+  private String window(long nanos) {
+    long end = Math.min(nanos / 1_000_000_000 + 60, request.endNanos() / 1_000_000_000);
+    return "start: %ss, end: %ss".formatted(faultNanos() / 1_000_000_000, end);
+  }
+
+  private static Object entry(String format, Object first, Object second) {
+    return DrillScenarios.parse("{" + format.formatted(first, second) + "}");
+  }
+}
