@@ -13,12 +13,19 @@ import java.util.Optional;
  * @param rows in time order
  * @param prose the rest of its documents, in their order
  * @param zone that of the times in the documents that name none
+ * @param isDateAssumed whether rows have the date of their document, which can be that of its
+ *     publication
  */
-public record Timeline(String incident, List<Row> rows, List<Passage> prose, ZoneId zone) {
+public record Timeline(
+    String incident, List<Row> rows, List<Passage> prose, ZoneId zone, boolean isDateAssumed) {
 
   public Timeline {
     rows = List.copyOf(rows);
     prose = List.copyOf(prose);
+  }
+
+  public Timeline(String incident, List<Row> rows, List<Passage> prose, ZoneId zone) {
+    this(incident, rows, prose, zone, false);
   }
 
   /** A timeline whose documents use UTC. */

@@ -23,7 +23,11 @@ public final class ImpactReader {
   public static Impact read(Timeline timeline) {
     Evidence evidence = Evidence.of(timeline);
     Window window = Window.read(evidence);
-    Optional<Fact<Ending>> ending = ending(evidence, window);
+    boolean hasClearEnd = window.end().filter(end -> end.doubt().isEmpty()).isPresent();
+    Optional<Fact<Ending>> ending =
+        ending(evidence, window)
+            .map(
+                each -> hasClearEnd ? each : each.doubted("The end of the impact is not certain."));
     return new Impact(
         AffectedReader.read(evidence.sentences()),
         SeverityReader.read(evidence.sentences()),

@@ -29,7 +29,12 @@ final class SeverityReader {
             .toList();
     return share(telling)
         .or(() -> telling.stream().flatMap(SeverityReader::latency).findFirst())
-        .or(() -> symptoms.stream().flatMap(each -> described(each).stream()).findFirst())
+        .or(
+            () ->
+                symptoms.stream()
+                    .flatMap(each -> described(each).stream())
+                    .findFirst()
+                    .map(each -> comparedWith(symptoms, each)))
         .or(
             () ->
                 symptoms.stream().findFirst().map(each -> assumed(each, new Severity.Errors(0.5))));
@@ -112,6 +117,18 @@ final class SeverityReader {
     return sentence.has(Cue.TOTAL)
         ? Optional.of(sentence.fact(new Severity.Errors(1), ""))
         : Optional.empty();
+  }
+
+  /** An outage is not known to be total if another sentence says that it was partial. */
+  private static Fact<Severity> comparedWith(List<Sentence> symptoms, Fact<Severity> fact) {
+    return symptoms.stream()
+        .filter(each -> each.has(Cue.SOME) && each.isProminent())
+        .findFirst()
+        .map(
+            each ->
+                fact.doubted(
+                    "The document also describes a partial impact (" + each.place() + ")."))
+        .orElse(fact);
   }
 
   private static Fact<Severity> assumed(Sentence sentence, Severity severity) {

@@ -53,7 +53,10 @@ record Window(Optional<Fact<Long>> start, Optional<Fact<Long>> end) {
     return evidence
         .any(Cue.EPISODES)
         .map(each -> timed.doubted("There were several episodes (" + each.place() + ")."))
-        .orElse(timed);
+        .orElse(
+            evidence.clock().timeline().isDateAssumed()
+                ? timed.doubted("The rows have no date, so that of the document is used.")
+                : timed);
   }
 
   private static List<Length> lengths(Evidence evidence, Cue cue) {

@@ -197,6 +197,7 @@ final class DayResolver {
       }
       day = dayOf(defaults.date());
       if (!defaults.isDateCertain()) {
+        records.isDateAssumed = true;
         warn(entry, "has no date, and is read as %s; give another with --date".formatted(day));
       }
     }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.read;
 
 import dev.skew.kernel.text.Problems;
 import dev.skew.rehearse.incident.Passage;
+import dev.skew.rehearse.incident.Timeline;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,9 @@ final class FileRecords {
   static final class LimitExceededException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
+
+  /** See {@link Timeline#isDateAssumed}. */
+  boolean isDateAssumed;
 
   FileRecords(String file, String channel, int limit) {
     this.channel = channel;

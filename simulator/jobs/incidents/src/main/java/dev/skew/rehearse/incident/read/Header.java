@@ -35,6 +35,7 @@ record Header(
   private static final Pattern INCIDENT_DATE =
       Pattern.compile(
           "(?i)\\W*((incident|outage|event|start) date|date of (the )?(incident|outage)|incident (from|start)|occurred)\\b");
+  private static final Pattern PUBLISHED = Pattern.compile("(?i)\\W*(pub\\w*|posted|updated)\\b");
   private static final Pattern TITLE = Pattern.compile("(?i)title:");
   private static final Pattern DATE = Pattern.compile("(?i)\\W*dates?\\b");
   private static final Pattern YEAR = Pattern.compile("(?<![\\d#])20[0-3]\\d(?!\\d)");
@@ -83,7 +84,7 @@ record Header(
             line -> INCIDENT_DATE.matcher(line.text()).lookingAt(),
             line -> line.kind() == Kind.HEADING || TITLE.matcher(line.text()).lookingAt(),
             line -> line.text().startsWith("On "),
-            line -> true);
+            line -> !PUBLISHED.matcher(line.text()).lookingAt());
     for (Predicate<PostmortemLine> source : sources) {
       List<WrittenDate> dates =
           texts(lines, source).stream()

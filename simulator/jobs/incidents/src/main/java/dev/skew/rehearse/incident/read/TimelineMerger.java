@@ -77,7 +77,11 @@ final class TimelineMerger {
     Timeline written =
         all.stream().filter(each -> !each.prose().isEmpty()).findFirst().orElse(all.get(0));
     return new Timeline(
-        name, rows, all.stream().flatMap(each -> each.prose().stream()).toList(), written.zone());
+        name,
+        rows,
+        all.stream().flatMap(each -> each.prose().stream()).toList(),
+        written.zone(),
+        all.stream().anyMatch(Timeline::isDateAssumed));
   }
 
   /** The fields by which duplicate rows are detected. */

@@ -167,7 +167,12 @@ public final class TimelineReader {
       byIncident.forEach(
           (name, rows) ->
               timelines.add(
-                  new Timeline(name, RowOrder.sort(rows, records), records.prose(), times.zone())));
+                  new Timeline(
+                      name,
+                      RowOrder.sort(rows, records),
+                      records.prose(),
+                      times.zone(),
+                      records.isDateAssumed)));
     }
     return timelines;
   }
