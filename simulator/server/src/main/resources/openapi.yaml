@@ -2006,6 +2006,27 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "409": { $ref: "#/components/responses/Conflict" }
 
+  /api/incidents/{incident}/action-items:
+    parameters: [{ $ref: "#/components/parameters/incident" }]
+    get:
+      tags: [Incidents]
+      operationId: getIncidentActionItems
+      summary: Suggest action items for a what-if comparison
+      security: [{ server: [] }]
+      responses:
+        "200":
+          description: Items that fit the affected service. They have not been simulated.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: { type: array, items: { type: string } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
   /api/incidents/{incident}/drill:
     parameters: [{ $ref: "#/components/parameters/incident" }]
     get:
@@ -2210,9 +2231,9 @@ paths:
     post:
       tags: [Incidents]
       operationId: startIncidentWhatIf
-      summary: Compare with a sooner or later response
+      summary: Compare with action items, or with a sooner or later response
       description: |
-        Simulates the incident twice with the same seed.
+        Give either `sooner` or `items`. Simulates the incident as it happened and with each change, with the same seed.
         It runs in the background and replaces the previous what-if comparison.
       security: [{ server: [] }]
       requestBody:
@@ -2221,10 +2242,13 @@ paths:
             schema:
               type: object
               additionalProperties: false
-              required: [sooner]
               properties:
                 sooner: { type: string, description: "The shift in the time of the incident, such as 10m; -5m is later." }
                 changes: { type: array, items: { type: string }, description: IDs of the changes to move. Defaults to the response. }
+                items: { type: array, minItems: 1, maxItems: 5, items: { type: string }, description: "Action items, such as `pool checkout=50`. Each is compared separately." }
+                rules: { $ref: "#/components/schemas/Rules" }
+                routing: { type: string, description: An Alertmanager configuration. Like `rules` and `profile` it requires `items`. }
+                profile: { type: string, description: The name or the contents of a monitoring profile. }
                 seed: { type: integer, default: 1 }
             examples:
               usual:
@@ -3802,7 +3826,11 @@ components:
             seed: { type: integer }
             verdict: { type: string }
             check: { $ref: "#/components/schemas/IncidentCheck" }
-            sooner: { type: number, description: "In seconds." }
+            sooner: { type: number, description: "In seconds; 0 for action items." }
+            outcomes:
+              type: [array, "null"]
+              description: The replay as it happened, and then each action item. Null for `sooner`.
+              items: { $ref: "#/components/schemas/IncidentOutcome" }
             duration: { $ref: "#/components/schemas/Seconds" }
             moves:
               type: array
@@ -3829,6 +3857,25 @@ components:
                   notable: { type: boolean, description: "It differs by at least 10%." }
             curves: { type: array, items: { $ref: "#/components/schemas/IncidentCurve" } }
             warnings: { type: array, items: { type: string } }
+    IncidentOutcome:
+      type: object
+      required: [item, effect, verdict, summary, requests, pageDelay]
+      properties:
+        item: { type: string }
+        effect: { enum: ["", prevents, reduces, pages-sooner, no-effect, worse, not-tested], description: Empty for the replay as it happened. }
+        verdict: { type: string, description: "Such as `reduces by 54%`." }
+        summary: { type: string, description: "The figures in words, or why the item was not tested." }
+        requests:
+          type: [object, "null"]
+          description: The simulated requests from the first fault on.
+          required: [total, failed, failedShare, slow, hasImpact]
+          properties:
+            total: { type: integer }
+            failed: { type: integer }
+            failedShare: { type: number }
+            slow: { type: [integer, "null"], description: Null unless the record gives a latency. }
+            hasImpact: { type: boolean, description: They fared worse than before the fault. }
+        pageDelay: { type: [number, "null"], description: Seconds from the start of the impact as it happened to the first page. }
     IncidentRules:
       type: object
       required: [state, percent, outdated, error, result]

@@ -1,5 +1,8 @@
 package dev.skew.serve.http;
 
+import static org.apache.pekko.http.javadsl.model.StatusCodes.CREATED;
+import static org.apache.pekko.http.javadsl.model.StatusCodes.OK;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import dev.skew.serve.http.routing.Bodies;
@@ -21,6 +24,7 @@ import dev.skew.world.fault.Quantities;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,24 +99,36 @@ final class IncidentEndpoints {
   }
 
   List<Endpoint> all() {
-    List<Endpoint> all =
-        new ArrayList<>(
-            List.of(
-                Access.SERVER.get(INCIDENTS, call -> ok(incidents::list)),
-                Access.SERVER.post(INCIDENTS, this::create),
-                Access.SERVER.get(INCIDENT, call -> ok(() -> incidents.get(id(call)))),
-                Access.SERVER.delete(INCIDENT, call -> empty(() -> incidents.delete(id(call)))),
-                post("decisions", DecisionsRequest.class, StatusCodes.OK, this::decide),
-                post("answers", AnswersRequest.class, StatusCodes.OK, this::answer),
-                post("scenario", ScenarioRequest.class, StatusCodes.OK, this::replayOn),
-                Access.SERVER.get(INCIDENT + "/drill", call -> ok(() -> incidents.drill(id(call)))),
-                post("replay", SeedRequest.class, StatusCodes.CREATED, this::replay),
-                post("fit", SeedRequest.class, StatusCodes.CREATED, this::fit),
-                post("causes", CauseRequest.class, StatusCodes.CREATED, this::tryCauses),
-                post("what-if", WhatIfRequest.class, StatusCodes.CREATED, this::whatIf),
-                Access.SERVER.get(INCIDENT + "/action-items", call -> ok(() -> suggest(id(call)))),
-                post("rules", RulesRequest.class, StatusCodes.CREATED, this::checkRules),
-                Access.SERVER.get(INCIDENT + "/report", this::report)));
+    List<Endpoint> all = new ArrayList<>();
+    Collections.addAll(
+        all,
+        Access.SERVER.get(INCIDENTS, call -> ok(incidents::list)),
+        Access.SERVER.post(INCIDENTS, this::create),
+        Access.SERVER.get(INCIDENT, call -> ok(() -> incidents.get(id(call)))),
+        Access.SERVER.delete(INCIDENT, call -> empty(() -> incidents.delete(id(call)))),
+        post("decisions", DecisionsRequest.class, OK, this::decide),
+        post("answers", AnswersRequest.class, OK, this::answer),
+        post(
+            "scenario",
+            ScenarioRequest.class,
+            OK,
+            (id, it) -> incidents.replayOn(id, it.scenario())),
+        Access.SERVER.get(INCIDENT + "/drill", call -> ok(() -> incidents.drill(id(call)))),
+        post(
+            "replay",
+            SeedRequest.class,
+            CREATED,
+            (id, it) -> incidents.replay(id, seed(it.seed()))),
+        post("fit", SeedRequest.class, CREATED, (id, it) -> incidents.fit(id, seed(it.seed()))),
+        post(
+            "causes",
+            CauseRequest.class,
+            CREATED,
+            (id, it) -> incidents.tryCauses(id, it.cause(), seed(it.seed()))),
+        post("what-if", WhatIfRequest.class, CREATED, this::whatIf),
+        Access.SERVER.get(INCIDENT + "/action-items", call -> ok(() -> suggest(id(call)))),
+        post("rules", RulesRequest.class, CREATED, this::checkRules),
+        Access.SERVER.get(INCIDENT + "/report", this::report));
     for (AnalysisKind kind : AnalysisKind.values()) {
       String path = INCIDENT + "/" + kind.label();
       all.add(Access.SERVER.get(path, call -> ok(() -> incidents.status(id(call), kind))));
@@ -139,7 +155,7 @@ final class IncidentEndpoints {
   private HttpResponse create(String body) {
     byte[] bytes = (body.isEmpty() ? "{}" : body).getBytes(StandardCharsets.UTF_8);
     Incidents.Created created = incidents.create(Bodies.read(bytes, IncidentSource.class));
-    return json(StatusCodes.CREATED, created.document())
+    return json(CREATED, created.document())
         .addHeader(Location.create(INCIDENTS + "/" + created.id()));
   }
 
@@ -153,22 +169,6 @@ final class IncidentEndpoints {
   private String answer(String id, AnswersRequest request) {
     return incidents.answer(
         id, HttpProblem.required(request.answers(), "answers", "an object with a value by topic"));
-  }
-
-  private String replayOn(String id, ScenarioRequest request) {
-    return incidents.replayOn(id, request.scenario());
-  }
-
-  private String replay(String id, SeedRequest request) {
-    return incidents.replay(id, seed(request.seed()));
-  }
-
-  private String tryCauses(String id, CauseRequest request) {
-    return incidents.tryCauses(id, request.cause(), seed(request.seed()));
-  }
-
-  private String fit(String id, SeedRequest request) {
-    return incidents.fit(id, seed(request.seed()));
   }
 
   private String whatIf(String id, WhatIfRequest request) {
@@ -214,7 +214,7 @@ final class IncidentEndpoints {
   }
 
   private CompletionStage<HttpResponse> ok(Supplier<String> document) {
-    return respond(() -> json(StatusCodes.OK, document.get()));
+    return respond(() -> json(OK, document.get()));
   }
 
   private CompletionStage<HttpResponse> empty(Runnable action) {

@@ -28,10 +28,10 @@ record ActionItem(String text, String edits) {
             .formatted(text, KINDS.stream().map(kind -> kind.get("form")).toList()));
   }
 
-  /** The expression of a new alert, followed by its duration if it has one; otherwise empty. */
+  /** The expression of a new alert, and its duration; empty for another item. */
   List<String> alert() {
     return text.startsWith("alert ")
-        ? List.of(text.substring(6).split(" for (?=\\w+$)", -1))
+        ? List.of((text.substring(6) + " for 0s").split(" for (?=\\w+( for 0s)?$)", -1))
         : List.of();
   }
 
@@ -45,7 +45,7 @@ record ActionItem(String text, String edits) {
     List<String> called = stores.isEmpty() ? all : stores;
     String edge = words[1].contains(":") ? words[1] : service + ":" + String.join("", called);
     if (edits.contains("${edge}") && !graph.edgeNames().contains(edge)) {
-      throw IncidentException.invalid("name one of the calls " + graph.edgeNames());
+      throw new IllegalArgumentException("name one of the calls " + graph.edgeNames());
     }
     String filled =
         edits
@@ -57,7 +57,7 @@ record ActionItem(String text, String edits) {
     for (Map<?, ?> edit : maps(DrillScenarios.parse(filled))) {
       if (merge(scenario, edit) instanceof Map<?, ?> edited) {
         if (edit.get("refusal") instanceof String reason) {
-          throw IncidentException.invalid(reason);
+          throw new IllegalArgumentException(reason);
         }
         return edited;
       }

@@ -18,7 +18,6 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.report.RunOverview;
@@ -32,7 +31,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tests action items on the replay of an incident. Methods throw {@link IncidentException}.
+ * Tests action items on the replay of an incident. An item that cannot be tested causes an {@link
+ * IllegalArgumentException}.
  *
  * @param text the source of the request's scenario
  * @param limits rejects the text of a scenario that is too large
@@ -46,6 +46,10 @@ public record ActionItems(
     Consumer<String> limits) {
 
   private static final String ALERT = "ActionItem";
+  private static final String RULE =
+      "groups: [{name: %s, interval: 15s, rules: [{alert: %1$s, expr: %s, for: %s, labels: {severity: page}}]}]";
+  private static final String CONDITION =
+      "metric: %s, comparator: at-least, value: 1, edge: any, %s";
 
   /** See {@code IncidentOutcome} in {@code openapi.yaml}. */
   public record Outcome(
@@ -56,7 +60,7 @@ public record ActionItems(
       @Nullable Tally requests,
       @Nullable Double pageDelay) {}
 
-  private record Variant(Map<?, ?> source, Scenario scenario, AlertingConfig alerting) {}
+  private record Variant(Map<Object, Object> source, Scenario scenario, AlertingConfig alerting) {}
 
   static void validate(List<String> items) {
     if (items.isEmpty() || items.stream().map(ActionItem::of).toList().size() > 5) {
@@ -66,9 +70,6 @@ public record ActionItems(
 
   /** The replay as it happened, and then each item. */
   public List<Outcome> compare(List<String> items, SimulationRunner runner) {
-    if (items.isEmpty()) {
-      return List.of();
-    }
     validate(items);
     return compare(items, run(List.of(), runner), runner);
   }
@@ -80,11 +81,9 @@ public record ActionItems(
     for (String item : items) {
       try {
         all.add(outcome(item, run(List.of(item), runner), startNanos, before));
-      } catch (IncidentException e) {
-        if (e.kind() != IncidentException.Kind.INVALID) {
-          throw e;
-        }
-        all.add(new Outcome(item, "not-tested", "not tested", "" + e.getMessage(), null, null));
+      } catch (IllegalArgumentException e) {
+        String reason = String.valueOf(e.getMessage());
+        all.add(new Outcome(item, "not-tested", "not tested", reason, null, null));
       }
     }
     return all;
@@ -100,23 +99,21 @@ public record ActionItems(
       String when = Units.wholeSeconds(Math.abs(delay)) + (delay < 0 ? " before" : " after");
       paged = "%s paged %s the impact began".formatted(page.episode().alertName(), when);
     }
-    String verdict = "";
-    if (before != null && before.requests != null) {
-      verdict =
-          ActionItem.of(item).alert().isEmpty()
-              ? tally.verdict(before.requests)
-              : verdict(before.pageDelay, delay);
+    Tally base = before == null ? null : before.requests;
+    String verdict = base == null ? "" : tally.verdict(base);
+    if (before != null && item.strip().startsWith("alert")) {
+      verdict = sooner(before.pageDelay, delay);
     }
     String effect = verdict.replaceFirst(" by .*|:.*", "").replace(' ', '-');
     return new Outcome(item, effect, verdict, tally.describe() + "; " + paged, tally, delay);
   }
 
-  private static String verdict(@Nullable Double before, @Nullable Double delay) {
+  private static String sooner(@Nullable Double before, @Nullable Double delay) {
     if (delay == null || before == null) {
       return delay == null ? "no effect" : "pages sooner: no other rule pages";
     }
     // A smaller difference depends on when the rules happen to be evaluated.
-    return before - delay < 15
+    return before < delay + 15
         ? "no effect"
         : "pages sooner by " + Units.wholeSeconds(before - delay);
   }
@@ -142,20 +139,17 @@ public record ActionItems(
     RunRequest changed = request.withScenario(variant.scenario.withoutMeasuredExpectations());
     MonitoredRun run = monitor(changed, variant.alerting, runner);
     refuseIf(!items.isEmpty() && !run.warnings().isEmpty(), String.join("; ", run.warnings()));
-    refuseIf(
-        variant.scenario.timeline().size() > request.scenario().timeline().size()
-            && run.overview().faults().stream()
-                .anyMatch(each -> each.startNanos() == 0 && each.endNanos().isPresent()),
-        "the change is cleared during the run");
+    var added = run.overview().faults().stream().filter(each -> each.startNanos() == 0);
+    boolean isCleared = faultNanos() > 0 && added.anyMatch(each -> each.endNanos().isPresent());
+    refuseIf(isCleared && !items.isEmpty(), "the change is cleared during the run");
     for (var rule : variant.alerting.alerts().stream().skip(alerting.alerts().size()).toList()) {
-      Optional<String> untested = run.audit().untested(rule);
-      refuseIf(untested.isPresent(), untested.orElse(""));
+      run.audit().untested(rule).ifPresent(reason -> refuseIf(true, reason));
       var own = run.audit().deliveries().stream().map(AlertDelivery::episode);
       var first = own.filter(each -> each.alertName().equals(rule.name())).findFirst();
       refuseIf(isSymptom && first.isEmpty(), "a symptom replay may not drive what the alert reads");
-      refuseIf(
-          first.filter(each -> run.nanosAt(each.activeAtMillis()) < faultNanos()).isPresent(),
-          "the alert is active before the first fault");
+      long activeNanos =
+          first.map(each -> run.nanosAt(each.activeAtMillis())).orElse(Long.MAX_VALUE);
+      refuseIf(activeNanos < faultNanos(), "the alert is active before the first fault");
     }
     return run;
   }
@@ -164,11 +158,9 @@ public record ActionItems(
     ImpactRecorder impact = new ImpactRecorder(recorded, Draft.routineEntries(run.scenario()));
     Monitoring monitoring = new Monitoring(run, rules.rules());
     RunOverview overview = RunOverview.reading(run, monitoring);
-    Report report = runner.run(run, new Listeners(List.of(monitoring, overview, impact)));
-    var routing = Optional.of(rules.routingFor(run.scenario()));
-    var routed = new AlertingConfig(rules.rules(), rules.skipped(), routing, rules.ignored());
-    var audit =
-        new AlertAudit(monitoring, routed, new RuleErrors(monitoring), report.virtualNanos());
+    var report = runner.run(run, new Listeners(List.of(monitoring, overview, impact)));
+    RuleErrors errors = new RuleErrors(monitoring);
+    var audit = new AlertAudit(monitoring, rules, errors, report.virtualNanos());
     return new MonitoredRun(report, monitoring, overview, audit, impact);
   }
 
@@ -184,11 +176,7 @@ public record ActionItems(
         source.putAll(item.applyTo(source, base.machinery().services()));
         if (!alert.isEmpty()) {
           String rule =
-              "groups: [{name: %s, interval: 15s, rules: [{alert: %1$s, expr: %s, for: %s, labels: {severity: page}}]}]"
-                  .formatted(
-                      ALERT + (items.size() == 1 ? "" : items.indexOf(item.text())),
-                      YamlText.json(alert.get(0)),
-                      alert.size() == 1 ? "0s" : alert.get(1));
+              RULE.formatted(name(item.text(), items), YamlText.json(alert.get(0)), alert.get(1));
           RuleFile file = RuleFile.read("alert", rule, base.monitoring().dialect());
           refuseIf(!file.skipped().isEmpty(), String.join("; ", file.messages()));
           groups.addAll(file.groups());
@@ -200,20 +188,24 @@ public record ActionItems(
         refuseIf(!TimelineChange.isResponse(added, List.of()), "it is not an operator action");
         refuseIf(faultNanos() < 30e9, "a command needs 30 s before the first fault to settle");
       }
+      var routing = Optional.of(alerting.routingFor(base));
+      var rules = new AlertingConfig(groups, alerting.skipped(), routing, alerting.ignored());
       return new Variant(
-          source,
-          read.withMonitoring(base.monitoring()).withHistory(base.history()),
-          new AlertingConfig(groups, alerting.skipped(), alerting.routing(), alerting.ignored()));
-    } catch (ScenarioException e) {
-      throw IncidentException.invalid(e.problems().get(0).message());
-    } catch (BadFileException e) {
-      throw IncidentException.invalid(e.problems().get(0).message());
+          source, read.withMonitoring(base.monitoring()).withHistory(base.history()), rules);
+    } catch (ScenarioException | BadFileException | RuntimeException e) {
+      // Positions in generated text mean nothing to the user.
+      String reason = String.valueOf(e.getMessage()).replaceAll("(?m)^\\w+:\\d\\S* \\S+: ", "");
+      throw new IllegalArgumentException(reason, e);
     }
+  }
+
+  private static String name(String item, List<String> items) {
+    return ALERT + (items.size() == 1 ? "" : 1 + items.indexOf(item));
   }
 
   private static void refuseIf(boolean condition, String reason) {
     if (condition) {
-      throw IncidentException.invalid(reason);
+      throw new IllegalArgumentException(reason);
     }
   }
 
@@ -226,7 +218,7 @@ public record ActionItems(
       try {
         var unused = variant(List.of(item));
         fitting.add(item);
-      } catch (IncidentException e) {
+      } catch (IllegalArgumentException e) {
         // It does not fit.
       }
     }
@@ -250,18 +242,15 @@ public record ActionItems(
     }
     // A scenario cannot contain a rule, so it expects the condition of a new alert.
     for (String item : items.stream().filter(each -> each.startsWith("alert ")).toList()) {
-      String name = ALERT + (items.size() == 1 ? "" : items.indexOf(item));
-      var own =
-          pages(run).stream().filter(each -> each.episode().alertName().equals(name)).toList();
-      refuseIf(own.isEmpty(), "'" + item + "' does not page");
-      expect.add(
-          entry(
-              "metric: %s, comparator: at-least, value: 1, edge: any, %s",
-              YamlText.json("count(%s) or vector(0)".formatted(ActionItem.of(item).alert().get(0))),
-              window(run.nanosAt(own.get(0).episode().activeAtMillis()))));
+      var own = pages(run).stream().map(AlertDelivery::episode);
+      var first = own.filter(each -> each.alertName().equals(name(item, items))).findFirst();
+      refuseIf(first.isEmpty(), "'" + item + "' does not page");
+      String query = "count(%s) or vector(0)".formatted(ActionItem.of(item).alert().get(0));
+      String window = window(run.nanosAt(first.orElseThrow().activeAtMillis()));
+      expect.add(entry(CONDITION, YamlText.json(query), window));
     }
     refuseIf(expect.isEmpty(), "the replay has neither requests nor a page to check");
-    Map<Object, Object> check = new LinkedHashMap<>(variant(items).source);
+    Map<Object, Object> check = variant(items).source;
     expect.addAll(DrillScenarios.invariants(check));
     check.put("expect", expect);
     return DrillScenarios.dump(check);

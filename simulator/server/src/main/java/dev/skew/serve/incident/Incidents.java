@@ -12,6 +12,7 @@ import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.serve.incident.AnalysisQueue.Work;
 import dev.skew.serve.incident.IncidentBuilder.Drafted;
 import dev.skew.serve.incident.IncidentException.Kind;
 import dev.skew.serve.incident.IncidentStore.Input;
@@ -57,8 +58,6 @@ public final class Incidents {
   private record Listing(List<IncidentStore.Summary> incidents, List<BuiltIn> builtIn) {}
 
   private record BuiltIn(String id, String summary) {}
-
-  private record Drill(String scenario) {}
 
   private record Status(
       String state, int percent, boolean outdated, String error, @Nullable RawValue result) {}
@@ -120,38 +119,31 @@ public final class Incidents {
 
   /** Applies all decisions or none, and returns the incident. */
   public String decide(String id, List<@Nullable Decision> decisions) {
-    return edit(
-        id,
-        before -> {
-          Edits edits = before;
-          for (Decision each : decisions) {
-            if (each == null || each.row() == null) {
-              throw IncidentException.invalid("decisions: each entry requires a row");
-            }
-            edits = edits.withCommand(each.row(), each.command());
-          }
-          return edits;
-        });
+    Input input = stored(id);
+    Edits edits = edits(input);
+    for (Decision each : decisions) {
+      if (each == null || each.row() == null) {
+        throw IncidentException.invalid("decisions: each entry requires a row");
+      }
+      edits = edits.withCommand(each.row(), each.command());
+    }
+    return edit(id, input, edits);
   }
 
   /** Applies all answers or none, by topic, and returns the incident. Null resets a fact. */
   public String answer(String id, Map<String, @Nullable String> answers) {
-    return edit(id, before -> before.withAnswers(answers));
+    Input input = stored(id);
+    return edit(id, input, edits(input).withAnswers(answers));
   }
 
   /** Replays the incident on the team's scenario, or if that is null, on a drafted one. */
   public String replayOn(String id, IncidentSource.@Nullable File scenario) {
-    return edit(id, before -> before.withScenario(scenario));
+    Input input = stored(id);
+    return edit(id, input, edits(input).withScenario(scenario));
   }
 
-  /** The change refers to the rows of the stored document. */
-  private String edit(String id, UnaryOperator<Edits> change) {
-    return edit(id, stored(id), change);
-  }
-
-  /** Fails unless the input is still the latest revision. */
-  private String edit(String id, Input input, UnaryOperator<Edits> change) {
-    Edits after = change.apply(edits(input));
+  /** The edits refer to the rows of the input. Fails unless that is still the latest revision. */
+  private String edit(String id, Input input, Edits after) {
     IncidentSource.Content content = content(input, after);
     Redraft redraft = redraft(id, content, edits(input).withScenario(after.scenario()));
     int revision = input.revision() + 1;
@@ -191,14 +183,10 @@ public final class Incidents {
           FitResult result =
               FitResult.of(Fitter.fit(metrics, scenario, seed, Fitter.DEFAULT_RUNS, runner));
 
-          edit(id, input, edits -> edits.withFit(result));
+          edit(id, input, edits(input).withFit(result));
           return result;
         };
-    queue.submit(
-        id,
-        input.revision(),
-        AnalysisKind.FIT,
-        new AnalysisQueue.Work(Fitter.DEFAULT_RUNS, compute));
+    queue.submit(id, input.revision(), AnalysisKind.FIT, new Work(Fitter.DEFAULT_RUNS, compute));
     return status(id, AnalysisKind.FIT);
   }
 
@@ -239,30 +227,18 @@ public final class Incidents {
 
   public String replay(String id, long seed) {
     return start(
-        id,
-        AnalysisKind.REPLAY,
-        incident ->
-            new AnalysisQueue.Work(1, runner -> IncidentReplay.run(incident, seed, runner)));
+        id, AnalysisKind.REPLAY, it -> new Work(1, run -> IncidentReplay.run(it, seed, run)));
   }
 
   /** Moves the given changes, or if they are null, the response. */
   public String whatIf(String id, Duration sooner, @Nullable List<String> changes, long seed) {
-    return start(
-        id, AnalysisKind.WHAT_IF, incident -> WhatIf.prepare(incident, sooner, changes, seed));
+    return start(id, AnalysisKind.WHAT_IF, it -> WhatIf.prepare(it, sooner, changes, seed));
   }
 
   /** Compares each action item with the replay. Without rules, the built-in ones page. */
   public String whatIf(String id, List<String> items, Rules rules, long seed) {
-    ActionItems.validate(items);
     return start(
-        id,
-        AnalysisKind.WHAT_IF,
-        incident -> {
-          long unused = incident.firstFaultNanos();
-          ActionItems replay = actionItems(incident, rules, seed);
-          return new AnalysisQueue.Work(
-              1 + items.size(), runner -> WhatIf.of(incident, replay, items, runner));
-        });
+        id, AnalysisKind.WHAT_IF, it -> WhatIf.prepare(it, actionItems(it, rules, seed), items));
   }
 
   public String suggestItems(String id, Rules rules) {
@@ -300,7 +276,7 @@ public final class Incidents {
         });
   }
 
-  private String start(String id, AnalysisKind kind, Function<Incident, AnalysisQueue.Work> work) {
+  private String start(String id, AnalysisKind kind, Function<Incident, Work> work) {
     Incident incident = incident(id);
     queue.submit(id, incident.document().revision(), kind, work.apply(incident));
     return status(id, kind);
@@ -330,11 +306,12 @@ public final class Incidents {
   /** An HTML page with the timeline and every result that is up to date. */
   public String report(String id) {
     IncidentDocument document = document(id);
-    return new IncidentReport(document)
-        .render(
+    return new IncidentReport(
+            document,
             result(document, AnalysisKind.REPLAY, IncidentReplay.class),
             result(document, AnalysisKind.WHAT_IF, WhatIf.class),
-            result(document, AnalysisKind.RULES, RuleCheck.class));
+            result(document, AnalysisKind.RULES, RuleCheck.class))
+        .render();
   }
 
   /** The scenario of the drill, whose debrief gives the check of the latest replay. */
@@ -348,7 +325,7 @@ public final class Incidents {
               : "the drill would have no fault, or reward a response that the record calls ineffective; see the assumptions, and name another cause");
     }
     if (document.builtIn()) {
-      return Documents.write(new Drill(document.drill()));
+      return Documents.write(Map.of("scenario", document.drill()));
     }
     String check =
         Optional.ofNullable(result(document, AnalysisKind.REPLAY, IncidentReplay.class))
@@ -357,7 +334,7 @@ public final class Incidents {
             .orElse(UNCHECKED);
     String text = edits(stored(id)).withModel(document.drill());
     return Documents.write(
-        new Drill(DrillScenarios.withDebrief(text, check, document.assumptions())));
+        Map.of("scenario", DrillScenarios.withDebrief(text, check, document.assumptions())));
   }
 
   private <T> @Nullable T result(IncidentDocument document, AnalysisKind kind, Class<T> type) {

@@ -7,19 +7,16 @@ import dev.skew.rehearse.incident.impact.Ending;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.whatif.ComparisonJson;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +43,12 @@ record WhatIf(
     List<String> warnings,
     @Nullable List<ActionItems.Outcome> outcomes) {
 
-  record Move(String id, String description, double from, double to) {}
+  record Move(String id, String description, double from, double to) {
+    static Move of(TimelineChange change, long toNanos) {
+      double from = Documents.seconds(change.atNanos());
+      return new Move(change.id(), change.description(), from, Documents.seconds(toNanos));
+    }
+  }
 
   /**
    * A measure that differs.
@@ -82,28 +84,15 @@ record WhatIf(
       newNanos.put(change, shifted);
     }
     RunRequest base = extended(incident.request(seed), newNanos);
-    RunRequest shifted =
-        base.withScenario(
-            base.scenario()
-                .withTimeline(TimelineChange.move(base.scenario().timeline(), newNanos)));
-    List<Move> moves = new ArrayList<>();
-    for (var each : newNanos.entrySet()) {
-      TimelineChange change = each.getKey();
-      double from = Documents.seconds(change.atNanos());
-      moves.add(
-          new Move(change.id(), change.description(), from, Documents.seconds(each.getValue())));
-    }
-    List<String> warnings = reordered(incident, newNanos);
+    var moved = TimelineChange.move(base.scenario().timeline(), newNanos);
+    RunRequest shifted = base.withScenario(base.scenario().withTimeline(moved));
     return new AnalysisQueue.Work(
         2,
-        runner ->
-            compare(
-                incident,
-                MonitoredRun.of(incident, base, runner),
-                MonitoredRun.of(incident, shifted, runner),
-                sooner,
-                moves,
-                warnings));
+        runner -> {
+          MonitoredRun first = MonitoredRun.of(incident, base, runner);
+          return compare(
+              incident, first, MonitoredRun.of(incident, shifted, runner), sooner, newNanos);
+        });
   }
 
   private static List<TimelineChange> select(Incident incident, @Nullable List<String> ids) {
@@ -113,15 +102,9 @@ record WhatIf(
         throw IncidentException.invalid("changes: unknown ID '" + id + "'");
       }
     }
-    List<String> chosen =
-        ids != null
-            ? ids
-            : incident.document().changes().stream()
-                .filter(IncidentDocument.ScenarioChange::response)
-                .map(IncidentDocument.ScenarioChange::id)
-                .toList();
-    List<TimelineChange> selected =
-        all.stream().filter(change -> chosen.contains(change.id())).toList();
+    var response = incident.document().changes().stream().filter(each -> each.response());
+    List<String> chosen = ids != null ? ids : response.map(each -> each.id()).toList();
+    var selected = all.stream().filter(change -> chosen.contains(change.id())).toList();
     if (selected.isEmpty()) {
       throw IncidentException.invalid(
           "there is no action to move; give the row of the repair a command, such as"
@@ -153,13 +136,10 @@ record WhatIf(
     for (var each : newNanos.entrySet()) {
       delay = Math.max(delay, each.getValue() - each.getKey().atNanos());
     }
+    var end = OptionalLong.of(request.endNanos() + delay);
     return delay == 0
         ? request
-        : new RunRequest(
-            Drills.request(request).scenario(),
-            request.seed(),
-            List.of(),
-            OptionalLong.of(request.endNanos() + delay));
+        : new RunRequest(Drills.request(request).scenario(), request.seed(), List.of(), end);
   }
 
   private static List<String> reordered(Incident incident, Map<TimelineChange, Long> newNanos) {
@@ -186,9 +166,8 @@ record WhatIf(
       MonitoredRun first,
       MonitoredRun second,
       Duration sooner,
-      List<Move> moves,
-      List<String> notes) {
-    List<String> warnings = new ArrayList<>(notes);
+      Map<TimelineChange, Long> newNanos) {
+    List<String> warnings = reordered(incident, newNanos);
     first.warnings().forEach(each -> warnings.add("As it happened: " + each));
     second.warnings().forEach(each -> warnings.add("What if: " + each));
     boolean isComparable = first.report().virtualNanos() == second.report().virtualNanos();
@@ -198,11 +177,14 @@ record WhatIf(
     Check check = Check.of(incident.document(), first);
     return new WhatIf(
         first.report().seed(),
-        check.qualify(verdict(incident, first, second, sooner)),
+        check.qualify(
+            isComparable
+                ? verdict(incident, first, second, sooner)
+                : "The runs cannot be compared."),
         check,
         Documents.seconds(sooner.toNanos()),
         Documents.seconds(first.overview().durationNanos()),
-        moves,
+        newNanos.entrySet().stream().map(each -> Move.of(each.getKey(), each.getValue())).toList(),
         MeasureDifference.between(first.report(), second.report()).stream()
             .filter(each -> isComparable)
             .sorted(Comparator.comparing(each -> each.change() == MeasureDifference.Change.OTHER))
@@ -216,27 +198,31 @@ record WhatIf(
         null);
   }
 
-  static WhatIf of(
-      Incident incident, ActionItems replay, List<String> items, SimulationRunner runner) {
-    MonitoredRun base = replay.run(List.of(), runner);
-    List<ActionItems.Outcome> all = replay.compare(items, base, runner);
-    Check check = Check.of(incident.document(), base);
-    String verdict =
-        all.stream()
-            .skip(1)
-            .map(each -> each.item() + ": " + each.verdict() + ".")
-            .collect(Collectors.joining(" "));
-    return new WhatIf(
-        base.report().seed(),
-        check.qualify(verdict),
-        check,
-        0,
-        incident.document().duration(),
-        List.of(),
-        List.of(),
-        List.of(),
-        base.warnings(),
-        all);
+  static AnalysisQueue.Work prepare(Incident incident, ActionItems replay, List<String> items) {
+    ActionItems.validate(items);
+    long unused = incident.firstFaultNanos();
+    return new AnalysisQueue.Work(
+        1 + items.size(),
+        runner -> {
+          MonitoredRun base = replay.run(List.of(), runner);
+          var all = replay.compare(items, base, runner);
+          Check check = Check.of(incident.document(), base);
+          var verdicts =
+              all.stream().skip(1).map(each -> each.item() + ": " + each.verdict() + ".");
+          String verdict = check.qualify(verdicts.collect(Collectors.joining(" ")));
+          double end = incident.document().duration();
+          return new WhatIf(
+              base.report().seed(),
+              verdict,
+              check,
+              0,
+              end,
+              List.of(),
+              List.of(),
+              List.of(),
+              base.warnings(),
+              all);
+        });
   }
 
   private static String verdict(
@@ -245,19 +231,16 @@ record WhatIf(
         "Acting %s %s"
             .formatted(Quantities.duration(sooner.abs()), sooner.isNegative() ? "later" : "sooner");
     List<ImpactChange> changes = ImpactChange.between(first.impact(), second.impact());
-    if (first.report().virtualNanos() != second.report().virtualNanos()) {
-      return "The runs cannot be compared.";
-    }
+
     if (changes.isEmpty()) {
       return "Requests are not affected in either run.";
     }
+    var passive =
+        Stream.of(Ending.values()).filter(it -> !it.isAction()).map(Ending::label).toList();
     boolean wasNoAction =
         incident.document().facts().stream()
-            .filter(fact -> fact.topic().equals(Topic.ENDING.label()))
             .anyMatch(
-                fact ->
-                    Stream.of(Ending.values())
-                        .anyMatch(each -> !each.isAction() && each.label().equals(fact.value())));
+                it -> it.topic().equals(Topic.ENDING.label()) && passive.contains(it.value()));
     return "%s, %s.%s"
         .formatted(
             acting,
@@ -279,13 +262,10 @@ record WhatIf(
   }
 
   private static Difference difference(MeasureDifference each) {
-    Optional<Measure> measure =
-        Arrays.stream(Measure.values())
-            .filter(known -> known.label().equals(each.name()))
-            .findFirst();
+    var measure = Stream.of(Measure.values()).filter(known -> known.label().equals(each.name()));
     return new Difference(
         each.name(),
-        measure.map(Measure::meaning).orElse(""),
+        measure.map(Measure::meaning).findFirst().orElse(""),
         ComparisonJson.unit(each.name()),
         finite(each.base()),
         finite(each.forked()),

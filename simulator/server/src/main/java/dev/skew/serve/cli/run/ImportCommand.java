@@ -119,20 +119,19 @@ public final class ImportCommand extends CliCommand {
     if (output.testsItems() && source.scenario() == null) {
       throw new BadInputException("--what-if and --save-check require --scenario FILE");
     }
-    boolean diverged = false;
+
     List<Timeline> timelines = files.isEmpty() ? List.of(new Timeline("", List.of())) : read();
     if (source.isSpecified()) {
-      diverged = compare(requireSingle(timelines));
-    } else {
-      source.requireNoModel();
-      options.requireAbsent("there is no run to monitor without --scenario or --recording");
-      if (writes || hasMetrics) {
-        draft(requireSingle(timelines), writes, hasMetrics);
-      } else {
-        timelines.forEach(this::show);
-      }
+      return compare(requireSingle(timelines)) ? ExitCode.FAILED : ExitCode.MET;
     }
-    return diverged ? ExitCode.FAILED : ExitCode.MET;
+    source.requireNoModel();
+    options.requireAbsent("there is no run to monitor without --scenario or --recording");
+    if (writes || hasMetrics) {
+      draft(requireSingle(timelines), writes, hasMetrics);
+    } else {
+      timelines.forEach(this::show);
+    }
+    return ExitCode.MET;
   }
 
   private List<Timeline> read() throws BadFileException {
@@ -273,14 +272,7 @@ public final class ImportCommand extends CliCommand {
     Optional<ReplayCheck> check =
         record
             .filter(any -> !files.isBuiltIn(report.scenario()))
-            .map(
-                draft ->
-                    ReplayCheck.of(recorder, hasFault(request, draft), ImportText::shortClock)
-                        .given(
-                            draft.facts().stream()
-                                .filter(FactSummary::isOpen)
-                                .map(fact -> fact.topic().label())
-                                .toList()));
+            .map(it -> check(it, request, recorder));
     IncidentComparison compared = IncidentComparison.of(timeline, report, monitoring, clock);
     IncidentComparison comparison =
         options.customizesAlerting(input)
@@ -309,18 +301,17 @@ public final class ImportCommand extends CliCommand {
         (run, listener) -> RunSelection.simulate(run, listener, services, console);
     Path file = output.check;
     try {
-      List<Outcome> outcomes = replay.compare(output.items, runner);
+      List<Outcome> outcomes =
+          output.items.isEmpty() ? List.of() : replay.compare(output.items, runner);
       if (file != null) {
-        String command =
-            "skew run %s --seed %s%s"
-                .formatted(
-                    DisplayText.quoted(file.toString()), request.seed(), options.arguments());
-        InputFiles.write(
-            file, YamlText.comment(command) + replay.regressionCheck(output.items, runner));
+        String name = DisplayText.quoted(file.toString());
+        String command = "skew run " + name + " --seed " + request.seed() + options.arguments();
+        String check = replay.regressionCheck(output.items, runner);
+        InputFiles.write(file, YamlText.comment(command) + check);
         console.note("wrote the check; in CI, run: " + command);
       }
       return outcomes;
-    } catch (IncidentException e) {
+    } catch (IncidentException | IllegalArgumentException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
   }
@@ -353,9 +344,12 @@ public final class ImportCommand extends CliCommand {
   }
 
   /** The entries of a draft without a fault are the actions of responders. */
-  private static boolean hasFault(RunRequest request, Draft draft) {
-    return draft.kind() != ReplayKind.NONE
-        || !request.scenario().timeline().equals(draft.scenario().timeline());
+  private static ReplayCheck check(Draft draft, RunRequest request, ImpactRecorder run) {
+    boolean isDrafted = request.scenario().timeline().equals(draft.scenario().timeline());
+    var open = draft.facts().stream().filter(FactSummary::isOpen).map(it -> it.topic().label());
+    return ReplayCheck.of(
+            run, draft.kind() != ReplayKind.NONE || !isDrafted, ImportText::shortClock)
+        .given(open.toList());
   }
 
   /** Maps the offsets of rows to virtual time. */

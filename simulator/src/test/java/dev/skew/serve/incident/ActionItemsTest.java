@@ -1,0 +1,216 @@
+package dev.skew.serve.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.skew.rehearse.incident.ImpactChange.Tally;
+import dev.skew.rehearse.incident.RecordedImpact;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
+import dev.skew.serve.cli.Terminal;
+import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.incident.ActionItems.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ActionItemsTest {
+
+  private static final String SHOP =
+      """
+      name: shop
+      duration: 3m
+      topology:
+        nodes:
+          - { role: service, service: ingress }
+          - %s
+          - { role: service, service: stock }
+          - { role: client }
+      services:
+        graph:
+          - { name: ingress, ingress: { routes: [{ path: /, to: web }] } }
+          - { name: web }
+          - { name: stock }
+        edges: [{ from: web, to: stock, timeout: 5s, retry: { attempts: 0 }, pool: { size: 4, wait: 1s } }]
+      workloads: [{ name: users, target: services, start: 5s, open: { rate: 4/s } }]
+      timeline:
+        - { at: 30s, fault: chaos service release --service web --version v2.2.0 --leak-connections 10%% }
+        - { at: 170s, fault: chaos service rollback --service web }
+      """;
+
+  private static final String MACHINES =
+      SHOP.formatted("{ role: service, service: web, count: 2 }");
+  private static final String PODS =
+      SHOP.formatted("{ role: kubernetes, count: 2 }")
+          + "kubernetes: { objects: [{ kind: Deployment, metadata: { name: web }, spec: { replicas: 2 } }] }";
+
+  @Test
+  void itemsChangeAServiceOnMachines() {
+    List<Outcome> all =
+        compare(
+            MACHINES,
+            "pool web=50",
+            "timeout web:stock=2s",
+            "replicas web=6",
+            "canary web",
+            "timeout web=100us");
+
+    assertThat(all)
+        .extracting(Outcome::effect)
+        .containsExactly("", "prevents", "no-effect", "reduces", "reduces", "worse");
+    assertThat(all.get(1).summary()).isEqualTo("0 of 607 requests failed (0%); no page");
+  }
+
+  @Test
+  void itemsChangeAServiceInPods() {
+    assertThat(compare(PODS, "pool web=50", "replicas web=6", "probe web=/health", "canary web"))
+        .extracting(Outcome::effect)
+        .containsExactly("", "prevents", "reduces", "reduces", "not-tested");
+  }
+
+  @Test
+  void anAlertIsJudgedByItsPage() {
+    List<Outcome> all =
+        compare(MACHINES, "alert app_build_info{version=\"v2.2.0\"}", "alert up == 0 for 2m");
+
+    assertThat(all).extracting(Outcome::effect).containsExactly("", "pages-sooner", "no-effect");
+    assertThat(all.get(1).requests()).isEqualTo(all.get(0).requests());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pool nobody=5, name one of the calls",
+    "replicas nobody=5, no service nobody",
+    "probe stock=/health, nothing probes stock",
+    "canary stock, no bad release",
+    "timeout web=5parsecs, 5parsecs",
+    "chaos node crash --nodes web-0, not an operator action",
+    "chaos service pool --edge web:stock --size 50 --duration 10s, cleared",
+    "alert no_such_metric > 0, no_such_metric",
+    "alert up == 1, active before the first fault",
+    "alert up ==, ''"
+  })
+  void anItemThatProvesNothingIsNotTested(String item, String reason) {
+    Outcome outcome = compare(MACHINES.replace("3m", "50s").replace("170s", "45s"), item).get(1);
+
+    assertThat(outcome.verdict()).isEqualTo("not tested");
+    assertThat(outcome.summary()).contains(reason);
+  }
+
+  @Test
+  void aSymptomReplayTestsNoChangeAndNoSilentAlert() {
+    assertThat(
+            replay(MACHINES, true)
+                .compare(List.of("pool web=50", "alert up == 0"), new Simulation()))
+        .extracting(Outcome::effect)
+        .containsExactly("", "not-tested", "not-tested");
+  }
+
+  @Test
+  void suggestionsFitTheSystem() {
+    assertThat(replay(MACHINES, false).suggestions())
+        .contains("pool web=50", "probe web=/health", "canary web");
+    assertThat(replay(PODS, false).suggestions())
+        .contains("replicas web=4")
+        .doesNotContain("canary web");
+    assertThatThrownBy(() -> compare(MACHINES, "pool web")).hasMessageContaining("=SIZE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100, 90, no effect",
+    "100, 50, reduces by 50%",
+    "100, 150, worse",
+    "2, 0, not tested"
+  })
+  void aSmallDifferenceIsNoise(long before, long now, String verdict) {
+    assertThat(new Tally(1000, now, 0, null, true).verdict(new Tally(1000, before, 0, null, true)))
+        .startsWith(verdict);
+  }
+
+  @Test
+  void aSavedCheckFailsWithoutItsItemOrItsAlert(@TempDir Path directory) throws IOException {
+    String record =
+        Files.writeString(directory.resolve("a.md"), "- 2024-03-05 14:30 UTC Oh").toString();
+    String scenario = Files.writeString(directory.resolve("a.yaml"), MACHINES).toString();
+    String rule =
+        "groups: [{ name: a, interval: 15s, rules: [{ alert: Errors, for: 0s, labels: { severity: page }, expr: 'app_build_info{version=\"v2.2.0\"}' }] }]";
+    String rules = Files.writeString(directory.resolve("rules.yml"), rule).toString();
+    Path file = directory.resolve("check.yaml");
+    String check = file.toString();
+
+    Answer saved =
+        skew(
+            "import",
+            record,
+            "--scenario",
+            scenario,
+            "--rules",
+            rules,
+            "--save-check",
+            check,
+            "--what-if",
+            "pool web=50",
+            "--what-if",
+            "alert app_build_info{version=\"v2.2.0\"} for 15s",
+            "--format",
+            "json");
+
+    assertThat(saved.out()).as(saved.err()).contains("\"effect\":\"prevents\"");
+    Answer passed = skew("run", check, "--rules", rules);
+    assertThat(passed.exitCode()).as(passed.out() + passed.err()).isEqualTo(ExitCode.MET);
+    Files.writeString(Path.of(rules), rule.replace("for: 0s", "for: 90s"));
+    assertThat(skew("run", check, "--rules", rules).exitCode()).isEqualTo(ExitCode.FAILED);
+    Files.writeString(Path.of(rules), rule);
+    Files.writeString(file, Files.readString(file).replaceFirst("--size\\s+50", "--size 4"));
+    assertThat(skew("run", check, "--rules", rules).exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(skew("import", record, "--scenario", scenario, "--save-check", check).err())
+        .contains("already exists");
+    assertThat(skew("import", record, "--what-if", "canary web").err()).contains("--scenario");
+  }
+
+  @Test
+  void slowRequestsCountIfTheRecordGivesALatency() {
+    String slow = MACHINES.replace("--leak-connections 10%", "--slow 200");
+    List<Outcome> all =
+        replay(slow, false, Optional.of(Duration.ofMillis(400)))
+            .compare(List.of("canary web"), new Simulation());
+
+    assertThat(all.get(1).summary()).contains("were slow");
+    assertThat(all.get(1).effect()).isEqualTo("reduces");
+  }
+
+  private static Answer skew(String... arguments) {
+    return new Terminal(new Simulation()).type(arguments);
+  }
+
+  private static List<Outcome> compare(String scenario, String... items) {
+    return replay(scenario, false).compare(List.of(items), new Simulation());
+  }
+
+  private static ActionItems replay(String text, boolean isSymptom) {
+    return replay(text, isSymptom, Optional.empty());
+  }
+
+  private static ActionItems replay(String text, boolean isSymptom, Optional<Duration> latency) {
+    Scenario scenario = TestScenarios.read(text);
+    var recorded =
+        new RecordedImpact("web", 0, OptionalLong.empty(), OptionalDouble.empty(), latency);
+    AlertingConfig rules = AlertingConfig.of(scenario.builtInRules());
+    return new ActionItems(
+        text, RunRequest.of(scenario, 1), rules, Optional.of(recorded), isSymptom, any -> {});
+  }
+}
