@@ -143,6 +143,9 @@ final class IncidentEndpointsTest {
           .isBetween(sooner - 5.0, sooner + 5.0);
       assertThat(degraded.get("change").asText()).isEqualTo(sooner > 0 ? "better" : "worse");
     }
+    assertThat(server.send("GET", incident + "/report", "", "").body())
+        .contains("acted 2m later", "<td>14:34:00</td><td>14:36:00</td>", "series what-if")
+        .containsPattern("<td>degraded-time</td><td>\\dm\\w*</td>");
   }
 
   @Test
