@@ -211,6 +211,6 @@ class ActionItemsTest {
         new RecordedImpact("web", 0, OptionalLong.empty(), OptionalDouble.empty(), latency);
     AlertingConfig rules = AlertingConfig.of(scenario.builtInRules());
     return new ActionItems(
-        text, RunRequest.of(scenario, 1), rules, Optional.of(recorded), isSymptom, any -> {});
+        text, RunRequest.of(scenario, 1), rules, Optional.of(recorded), isSymptom, it -> it);
   }
 }

@@ -27,7 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +43,7 @@ public record ActionItems(
     AlertingConfig alerting,
     Optional<RecordedImpact> recorded,
     boolean isSymptom,
-    Consumer<String> limits) {
+    Function<String, ?> limits) {
 
   private static final String ALERT = "ActionItem";
   private static final String RULE =
@@ -183,7 +183,7 @@ public record ActionItems(
         }
       }
       Scenario read = ScenarioReader.read("scenario", DrillScenarios.dump(source));
-      limits.accept(DrillScenarios.dump(source));
+      var unused = limits.apply(DrillScenarios.dump(source));
       for (var added : read.timeline().stream().skip(base.timeline().size()).toList()) {
         refuseIf(!TimelineChange.isResponse(added, List.of()), "it is not an operator action");
         refuseIf(faultNanos() < 30e9, "a command needs 30 s before the first fault to settle");

@@ -253,7 +253,7 @@ public final class Incidents {
         rules.setup().apply(scenario).alerting(),
         Optional.ofNullable(incident.document().impact()).map(IncidentDocument.Impact::recorded),
         incident.document().replays(ReplayKind.SYMPTOM),
-        builder.parser()::apply);
+        builder.parser());
   }
 
   /**

@@ -37,7 +37,7 @@ public record ImpactChange(String target, Length base, Length changed) {
     public static Tally of(ImpactRecorder run, long faultNanos) {
       var all = run.requests().stream().filter(each -> each.startNanos() >= faultNanos).toList();
       var served = all.stream().filter(Request::isServed).map(Request::latencyNanos).toList();
-      long failed = all.size() - served.size();
+      int failed = all.size() - served.size();
       Long slow =
           run.recorded()
               .flatMap(RecordedImpact::latency)
@@ -59,8 +59,8 @@ public record ImpactChange(String target, Length base, Length changed) {
     /** A difference within two standard errors, or of less than 5%, is noise. */
     public String verdict(Tally base) {
       double now = failed + (slow == null ? 0 : slow);
-      double before =
-          (base.failed + (base.slow == null ? 0 : base.slow)) * total / Math.max(1.0, base.total);
+      double scale = (double) total / Math.max(1, base.total);
+      double before = scale * (base.failed + (base.slow == null ? 0 : base.slow));
       double variance = (now + before) * (1 - (now + before) / Math.max(1, 2 * total));
       if (Math.abs(now - before) <= Math.max(2 * Math.sqrt(variance), before / 20)) {
         return base.hasImpact && before > 4 ? "no effect" : "not tested: too few requests fail";

@@ -296,7 +296,7 @@ public final class ImportCommand extends CliCommand {
     }
     String text = ScenarioFile.read(Objects.requireNonNull(source.scenario()), null).text();
     boolean isSymptom = text.contains("symptom replay") || text.contains("replay of its symptom");
-    ActionItems replay = new ActionItems(text, request, alerting, recorded, isSymptom, any -> {});
+    ActionItems replay = new ActionItems(text, request, alerting, recorded, isSymptom, it -> it);
     SimulationRunner runner =
         (run, listener) -> RunSelection.simulate(run, listener, services, console);
     Path file = output.check;
