@@ -212,7 +212,7 @@ public final class Incidents {
           CauseTrials trials = new CauseTrials(draft, seed, runner);
           List<CauseTrials.Trial> tried = cause == null ? trials.rank() : List.of(trials.fit());
           if (cause != null) {
-            edit(id, input, edits -> withCause(edits, tried.get(0).cause()));
+            edit(id, input, withCause(edits(input), tried.get(0).cause()));
           }
           return Map.of("trials", tried);
         };
