@@ -46,12 +46,34 @@ class ActionItemEndpointsTest {
 
       JsonNode result = server.get(incident + "/what-if").get("result");
       assertThat(result.findValuesAsText("effect"))
-          .containsExactly("", "no-effect", "not-tested", "no-effect");
+          .containsExactly("", "no-effect", "not-tested", "not-tested");
       assertThat(result.at("/check/result").asText()).isEqualTo("matches");
       assertThat(result.at("/outcomes/0/requests/failed").asInt()).isPositive();
       assertThat(server.send("GET", incident + "/report", "", "").body())
           .contains("action items have helped", "<td>alert up &lt; 0</td>", "<td>agrees</td>")
           .contains("<td>1</td><td>2024-03-05 14:30:00</td>");
+    }
+  }
+
+  @Test
+  void aCauseIsOfferedFittedAndStored(@TempDir Path directory) {
+    try (RunningServer server = new RunningServer(directory, "")) {
+      String text =
+          "- 2024-03-05 14:30 UTC All shop requests fail\n- 2024-03-05 14:32 UTC Recovered";
+      var files = Map.of("timelines", List.of(Map.of("name", "a.md", "text", text)));
+      JsonNode created = server.post("/api/incidents", JsonText.of(files));
+      String incident = "/api/incidents/" + created.get("id").asText();
+      assertThat(created.get("causes").findValuesAsText("name")).contains("app-pool-leak");
+      assertThat(server.send("POST", incident + "/causes", "{\"cause\": \"unknown\"}", "").body())
+          .contains("only a fault of the catalog");
+
+      server.post(incident + "/causes", "{\"cause\": \"app-site-down\"}");
+      Poll.until(() -> !server.get(incident + "/causes").get("state").asText().equals("running"));
+
+      assertThat(server.get(incident + "/causes").at("/result/trials/0/result").asText())
+          .isEqualTo("matches");
+      assertThat(server.get(incident).get("replay").asText()).isEqualTo("cause");
+      assertThat(server.get(incident + "/drill").get("scenario").asText()).contains("node crash");
     }
   }
 }

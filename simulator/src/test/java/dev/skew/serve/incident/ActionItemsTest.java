@@ -84,9 +84,17 @@ class ActionItemsTest {
   @Test
   void anAlertIsJudgedByItsPage() {
     List<Outcome> all =
-        compare(MACHINES, "alert app_build_info{version=\"v2.2.0\"}", "alert up == 0 for 2m");
+        compare(
+            MACHINES,
+            "alert app_build_info{version=\"v2.2.0\"}",
+            "alert up == 0 for 2m",
+            "alert app_build_info{version=\"v2.2.0\"} for 6h");
 
-    assertThat(all).extracting(Outcome::effect).containsExactly("", "pages-sooner", "no-effect");
+    assertThat(all)
+        .extracting(Outcome::effect)
+        .containsExactly("", "pages-sooner", "not-tested", "not-tested");
+    assertThat(all.get(2).summary()).startsWith("not exercised");
+    assertThat(all.get(3).summary()).contains("too short");
     assertThat(all.get(1).requests()).isEqualTo(all.get(0).requests());
   }
 

@@ -13,6 +13,7 @@ import dev.skew.serve.sandbox.MonitoringSetup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -97,7 +98,7 @@ class RuleCheckTest {
   void aRuleOnTheRecordedStatusIsNotSilent() throws Exception {
     RuleCheck check = check(incident(STATUS, Map.of()), UNAVAILABLE);
 
-    assertThat(result(check, "Unavailable")).matches("paged.*|untested: not exercised: .*503.*");
+    assertThat(result(check, "Unavailable")).startsWith("paged");
     assertThat(check.verdict()).doesNotContain("No rule paged");
   }
 
@@ -105,8 +106,17 @@ class RuleCheckTest {
   void aRuleOnTheExpiryOfACertificateIsNotSilent() throws Exception {
     RuleCheck check = check(incident(CERTIFICATE, Map.of()), rule("Soon", EXPIRES, "1h"));
 
-    assertThat(result(check, "Soon")).matches("paged.*before the impact|untested: .*lead-up.*");
+    assertThat(result(check, "Soon")).startsWith("untested: not exercised");
     assertThat(check.verdict()).doesNotContain("No rule paged");
+  }
+
+  @Tag("soak")
+  @Test
+  void withTheCertificateAsTheCauseThatRulePagesBeforeTheImpact() throws Exception {
+    RuleCheck check =
+        check(incident(CERTIFICATE, Map.of("cause", "certificate")), rule("Soon", EXPIRES, "1h"));
+
+    assertThat(result(check, "Soon")).matches("paged.*paged 5\\dm.* before the impact");
   }
 
   @Test

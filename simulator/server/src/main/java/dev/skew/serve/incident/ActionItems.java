@@ -6,21 +6,15 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.incident.ImpactChange.Tally;
 import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.incident.RecordedImpact;
-import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.meter.Units;
-import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.AlertDelivery;
-import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.serve.report.RunOverview;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -75,7 +69,8 @@ public record ActionItems(
   }
 
   List<Outcome> compare(List<String> items, MonitoredRun base, SimulationRunner runner) {
-    long startNanos = Tally.impactNanos(base.impact()).orElse(faultNanos());
+    long startNanos =
+        base.impact().observed().map(ImpactRecorder.Observed::startNanos).orElse(faultNanos());
     Outcome before = outcome("as it happened", base, startNanos, null);
     List<Outcome> all = new ArrayList<>(List.of(before));
     for (String item : items) {
@@ -137,7 +132,7 @@ public record ActionItems(
   MonitoredRun run(List<String> items, SimulationRunner runner) {
     Variant variant = variant(items);
     RunRequest changed = request.withScenario(variant.scenario.withoutMeasuredExpectations());
-    MonitoredRun run = monitor(changed, variant.alerting, runner);
+    MonitoredRun run = MonitoredRun.of(recorded, changed, variant.alerting, runner);
     refuseIf(!items.isEmpty() && !run.warnings().isEmpty(), String.join("; ", run.warnings()));
     var added = run.overview().faults().stream().filter(each -> each.startNanos() == 0);
     boolean isCleared = faultNanos() > 0 && added.anyMatch(each -> each.endNanos().isPresent());
@@ -146,22 +141,20 @@ public record ActionItems(
       run.audit().untested(rule).ifPresent(reason -> refuseIf(true, reason));
       var own = run.audit().deliveries().stream().map(AlertDelivery::episode);
       var first = own.filter(each -> each.alertName().equals(rule.name())).findFirst();
-      refuseIf(isSymptom && first.isEmpty(), "a symptom replay may not drive what the alert reads");
+      if (first.isEmpty()) {
+        var episodes = run.monitoring().episodes().stream();
+        refuseIf(
+            episodes.anyMatch(each -> each.alertName().equals(rule.name())),
+            "the alert is pending, but the replay is too short for its duration");
+        run.faults(changed.scenario())
+            .whyNotExercised(rule, faultNanos(), changed.endNanos())
+            .ifPresent(reason -> refuseIf(true, "not exercised: " + reason));
+      }
       long activeNanos =
           first.map(each -> run.nanosAt(each.activeAtMillis())).orElse(Long.MAX_VALUE);
       refuseIf(activeNanos < faultNanos(), "the alert is active before the first fault");
     }
     return run;
-  }
-
-  private MonitoredRun monitor(RunRequest run, AlertingConfig rules, SimulationRunner runner) {
-    ImpactRecorder impact = new ImpactRecorder(recorded, Draft.routineEntries(run.scenario()));
-    Monitoring monitoring = new Monitoring(run, rules.rules());
-    RunOverview overview = RunOverview.reading(run, monitoring);
-    var report = runner.run(run, new Listeners(List.of(monitoring, overview, impact)));
-    RuleErrors errors = new RuleErrors(monitoring);
-    var audit = new AlertAudit(monitoring, rules, errors, report.virtualNanos());
-    return new MonitoredRun(report, monitoring, overview, audit, impact);
   }
 
   private Variant variant(List<String> items) {
@@ -173,6 +166,15 @@ public record ActionItems(
       for (ActionItem item : items.stream().map(ActionItem::of).toList()) {
         List<String> alert = item.alert();
         refuseIf(isSymptom && alert.isEmpty(), "a symptom replay does not simulate the cause");
+        long sizes =
+            recorded.stream()
+                .flatMap(each -> each.phases().values().stream())
+                .filter(share -> share > 0)
+                .distinct()
+                .count();
+        refuseIf(
+            sizes > 1 && alert.isEmpty(),
+            "the larger phases are replayed as symptoms; set the phases to none");
         source.putAll(item.applyTo(source, base.machinery().services()));
         if (!alert.isEmpty()) {
           String rule =
@@ -233,7 +235,16 @@ public record ActionItems(
       double failed = 1 - each.getValue().availability(0, ClientTraffic.INTERVALS);
       double least = Math.floor(1e4 * Math.max(0, 0.999 - 1.1 * failed)) / 100;
       String measure = each.getKey().replaceFirst("s$", "-availability");
-      expect.add(entry("measure: %s, comparator: at-least, value: %s%%", measure, least));
+      if (least > 0) {
+        expect.add(entry("measure: %s, comparator: at-least, value: %s%%", measure, least));
+      }
+    }
+    // Slow requests are available, so a check that the items keep them fast needs a bound of its
+    // own.
+    Tally tally = Tally.of(run.impact(), faultNanos());
+    if (tally.slow() != null && tally.slow() < tally.total() / 200) {
+      long millis = recorded.flatMap(RecordedImpact::latency).orElseThrow().toMillis() / 2;
+      expect.add(entry("measure: %s, comparator: at-most, value: %sms", "request-p99", millis));
     }
     var page = pages(run).stream().map(AlertDelivery::episode);
     for (var alert : page.filter(each -> !each.alertName().startsWith(ALERT)).limit(1).toList()) {

@@ -202,7 +202,7 @@ public final class Incidents {
             before.findings(content.metrics()));
     if (draft.impact().start().isEmpty() || draft.causes().isEmpty()) {
       throw IncidentException.invalid(
-          "causes are tried on an incident that has a start and no metrics");
+          "causes are tried on an incident that has a start and an application, and no metrics");
     }
     if (cause != null && draft.impact().chain().isEmpty()) {
       throw IncidentException.invalid("cause: only a fault of the catalog can be fitted");

@@ -1,10 +1,12 @@
 package dev.skew.serve.incident;
 
 import dev.skew.rehearse.incident.ImpactRecorder;
+import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Listeners;
@@ -13,8 +15,10 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.tune.advice.ReplayedFaults;
 import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.result.DisplayText;
+import dev.skew.world.fault.TimelineEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,11 +38,19 @@ record MonitoredRun(
 
   static MonitoredRun of(
       Incident incident, RunRequest request, AlertingConfig alerting, SimulationRunner runner) {
-    ImpactRecorder impact =
-        new ImpactRecorder(
-            Optional.ofNullable(incident.document().impact())
-                .map(IncidentDocument.Impact::recorded),
-            Draft.routineEntries(request.scenario()));
+    return of(
+        Optional.ofNullable(incident.document().impact()).map(IncidentDocument.Impact::recorded),
+        request,
+        alerting,
+        runner);
+  }
+
+  static MonitoredRun of(
+      Optional<RecordedImpact> recorded,
+      RunRequest request,
+      AlertingConfig alerting,
+      SimulationRunner runner) {
+    ImpactRecorder impact = new ImpactRecorder(recorded, Draft.routineEntries(request.scenario()));
     Monitoring monitoring = new Monitoring(request, alerting.rules());
     RunOverview overview = RunOverview.reading(request, monitoring);
     RuleErrors errors = new RuleErrors(monitoring);
@@ -55,13 +67,21 @@ record MonitoredRun(
         new AlertingConfig(
             alerting.rules(),
             alerting.skipped(),
-            Optional.of(alerting.routingFor(request.scenario())));
+            Optional.of(alerting.routingFor(request.scenario())),
+            alerting.ignored());
     return new MonitoredRun(
         report,
         monitoring,
         overview,
         new AlertAudit(monitoring, routed, errors, report.virtualNanos()),
         impact);
+  }
+
+  /** The faults of the run's scenario, as the judge of tunings sees them. */
+  ReplayedFaults faults(Scenario scenario) {
+    List<TimelineEntry> entries = new ArrayList<>(scenario.timeline());
+    entries.removeAll(Draft.routineEntries(scenario));
+    return ReplayedFaults.of(monitoring, scenario.withTimeline(entries));
   }
 
   boolean stoppedEarly() {

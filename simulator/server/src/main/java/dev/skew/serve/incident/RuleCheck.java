@@ -5,7 +5,6 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
-import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.monitor.AlertDelivery;
@@ -16,7 +15,6 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.advice.ReplayedFaults;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.serve.sandbox.MonitoringSetup;
-import dev.skew.world.fault.TimelineEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -151,10 +149,7 @@ record RuleCheck(
     }
 
     private List<Result> results(MonitoredRun outcome) {
-      List<TimelineEntry> entries = new ArrayList<>(request.scenario().timeline());
-      entries.removeAll(Draft.routineEntries(request.scenario()));
-      var faults =
-          ReplayedFaults.of(outcome.monitoring(), request.scenario().withTimeline(entries));
+      ReplayedFaults faults = outcome.faults(request.scenario());
       List<AlertDelivery> pages = outcome.audit().pages();
       return AlertingConfig.of(outcome.monitoring().ruleGroups()).alerts().stream()
           .map(rule -> result(rule, outcome, pages, faults))

@@ -159,6 +159,69 @@ class CauseDraftTest {
   }
 
   @Test
+  void usersWhoAreHurtBeforeTheFirstPhaseDifferFromTheRecord() throws Exception {
+    Draft draft =
+        outage("No more")
+            .on("team.yaml", TEAM)
+            .withAnswers(Map.of(Topic.PHASES, "2m=50%", Topic.CAUSE, "app-errors lead=3m"));
+    ImpactRecorder recorder = new ImpactRecorder(draft.recorded(), List.of());
+    new Simulation().run(RunRequest.of(draft.scenario(), 1), recorder);
+
+    assertThat(ReplayCheck.of(recorder, true, Long::toString).summary())
+        .contains("from 0, ", "not 0%");
+    assertThatThrownBy(() -> draft.withAnswers(Map.of(Topic.SEVERITY, "3s")))
+        .hasMessageStartingWith("phases: need an impact of failed requests");
+  }
+
+  @Test
+  void aTrialOfAnAssumedSizeIsNoMatch() throws Exception {
+    Draft draft =
+        of("- 09:00 Some web requests start to fail\n- 09:02 Error rate back to normal")
+            .on("team.yaml", TEAM);
+
+    assertThat(new CauseTrials(because(draft, "app-errors"), 1, new Simulation()).fit().result())
+        .isEqualTo("unchecked");
+  }
+
+  @Test
+  void aSystemWithoutServicesHasNoCauses() throws Exception {
+    String etcd =
+        """
+        name: team
+        duration: 1m
+        topology: { nodes: [{ role: etcd, count: 3 }, { role: client }] }
+        workloads: [{ name: users, target: consensus, open: { rate: 1/s } }]
+        """;
+    Draft draft = pool().on("team.yaml", etcd);
+
+    assertThat(draft.causes()).isEmpty();
+    assertThatThrownBy(() -> because(draft, "etcd-member-down"))
+        .hasMessageContaining("no application service");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pubDate: 2025-03-04, doubtful", "Incident date: 2025-03-04, stated"})
+  void theDateOfAPublicationIsDoubtful(String line, String status) throws Exception {
+    Draft draft =
+        ImpactDraftTest.of(
+            "# Outage\n\n"
+                + line
+                + "\n\n## Timeline\n\n- 09:00 Outage begins\n- 09:20 Rolled back. Outage ends");
+
+    assertThat(draft.facts().subList(Topic.START.ordinal(), Topic.CAUSE.ordinal()))
+        .allMatch(fact -> fact.status().label().equals(status));
+  }
+
+  @Test
+  void anOutageThatIsAlsoCalledPartialIsDoubtful() throws Exception {
+    Draft draft =
+        ImpactDraftTest.of(
+            "# Shop outage, 2025-03-04\n\n## Summary\n\nSome requests failed.\n\n## Timeline\n\n- 09:00 Outage begins");
+
+    assertThat(draft.impact().severity().orElseThrow().doubt()).contains("partial impact");
+  }
+
+  @Test
   void aDrillNeverRewardsAResponseThatDidNotHelp() throws Exception {
     Draft draft =
         of(
@@ -221,7 +284,8 @@ class CauseDraftTest {
     "cause, a + b + c + d, at most 3 faults",
     "cause, 'x; rm', expected a fault of the catalog",
     "status, 200, from 400 to 599",
-    "phases, 09:10=120%, expected times or rows"
+    "phases, 09:10=120%, expected times or rows",
+    "phases, 10:10=20%, a time between them"
   })
   void anInvalidAnswerIsRefused(String topic, String answer, String problem) throws Exception {
     Draft draft = pool();

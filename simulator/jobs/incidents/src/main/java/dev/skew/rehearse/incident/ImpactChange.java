@@ -44,16 +44,7 @@ public record ImpactChange(String target, Length base, Length changed) {
               .map(limit -> served.stream().filter(each -> each > limit.toNanos() / 2).count())
               .orElse(null);
       double share = failed / Math.max(1.0, all.size());
-      return new Tally(all.size(), failed, share, slow, impactNanos(run).isPresent());
-    }
-
-    /** When the impact began; empty if there was none. */
-    public static Optional<Long> impactNanos(ImpactRecorder run) {
-      Optional<Duration> latency = run.recorded().flatMap(RecordedImpact::latency);
-      return UserRequests.toService(run.requests(), latency)
-          .orElseGet(() -> UserRequests.ofClients(run.requests(), latency))
-          .period()
-          .map(UserRequests.Period::startNanos);
+      return new Tally(all.size(), failed, share, slow, run.observed().isPresent());
     }
 
     /** A difference within two standard errors, or of less than 5%, is noise. */
@@ -66,7 +57,9 @@ public record ImpactChange(String target, Length base, Length changed) {
         return base.hasImpact && before > 4 ? "no effect" : "not tested: too few requests fail";
       }
       long percent = (long) (100 * (1 - now / before));
-      return now > before ? "worse" : hasImpact ? "reduces by " + percent + "%" : "prevents";
+      return now > before
+          ? "worse"
+          : hasImpact || now > before / 20 ? "reduces by " + percent + "%" : "prevents";
     }
 
     public String describe() {

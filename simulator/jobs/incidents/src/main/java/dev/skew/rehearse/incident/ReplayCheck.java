@@ -123,30 +123,39 @@ public record ReplayCheck(Result result, String summary, List<Comparison> rows) 
         : comparePhases(impact, users, recorder.endNanos(), time);
   }
 
-  /** Compares the failed share of each phase and of the time after them. */
+  /** Compares the failed share of each phase, and of the times before and after them. */
   private static ReplayCheck comparePhases(
       RecordedImpact impact, UserRequests users, long runNanos, LongFunction<String> time) {
     SortedMap<Long, Double> phases = new TreeMap<>(impact.phases());
+    phases.put(0L, 0.0);
     phases.put(impact.endNanos().orElseThrow(), 0.0);
     List<Finding> findings = new ArrayList<>();
     phases.forEach(
         (at, share) -> {
-          long end = at.equals(phases.lastKey()) ? runNanos : impact.endOfPhase(at);
-          UserRequests some =
-              users.between(at + Math.min(MIN_TOLERANCE_NANOS, (end - at) / 3), end);
+          long end = phases.tailMap(at + 1).keySet().stream().findFirst().orElse(runNanos);
+          long slack = Math.min(MIN_TOLERANCE_NANOS, (end - at) / 4);
+          UserRequests some = users.between(at + slack, end - slack);
           String replayed = percent(some.failedShare()) + " fail";
           Comparison row =
               Comparison.skipped("size from " + time.apply(at), percent(share) + " fail", replayed);
           double tolerance = Math.max(0.01, tolerance(share, some.count()));
           findings.add(
-              judge(
-                  row,
-                  percent(tolerance).replace("%", " points"),
-                  Math.abs(some.failedShare() - share) <= tolerance,
-                  "from %s, %s, not %s".formatted(time.apply(at), replayed, percent(share))));
+              some.count() < MIN_AFFECTED || (share > 0 && share * some.count() < MIN_EXPECTED)
+                  ? new Finding(row, "")
+                  : judge(
+                      row,
+                      percent(tolerance).replace("%", " points"),
+                      Math.abs(some.failedShare() - share) <= tolerance,
+                      "from %s, %s, not %s".formatted(time.apply(at), replayed, percent(share))));
         });
-    return conclude(
-        findings, "each of its %d phases has the recorded size".formatted(impact.phases().size()));
+    ReplayCheck check =
+        conclude(
+            findings,
+            "each of its %d phases has the recorded size".formatted(impact.phases().size()));
+    return check.result == Result.MATCHES && check.rows.stream().anyMatch(row -> row.agrees == null)
+        ? new ReplayCheck(
+            Result.UNCHECKED, "A phase has too few requests to be compared.", check.rows)
+        : check;
   }
 
   private static double tolerance(double share, double requests) {

@@ -5,7 +5,6 @@ import dev.skew.rehearse.incident.impact.Impact;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -39,11 +38,6 @@ final class CauseSchedule {
     return schedule.entries;
   }
 
-  /** The share that the cause itself fails if the impact has phases: the least above zero. */
-  static double leastShare(Impact impact) {
-    return Collections.min(impact.shares().values().stream().filter(each -> each > 0).toList());
-  }
-
   /** The cause pauses while no request fails, and failures of the service add what it lacks. */
   private void addPhases(Timed cause, String service) {
     NavigableMap<Long, Double> shares = impact.shares();
@@ -53,7 +47,7 @@ final class CauseSchedule {
     }
     boolean isSymptom =
         cause.mechanism().command().startsWith("chaos service fail --service " + service + " ");
-    double least = isSymptom ? 0 : leastShare(impact);
+    double least = isSymptom ? 0 : impact.leastShare().orElseThrow();
     double before = 0;
     for (Map.Entry<Long, Double> phase : shares.entrySet()) {
       long at = phase.getKey();

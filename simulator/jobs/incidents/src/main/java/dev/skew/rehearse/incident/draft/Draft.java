@@ -254,12 +254,15 @@ public final class Draft {
         .toList();
   }
 
-  /** The faults that can be named as the cause, the likeliest first; none if there are metrics. */
+  /**
+   * The faults that can be named as the cause, the likeliest first; none with metrics or without
+   * services.
+   */
   public List<Proposal> causes() {
-    if (inputs.metrics() != null) {
+    TeamScenario team = inputs.team();
+    if (inputs.metrics() != null || (team != null && team.front().isEmpty())) {
       return List.of();
     }
-    TeamScenario team = inputs.team();
     Optional<String> affected = impact().affected().map(Fact::value);
     String service =
         (team == null
@@ -276,7 +279,7 @@ public final class Draft {
 
   /** Says that the record calls a response ineffective which would end the cause. */
   public Optional<String> conflict() {
-    return plan.impact().conflict(plan.impact().causes(), inputs.timeline());
+    return plan.impact().conflict(inputs.timeline());
   }
 
   /** The command that replays the impact; empty if rows or metrics give the fault. */

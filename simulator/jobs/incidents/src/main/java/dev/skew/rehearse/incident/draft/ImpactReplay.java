@@ -105,9 +105,11 @@ record ImpactReplay(
 
   /** The size that the cause must give. */
   static Severity size(Impact impact) {
-    return impact.shares().isEmpty()
-        ? impact.severity().map(Fact::value).orElse(OUTAGE)
-        : new Severity.Errors(CauseSchedule.leastShare(impact));
+    return impact
+        .leastShare()
+        .<Severity>map(Severity.Errors::new)
+        .or(() -> impact.severity().map(Fact::value))
+        .orElse(OUTAGE);
   }
 
   private static Mechanism sized(
@@ -171,10 +173,10 @@ record ImpactReplay(
     return entries.stream().findFirst();
   }
 
-  /** Says that the record calls a response ineffective which would end one of these faults. */
-  Optional<String> conflict(List<Mechanism> faults, Timeline timeline) {
+  /** Says that the record calls a response ineffective which would end one of the causes. */
+  Optional<String> conflict(Timeline timeline) {
     for (Fact<Ending> tried : ImpactReader.ineffective(timeline, impact)) {
-      for (Mechanism fault : faults) {
+      for (Mechanism fault : causes) {
         if (fault.isEndedBy(tried.value(), service)) {
           return Optional.of(
               "The record says that a %s did not help (%s), but it would end %s."

@@ -69,13 +69,17 @@ final class Planner {
     List<DraftEntry> entries = new ArrayList<>(impact.rowEntries());
     dropOrphanedEnds(decisions, entries);
     ImpactReplay replay = impact.replay();
+    if (inputs.impact().chain().isPresent() && replay.entries().isEmpty()) {
+      throw new IllegalArgumentException(
+          "cause: the scenario has no application service; give a row the command of the fault instead");
+    }
     entries.addAll(replay.entries());
     DraftAssumptions assumptions =
         new DraftAssumptions(inputs)
             .addImpact(replay)
             .addRows(decisions, entries)
             .addRejected(rejected.keySet(), decisions)
-            .add(replay.conflict(replay.causes(), inputs.timeline()).stream().toList());
+            .add(replay.conflict(inputs.timeline()).stream().toList());
     impact.showIn(decisions);
     IncidentWindow window = IncidentWindow.of(rows, entries, replay);
     DraftInventory inventory = impact.inventory();

@@ -59,7 +59,8 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
     for (Draft.Proposal each : draft.causes().stream().limit(TRIED).toList()) {
       // Without its lead-up, a slow cause has the same effect within minutes.
       CauseChain chain = CauseChain.parse(each.name()).orElseThrow();
-      runs.add(run(chain.withLast(Optional.of(Duration.ZERO), Optional.empty()), true));
+      tried(chain.withLast(Optional.of(Duration.ZERO), Optional.empty()), true)
+          .ifPresent(runs::add);
     }
     return runs.stream()
         .sorted(Comparator.comparing(each -> ORDER.indexOf(each.result)))
@@ -73,12 +74,11 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
   public Trial fit() {
     CauseChain given = draft.impact().chain().orElseThrow().value();
     CauseChain chain = given;
-    Run best = null;
+    Run run = run(chain, false);
+    Run best = run;
     double low = 0;
     double high = Double.POSITIVE_INFINITY;
-    for (int i = 0; i < MAX_RUNS; i++) {
-      Run run = run(chain, false);
-      best = best == null || error(run) < error(best) ? run : best;
+    for (int i = 1; i < MAX_RUNS; i++) {
       Optional<Duration> lead = chain.last().lead();
       if (given.last().lead().isEmpty() && run.late.abs().compareTo(ON_TIME) > 0) {
         Duration moved = lead.orElse(run.fault.leadUp()).plus(run.late);
@@ -98,12 +98,25 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
                 ? size
                 : Optional.of(new BigDecimal(next, new MathContext(3)).toPlainString() + unit);
       }
-      if (chain.equals(chain.withLast(lead, size))) {
+      CauseChain next = chain.withLast(lead, size);
+      Optional<Run> another = next.equals(chain) ? Optional.empty() : tried(next, false);
+      if (another.isEmpty()) {
         break;
       }
-      chain = chain.withLast(lead, size);
+      chain = next;
+      run = another.get();
+      best = error(run) < error(best) ? run : best;
     }
-    return Optional.ofNullable(best).orElseThrow().trial;
+    return best.trial;
+  }
+
+  /** Empty if the scenario cannot run a cause or a size that the user did not give. */
+  private Optional<Run> tried(CauseChain chain, boolean isRough) {
+    try {
+      return Optional.of(run(chain, isRough));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   private static double error(Run run) {
@@ -112,7 +125,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
         + run.late.abs().toSeconds() / 60.0;
   }
 
-  /** A rough run is judged only by its size, since a fit would correct its start. */
+  /** A rough run is not judged by its start, since a fit would correct that. */
   private Run run(CauseChain chain, boolean isRough) {
     Draft whole = draft.withAnswers(Map.of(Topic.CAUSE, chain.toString()));
     Mechanism fault = whole.mechanism().orElseThrow();
@@ -123,11 +136,14 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
     runner.run(RunRequest.of(trial.scenario().withoutMeasuredExpectations(), seed), recorder);
     ReplayCheck check = ReplayCheck.of(recorder, true, nanos -> "");
     Optional<Observed> seen = recorder.observed();
-    boolean hasSize =
-        check.rows().stream()
-            .noneMatch(row -> row.aspect().equals("size") && Boolean.FALSE.equals(row.agrees()));
+    boolean hasSize = !differs(check, "size");
     Result result =
-        isRough && check.result() == Result.DIFFERS && hasSize ? Result.MATCHES : check.result();
+        isRough && check.result() == Result.DIFFERS && hasSize && !differs(check, "end")
+            ? Result.MATCHES
+            : check.result();
+    if (result == Result.MATCHES && record.failedShare().isEmpty() && record.latency().isEmpty()) {
+      result = Result.UNCHECKED;
+    }
     String summary =
         seen.isEmpty() ? "Users are not affected." : "In a trial, " + describe(seen.get()) + ".";
     Optional<String> conflict = whole.conflict();
@@ -137,12 +153,19 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
             isRough ? chain.last().name() : chain.toString(),
             fault.description(),
             result.label(),
-            (!isRough && check.result() == Result.DIFFERS ? check.summary() : summary)
+            (check.result() == Result.DIFFERS && result == Result.DIFFERS
+                    ? check.summary()
+                    : summary)
                 + conflict.map(text -> " " + text).orElse("")),
         fault,
         result,
         Duration.ofNanos(seen.map(each -> each.startNanos() - record.startNanos()).orElse(0L)),
         seen.map(each -> hasSize ? 1 : shortfall(record, each)).orElse(MAX_STEP));
+  }
+
+  private static boolean differs(ReplayCheck check, String aspect) {
+    return check.rows().stream()
+        .anyMatch(row -> row.aspect().equals(aspect) && Boolean.FALSE.equals(row.agrees()));
   }
 
   /** The answers that cut the impact short, and give it the size of its smallest phase. */
@@ -154,9 +177,9 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
         Topic.END,
         Quantities.duration(Collections.min(List.of(most, Duration.ofNanos(end - start)))));
     answers.put(Topic.PHASES, "none");
-    draft.impact().shares().values().stream()
-        .filter(share -> share > 0)
-        .min(Double::compare)
+    draft
+        .impact()
+        .leastShare()
         .ifPresent(least -> answers.put(Topic.SEVERITY, Quantities.share(least)));
     return answers;
   }

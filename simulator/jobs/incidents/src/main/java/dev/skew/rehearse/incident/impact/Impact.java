@@ -67,16 +67,21 @@ public record Impact(
     return new Impact(service, severity, start, end, ending, cause, status, phases, chain);
   }
 
+  /** The least share above zero of the {@link #shares}; empty without phases. */
+  public Optional<Double> leastShare() {
+    return shares().values().stream().filter(each -> each > 0).min(Double::compare);
+  }
+
   /** The share of failed requests from each time on; empty unless it changes during the impact. */
   public NavigableMap<Long, Double> shares() {
     NavigableMap<Long, Double> all = new TreeMap<>();
-    if (start.isPresent() && end.isPresent() && phases.isPresent()) {
+    Severity size = severity.map(Fact::value).orElse(new Severity.Errors(1));
+    if (start.isPresent()
+        && end.isPresent()
+        && phases.isPresent()
+        && size instanceof Severity.Errors errors) {
       long from = start.get().value();
-      all.put(
-          from,
-          severity.map(Fact::value).orElse(null) instanceof Severity.Errors errors
-              ? errors.share()
-              : 1.0);
+      all.put(from, errors.share());
       phases
           .get()
           .value()

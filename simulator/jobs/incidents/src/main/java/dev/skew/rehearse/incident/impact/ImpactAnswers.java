@@ -77,30 +77,41 @@ public final class ImpactAnswers {
     }
     String cause = answers.get(Topic.CAUSE);
     boolean isKind = cause == null || keyword(cause.strip(), Cause.values()).isPresent();
-    return new Impact(
-        answer(
-            Topic.AFFECTED,
-            read.affected(),
-            text -> Optional.of(serviceName(text)).filter(name -> !name.isEmpty())),
-        answer(Topic.SEVERITY, read.severity(), ImpactAnswers::severity),
-        start,
-        end,
-        answer(Topic.ENDING, read.ending(), text -> keyword(text, Ending.values())),
-        isKind
-            ? answer(Topic.CAUSE, read.cause(), text -> keyword(text, Cause.values()))
-            : Optional.empty(),
-        answer(
-            Topic.STATUS,
-            read.status(),
-            text -> Optional.of(text).filter(it -> it.matches("[45]\\d\\d")).map(Integer::valueOf)),
-        // The phases that were read would override a severity that the user gives.
-        answer(
-            Topic.PHASES,
-            read.phases().filter(it -> it.isConfirmed() || !changesSeverity(read)),
-            text -> phases(text, from)),
-        isKind
-            ? read.chain().filter(any -> cause == null)
-            : answer(Topic.CAUSE, read.chain(), CauseChain::parse));
+    Impact answered =
+        new Impact(
+            answer(
+                Topic.AFFECTED,
+                read.affected(),
+                text -> Optional.of(serviceName(text)).filter(name -> !name.isEmpty())),
+            answer(Topic.SEVERITY, read.severity(), ImpactAnswers::severity),
+            start,
+            end,
+            answer(Topic.ENDING, read.ending(), text -> keyword(text, Ending.values())),
+            isKind
+                ? answer(Topic.CAUSE, read.cause(), text -> keyword(text, Cause.values()))
+                : Optional.empty(),
+            answer(
+                Topic.STATUS,
+                read.status(),
+                text ->
+                    Optional.of(text).filter(it -> it.matches("[45]\\d\\d")).map(Integer::valueOf)),
+            // The phases that were read would override a severity that the user gives.
+            answer(
+                Topic.PHASES,
+                read.phases().filter(it -> it.isConfirmed() || !changesSeverity(read)),
+                text -> phases(text, from)),
+            isKind
+                ? read.chain().filter(any -> cause == null)
+                : answer(Topic.CAUSE, read.chain(), CauseChain::parse));
+    if (answered
+        .phases()
+        .filter(it -> it.isConfirmed() && !it.value().shares().isEmpty())
+        .isPresent()) {
+      require(
+          !answered.shares().isEmpty(),
+          "phases: need an impact of failed requests with a start and an end, and a time between them");
+    }
+    return answered;
   }
 
   private boolean changesSeverity(Impact read) {
