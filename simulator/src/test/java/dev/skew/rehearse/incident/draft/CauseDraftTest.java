@@ -152,7 +152,7 @@ class CauseDraftTest {
             cause);
     Draft paused = draft.withAnswers(Map.of(Topic.PHASES, "09:00=20%, 09:02=0%, 09:04=80%"));
 
-    assertThat(draft.facts().get(Topic.PHASES.ordinal()).value()).endsWith("09:02:00 UTC=80%");
+    assertThat(fact(draft, Topic.PHASES).value()).endsWith("09:02:00 UTC=80%");
     assertThat(check(paused).summary()).contains("each of its 3 phases has the recorded size");
     assertThat(check(draft, paused).summary()).contains("differs", "fail, not 0%");
     assertThat(draft.withAnswers(Map.of(Topic.SEVERITY, "50%")).impact().shares()).isEmpty();
@@ -190,7 +190,7 @@ class CauseDraftTest {
         name: team
         duration: 1m
         topology: { nodes: [{ role: etcd, count: 3 }, { role: client }] }
-        workloads: [{ name: users, target: consensus, open: { rate: 1/s } }]
+        workloads: [{ name: users, target: consensus, mix: { write: 1 }, open: { rate: 1/s } }]
         """;
     Draft draft = pool().on("team.yaml", etcd);
 
@@ -208,7 +208,7 @@ class CauseDraftTest {
                 + line
                 + "\n\n## Timeline\n\n- 09:00 Outage begins\n- 09:20 Rolled back. Outage ends");
 
-    assertThat(draft.facts().subList(Topic.START.ordinal(), Topic.CAUSE.ordinal()))
+    assertThat(List.of(fact(draft, Topic.START), fact(draft, Topic.END), fact(draft, Topic.ENDING)))
         .allMatch(fact -> fact.status().label().equals(status));
   }
 
@@ -308,7 +308,11 @@ class CauseDraftTest {
     return ImpactDraftTest.of("# 2025-03-04\n\n" + rows);
   }
 
-  private static Draft because(Draft draft, String cause) {
+  private static FactSummary fact(Draft draft, Topic topic) {
+ return draft.facts().stream().filter(each -> each.topic() == topic).findFirst().orElseThrow();
+}
+
+private static Draft because(Draft draft, String cause) {
     return draft.withAnswers(Map.of(Topic.CAUSE, cause));
   }
 

@@ -123,7 +123,7 @@ public final class ImpactAnswers {
   private Optional<Phases> phases(String text, Optional<Long> start) {
     NavigableMap<Long, Double> shares = new TreeMap<>();
     for (String each : text.equalsIgnoreCase("none") ? new String[0] : text.split(",", -1)) {
-      String[] parts = each.strip().split(" *= *");
+      String[] parts = each.strip().split(" *= *", -1);
       Optional<Long> at = parts.length == 2 ? end(parts[0], start) : Optional.empty();
       if (at.isEmpty() || !parts[1].matches("100%|\\d?\\d(\\.\\d+)?%")) {
         return Optional.empty();
