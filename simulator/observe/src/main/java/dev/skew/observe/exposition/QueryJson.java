@@ -54,7 +54,7 @@ public final class QueryJson {
         List<Sample> samples = new ArrayList<>();
         for (JsonNode each : result) {
           JsonNode point = each.path("value");
-          samples.add(new Sample(labels(each), millis(point), value(point)));
+          samples.add(new Sample(labels(each.path("metric")), millis(point), value(point)));
         }
         yield new Vector(samples);
       }
@@ -63,7 +63,7 @@ public final class QueryJson {
         for (JsonNode each : result) {
           Samples samples = new Samples();
           each.path("values").forEach(point -> samples.add(millis(point), value(point)));
-          series.add(new Points(labels(each), samples));
+          series.add(new Points(labels(each.path("metric")), samples));
         }
         yield new Matrix(series);
       }
@@ -85,12 +85,10 @@ public final class QueryJson {
     };
   }
 
-  private static Labels labels(JsonNode series) {
+  /** Reads an object of label names and values. */
+  public static Labels labels(JsonNode metric) {
     Map<String, String> labels = new TreeMap<>();
-    series
-        .path("metric")
-        .properties()
-        .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+    metric.properties().forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
     return Labels.of(labels);
   }
 

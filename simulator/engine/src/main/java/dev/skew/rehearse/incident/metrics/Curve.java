@@ -99,7 +99,7 @@ public final class Curve {
   }
 
   /** The samples of an episode. */
-  Curve during(Episode when) {
+  public Curve during(Episode when) {
     return between(when.first(), when.last());
   }
 
@@ -153,9 +153,12 @@ public final class Curve {
 
   /** The increase of a counter per second. */
   public Curve rates(long intervalMillis) {
-    Curve increases = increases(intervalMillis);
-    return increases.compute(
-        time -> 1000 * increases.at(time, 0) / (time - time(indexAt(time) - 1)));
+    return increases(intervalMillis).with(gaps(), (increase, millis) -> 1000 * increase / millis);
+  }
+
+  /** The milliseconds since the previous sample. */
+  Curve gaps() {
+    return compute(time -> (double) time).changes(Episode.OPEN / 2);
   }
 
   /** The nearest-rank quantile; NaN if the curve is empty. */

@@ -10,6 +10,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.observe.exposition.OpenMetricsReader;
+import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.TimeSeriesStore;
@@ -231,12 +232,8 @@ public final class MetricsDump {
   }
 
   private static void readSeries(String location, JsonNode series, TimeSeriesStore target) {
-    Map<String, String> pairs = new TreeMap<>();
-    series
-        .path("metric")
-        .properties()
-        .forEach(each -> pairs.put(each.getKey(), each.getValue().asText()));
-    if (!pairs.containsKey(Labels.NAME)) {
+    Labels labels = QueryJson.labels(series.path("metric"));
+    if (!labels.has(Labels.NAME)) {
       throw new MetricsException(
           location + ": a series has no metric name; query raw metrics, without rate() or sum()");
     }
@@ -244,7 +241,6 @@ public final class MetricsDump {
       throw new MetricsException(
           location + ": an instant vector has no history; use query_range or a range selector");
     }
-    Labels labels = Labels.of(pairs);
     for (JsonNode point : series.path("values")) {
       String value = point.path(1).asText();
       try {

@@ -12,23 +12,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Finds when a server was unresponsive, and whether it crashed, paused or only missed scrapes. */
-final class Outages {
+record Outages(ServerInventory inventory, RecordedServer server, DetectorResults evidence) {
   /** A scrape that fails sooner was refused; one that takes longer timed out. */
   private static final double REFUSED_SECONDS = 0.5;
-
-  private final ServerInventory inventory;
-  private final RecordedServer server;
-  private final DetectorResults evidence;
-  private final RecordedTarget target;
-  private final long intervalMillis;
-
-  Outages(ServerInventory inventory, RecordedServer server, DetectorResults evidence) {
-    this.inventory = inventory;
-    this.server = server;
-    this.evidence = evidence;
-    this.target = server.target();
-    this.intervalMillis = server.intervalMillis();
-  }
 
   void detect() {
     List<Episode> outages = availability().episodes(up -> up == 0);
@@ -69,9 +55,9 @@ final class Outages {
     Map<Long, Double> missing = new TreeMap<>();
     for (int i = 0; i < seen.size(); i++) {
       long next = i + 1 < seen.size() ? seen.time(i + 1) : inventory.lastMillis();
-      for (long time = seen.time(i) + intervalMillis;
-          time < next - intervalMillis * 3 / 4;
-          time += intervalMillis) {
+      for (long time = seen.time(i) + server.intervalMillis();
+          time < next - server.intervalMillis() * 3 / 4;
+          time += server.intervalMillis()) {
         if (isMonitored(time)) {
           missing.put(time, 0.0);
         }
@@ -92,7 +78,7 @@ final class Outages {
 
   private DetectedFault crash(Episode outage, Restarts.Restart restart) {
     Episode when =
-        restart.startedMillis() > outage.last() - intervalMillis
+        restart.startedMillis() > outage.last() - server.intervalMillis()
                 && restart.startedMillis() <= outage.after()
             ? outage.endingIn(restart.startedMillis(), restart.startedMillis())
             : outage;
@@ -114,7 +100,7 @@ final class Outages {
 
   private DetectedFault ongoing(Episode outage) {
     String text = describeMissed(outage) + " up to the end of the data";
-    double scrapeSeconds = scrapeSeconds(target, outage);
+    double scrapeSeconds = scrapeSeconds(server.target(), outage);
     if (hostIs(0, outage)) {
       return DetectedFault.of(Kind.CRASH, server, outage, text + ", and so did its host.")
           .withAlternatives(Kind.PARTITION)
@@ -143,7 +129,7 @@ final class Outages {
 
   private void withoutRestart(Episode outage) {
     if (exporterResponded(outage)
-        && scrapeSeconds(target, outage) < REFUSED_SECONDS
+        && scrapeSeconds(server.target(), outage) < REFUSED_SECONDS
         && Restarts.areVisible(server)
         && outage.before() < outage.first()) {
       evidence.addOutage(server, outage);
@@ -177,7 +163,7 @@ final class Outages {
     if (!hostIs(1, outage) && !exporterResponded(outage)) {
       others.add(isHostDown ? Kind.PAUSE : Kind.PARTITION);
     }
-    if (exporterResponded(outage) && !target.has(SCRAPE_DURATION)) {
+    if (exporterResponded(outage) && !server.target().has(SCRAPE_DURATION)) {
       others.add(Kind.OVERLOAD);
     }
     if (!isConfirmed) {
@@ -197,8 +183,8 @@ final class Outages {
 
   /** A scrape that starts during a pause succeeds if the pause ends before its timeout. */
   private Episode withLateResponse(Episode outage) {
-    double seconds = target.max(SCRAPE_DURATION).at(outage.after(), 0);
-    return seconds > 1 && seconds < intervalMillis / 1000.0
+    double seconds = server.target().max(SCRAPE_DURATION).at(outage.after(), 0);
+    return seconds > 1 && seconds < server.intervalMillis() / 1000.0
         ? outage.endingIn(outage.after(), outage.after() + Math.round(1000 * seconds))
         : outage;
   }
@@ -220,7 +206,7 @@ final class Outages {
 
   /** Whether a separate exporter responded and reported the server as down. */
   private boolean exporterResponded(Episode outage) {
-    return target.max(server.role().spec().upMetric).during(outage).quantile(0) == 0;
+    return server.target().max(server.role().spec().upMetric).during(outage).quantile(0) == 0;
   }
 
   /** Whether another program of its machine hung too, although the host answered. */
@@ -232,7 +218,7 @@ final class Outages {
 
   /** Whether the other servers lost contact; empty if their metrics cannot show it. */
   private Optional<Boolean> peersNoticed(Episode outage) {
-    long end = outage.after() + intervalMillis;
+    long end = outage.after() + server.intervalMillis();
     List<Curve> during =
         inventory.peers(server).stream()
             .flatMap(peer -> server.role().spec().lostContact.apply(peer, server).stream())

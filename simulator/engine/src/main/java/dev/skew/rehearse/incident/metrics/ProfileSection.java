@@ -21,8 +21,7 @@ final class ProfileSection {
     Map<String, Map<String, RecordedTarget>> jobs = new LinkedHashMap<>();
     for (RecordedServer each : inventory.servers()) {
       if (!each.role().isHost()) {
-        jobs.computeIfAbsent(each.role().name(), job -> new LinkedHashMap<>())
-            .put(each.name(), each.target());
+        add(jobs, each.role().name(), each, each.target());
       }
       add(jobs, "node", each, each.host());
       for (String job : each.role().spec().companions.keySet()) {

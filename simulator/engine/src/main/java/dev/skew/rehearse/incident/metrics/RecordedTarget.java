@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -202,13 +202,9 @@ public final class RecordedTarget {
 
   /** This target as a scraper would have seen it at the given times. */
   RecordedTarget sampledAt(Curve times) {
-    Map<Labels, Curve> sampled = new TreeMap<>();
-    Curve used = times.compute(time -> lastScrape(time));
-    forEach(
-        (key, curve) ->
-            sampled.put(
-                key, used.compute(time -> valueAt(key, curve, (long) used.at(time, 0), time))));
-    return new RecordedTarget(sampled);
+    Curve used = times.compute(this::lastScrape);
+    return map(
+        (key, curve) -> used.compute(time -> valueAt(key, curve, (long) used.at(time, 0), time)));
   }
 
   private double lastScrape(long millis) {
@@ -223,7 +219,14 @@ public final class RecordedTarget {
     return curve.at(scrapeMillis, 0) + elapsed;
   }
 
-  void forEach(BiConsumer<Labels, Curve> action) {
-    byMetric.values().forEach(each -> each.forEach(action));
+  Stream<Curve> curves() {
+    return byMetric.values().stream().flatMap(each -> each.values().stream());
+  }
+
+  RecordedTarget map(BiFunction<Labels, Curve, Curve> function) {
+    Map<Labels, Curve> all = new TreeMap<>();
+    byMetric.values().forEach(all::putAll);
+    all.replaceAll(function);
+    return new RecordedTarget(all);
   }
 }

@@ -1,10 +1,6 @@
 package dev.skew.rehearse.incident.metrics;
 
-import dev.skew.observe.telemetry.Labels;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -31,12 +27,14 @@ final class Resampling {
 
   /** Keeps every nth step, so that each one has a new scrape. */
   static RecordedTarget withoutRepeats(RecordedTarget target) {
-    List<Curve> changes = new ArrayList<>();
-    target.forEach((labels, curve) -> changes.add(curve.changes(target.intervalMillis())));
-    changes.replaceAll(curve -> curve.map(change -> change == 0 ? Double.NaN : 1));
-    Curve fresh = Curve.merge(changes, Math::max);
+    List<Curve> changes =
+        target
+            .curves()
+            .map(
+                curve -> curve.changes(target.intervalMillis()).map(by -> by == 0 ? Double.NaN : 1))
+            .toList();
     // The time from each change to the previous one.
-    Curve distances = fresh.compute(time -> (double) time).changes(Episode.OPEN / 2);
+    Curve distances = Curve.merge(changes, Math::max).gaps();
     // With few changes, the series are too constant to reveal the scrape interval.
     if (distances.size() < 8) {
       return target;
@@ -44,10 +42,6 @@ final class Resampling {
     long spacing =
         (long) Math.min(distances.quantile(0.8), distances.median() + target.intervalMillis());
     long origin = target.scrapes().time(0);
-    Map<Labels, Curve> thinned = new TreeMap<>();
-    target.forEach(
-        (labels, curve) ->
-            thinned.put(labels, curve.without(time -> (time - origin) % spacing != 0)));
-    return new RecordedTarget(thinned);
+    return target.map((labels, curve) -> curve.without(time -> (time - origin) % spacing != 0));
   }
 }

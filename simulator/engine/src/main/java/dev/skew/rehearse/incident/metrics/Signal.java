@@ -19,11 +19,11 @@ public record Signal(String name, String node, String unit, double resolution, C
   static List<Signal> of(ServerInventory inventory, ToDoubleFunction<ServerRole> loadFactor) {
     List<Signal> signals = new ArrayList<>();
     for (RecordedServer each : inventory.servers()) {
-      Builder builder =
-          new Builder(each, inventory.peers(each), loadFactor.applyAsDouble(each.role()), signals);
+      Builder builder = new Builder(each, inventory, loadFactor.applyAsDouble(each.role()));
       builder.add("up", "", 1, each.availability());
       each.role().spec().signals.accept(builder);
-      builder.host(inventory.isResampled());
+      builder.host();
+      signals.addAll(builder.signals);
     }
     return signals;
   }
@@ -31,19 +31,14 @@ public record Signal(String name, String node, String unit, double resolution, C
   /** Collects the signals of one server, and ignores those without samples. */
   public static final class Builder {
     private final RecordedServer server;
-    private final List<RecordedServer> peers;
+    private final ServerInventory inventory;
     private final double loadFactor;
-    private final List<Signal> signals;
+    private final List<Signal> signals = new ArrayList<>();
 
-    private Builder(
-        RecordedServer server,
-        List<RecordedServer> peers,
-        double loadFactor,
-        List<Signal> signals) {
+    private Builder(RecordedServer server, ServerInventory inventory, double loadFactor) {
       this.server = server;
-      this.peers = peers;
+      this.inventory = inventory;
       this.loadFactor = loadFactor;
-      this.signals = signals;
     }
 
     public RecordedServer server() {
@@ -51,13 +46,13 @@ public record Signal(String name, String node, String unit, double resolution, C
     }
 
     public List<RecordedServer> peers() {
-      return peers;
+      return inventory.peers(server);
     }
 
-    private void host(boolean isResampled) {
+    private void host() {
       RecordedTarget host = server.host();
       latency(DISK_LATENCY, server.diskLatency());
-      double clockResolution = isResampled ? host.intervalMillis() / 250.0 : 1;
+      double clockResolution = inventory.isResampled() ? host.intervalMillis() / 250.0 : 1;
       add("clock offset", "s", clockResolution, server.clockOffset());
       add("TCP retransmission ratio", "", 0.05, server.retransmissions());
       Curve memory = host.max(MEMORY);

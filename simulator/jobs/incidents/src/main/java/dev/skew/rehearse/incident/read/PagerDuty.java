@@ -12,11 +12,7 @@ final class PagerDuty {
   private static final String SUFFIX = "_log_entry";
 
   /** A response with the entries from {@code offset} to before {@code end}. */
-  record Page(FileRecords file, int line, long offset, long end, boolean hasMore) {
-    void warn(String message) {
-      file.warn(line, message);
-    }
-  }
+  record Page(FileRecords file, int line, long offset, long end, boolean hasMore) {}
 
   private PagerDuty() {}
 
@@ -51,12 +47,14 @@ final class PagerDuty {
     Set<Long> ends = pages.stream().map(Page::end).collect(Collectors.toSet());
     for (Page page : pages) {
       if (page.hasMore() && !starts.contains(page.end())) {
-        page.warn(
+        page.file.warn(
+            page.line,
             "PagerDuty has more pages of log entries; fetch offset=%d and import all pages together"
                 .formatted(page.end()));
       }
       if (page.offset() > 0 && !ends.contains(page.offset())) {
-        page.warn(
+        page.file.warn(
+            page.line,
             "PagerDuty has pages before offset=%d; fetch them and import all pages together"
                 .formatted(page.offset()));
       }

@@ -2,11 +2,10 @@ package dev.skew.rehearse.incident.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.YamlNodes;
+import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** A response of Prometheus's {@code query_range} or {@code query}. Each sample is a row. */
 final class PrometheusResult {
@@ -55,10 +54,9 @@ final class PrometheusResult {
 
   private static void read(
       SourceRecord position, JsonNode metric, Iterable<JsonNode> samples, FileRecords records) {
-    Map<String, String> labels = new TreeMap<>();
-    metric.properties().forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
-    String selector = Labels.of(labels).toString();
-    boolean isNamed = labels.containsKey(Labels.NAME);
+    Labels labels = QueryJson.labels(metric);
+    String selector = labels.toString();
+    boolean isNamed = labels.has(Labels.NAME);
     if (!isNamed) {
       records.warnOnce(
           position.line(),

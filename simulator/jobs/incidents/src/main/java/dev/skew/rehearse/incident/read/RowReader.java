@@ -1,14 +1,13 @@
 package dev.skew.rehearse.incident.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlNodes;
+import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlOptions;
 import dev.skew.observe.promql.PromqlParseException;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Row.Measurement;
 import dev.skew.rehearse.incident.read.SourceRecord.Field;
@@ -18,10 +17,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +32,12 @@ final class RowReader {
   /** A decimal comma, unless it could separate thousands. */
   private static final Pattern DECIMAL_COMMA = Pattern.compile("-?(0,\\d+|\\d+,(\\d\\d?|\\d{4,}))");
 
-  private final String file;
-  private final Problems problems;
+  private final FileRecords records;
   private final Set<String> validQueries = new HashSet<>();
   private final PromqlEngine promql = new PromqlEngine(PromqlOptions.of(Mode.V3));
 
-  RowReader(String file, Problems problems) {
-    this.file = file;
-    this.problems = problems;
+  RowReader(FileRecords records) {
+    this.records = records;
   }
 
   /**
@@ -68,7 +64,7 @@ final class RowReader {
     }
     Row row =
         new Row(
-            file,
+            records.file(),
             fields.line(),
             text(fields, "incident"),
             datetime,
@@ -155,9 +151,7 @@ final class RowReader {
       String text = labels.value().asText();
       return text.startsWith("{") ? text : "{" + text + "}";
     }
-    Map<String, String> pairs = new TreeMap<>();
-    labels.value().properties().forEach(each -> pairs.put(each.getKey(), each.getValue().asText()));
-    return pairs.isEmpty() ? "" : Labels.of(pairs).toString();
+    return labels.value().isEmpty() ? "" : QueryJson.labels(labels.value()).toString();
   }
 
   private String text(SourceRecord fields, String name) {
@@ -191,11 +185,7 @@ final class RowReader {
   }
 
   private void reject(SourceRecord fields, String name, String message) {
-    Field field = fields.get(name);
-    if (field == null) {
-      problems.add(fields.line(), fields.column(), name, message);
-    } else {
-      problems.add(field.line(), field.column(), name, message);
-    }
+    Field start = new Field(fields.line(), fields.column(), "");
+    records.error(Objects.requireNonNullElse(fields.get(name), start), name, message);
   }
 }

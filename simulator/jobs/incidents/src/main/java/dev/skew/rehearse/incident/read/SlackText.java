@@ -10,17 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The text that Slack shows for a message: its blocks or text, attachments and files. */
-final class SlackText {
+/**
+ * The text that Slack shows for a message: its blocks or text, attachments and files.
+ *
+ * @param names those of users and channels, by their ID
+ */
+record SlackText(Map<String, String> names) {
   /** A link, channel or mention, with an optional label. */
   private static final Pattern REFERENCE = Pattern.compile("<([^<>|]+)(?:\\|([^<>]*))?>");
-
-  private final Map<String, String> names;
-
-  /** The names are those of users and channels, by their ID. */
-  SlackText(Map<String, String> names) {
-    this.names = names;
-  }
 
   String of(JsonNode message) {
     List<String> parts = new ArrayList<>();

@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.read;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problem;
+import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.read.RowReader.UnresolvedRow;
 import java.time.Instant;
@@ -156,7 +157,7 @@ public final class TimelineReader {
 
   private static List<Timeline> timelines(FileRecords records, Options options) {
     TimeResolver times = new TimeResolver(records, options);
-    RowReader reader = new RowReader(records.file(), records.problems());
+    RowReader reader = new RowReader(records);
     Map<String, List<UnresolvedRow>> byIncident = new LinkedHashMap<>();
     for (TimeResolver.Timed each : times.resolve()) {
       UnresolvedRow row = reader.read(each.fields(), each.instant());
@@ -164,15 +165,12 @@ public final class TimelineReader {
     }
     List<Timeline> timelines = new ArrayList<>();
     if (records.problems().count() == 0) {
-      byIncident.forEach(
-          (name, rows) ->
-              timelines.add(
-                  new Timeline(
-                      name,
-                      RowOrder.sort(rows, records),
-                      records.prose(),
-                      times.zone(),
-                      records.isDateAssumed)));
+      for (var each : byIncident.entrySet()) {
+        List<Row> rows = RowOrder.sort(each.getValue(), records);
+        timelines.add(
+            new Timeline(
+                each.getKey(), rows, records.prose(), times.zone(), records.isDateAssumed));
+      }
     }
     return timelines;
   }

@@ -136,7 +136,7 @@ record EtcdDetectors(RecordedCluster cluster, DetectorResults evidence) {
         long last = Math.max(each.first(), each.last() - lag);
         Episode when =
             new Episode(each.before() - lag, each.first(), last, each.after(), each.samples());
-        double added = roundTrip.between(each.first(), each.last()).median() - baseline;
+        double added = roundTrip.during(each).median() - baseline;
         symptoms.add(new LinkSymptoms.Symptom(from, to, when, added));
       }
     }

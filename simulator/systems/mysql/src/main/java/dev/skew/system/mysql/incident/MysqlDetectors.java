@@ -191,7 +191,7 @@ record MysqlDetectors(RecordedCluster cluster, DetectorResults evidence) {
   }
 
   private void addStop(RecordedServer replica, Episode when, String thread, String errorMetric) {
-    double error = replica.target().max(errorMetric).between(when.first(), when.last()).max();
+    double error = replica.target().max(errorMetric).during(when).max();
     boolean followsPromotion =
         evidence.on(cluster.servers(), FAILOVER).stream()
             .anyMatch(each -> when.covers(each.when().first(), cluster.intervalMillis()));
@@ -247,7 +247,7 @@ record MysqlDetectors(RecordedCluster cluster, DetectorResults evidence) {
               .anyMatch(
                   cause -> cause.when().covers(each.first(), marginMillis + RECONNECT_MILLIS));
       if (each.samples() > 1 && !isExplained) {
-        Curve during = lag.between(each.first(), each.last());
+        Curve during = lag.during(each);
         long startMillis = each.first() - Math.round(1000 * during.value(0));
         String text =
             "Its lag reached %s, and the metrics show no cause."

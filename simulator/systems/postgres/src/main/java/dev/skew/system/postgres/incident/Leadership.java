@@ -136,8 +136,7 @@ final class Leadership {
       boolean isReplaced =
           takeovers.stream()
               .anyMatch(each -> each.former.equals(server) && silent.overlaps(each.when, 0));
-      if (silent.samples() > 1
-          && server.availability().between(silent.first(), silent.last()).median() == 1) {
+      if (silent.samples() > 1 && server.availability().during(silent).median() == 1) {
         String text = "Its Patroni missed %d scrapes while PostgreSQL was running.";
         DetectedFault fault =
             DetectedFault.of(FROZEN, server, silent, text.formatted(silent.samples()));
@@ -259,7 +258,7 @@ final class Leadership {
 
   private static boolean timedOut(RecordedServer server, Episode when) {
     Curve seconds = server.companion(PATRONI).max(MetricNames.SCRAPE_DURATION);
-    return seconds.between(when.first(), when.last()).median() > TIMEOUT_SECONDS;
+    return seconds.during(when).median() > TIMEOUT_SECONDS;
   }
 
   /**
@@ -299,11 +298,7 @@ final class Leadership {
 
   /** The mode applies to the whole cluster, so the member with the most samples shows it. */
   private void detectMaintenance() {
-    Curve paused =
-        cluster.servers().stream()
-            .map(each -> each.companion(PATRONI).max(MAINTENANCE))
-            .max(Comparator.comparingInt(Curve::size))
-            .orElseThrow();
+    Curve paused = longest(each -> each.companion(PATRONI).max(MAINTENANCE));
     for (Episode each : paused.episodes(value -> value == 1)) {
       Episode start = Episode.startingBetween(each.before() - CYCLE_MILLIS, each.first());
       evidence.add(DetectedFault.of(PAUSED, names(), start, "Patroni was paused."));
@@ -316,11 +311,7 @@ final class Leadership {
 
   /** Reports the periods without a primary, and those with several. */
   void notePrimaries() {
-    Curve scrapes =
-        cluster.servers().stream()
-            .map(each -> each.target().scrapes())
-            .max(Comparator.comparingInt(Curve::size))
-            .orElseThrow();
+    Curve scrapes = longest(each -> each.target().scrapes());
     Curve primaries =
         primaries(scrapes.without(time -> time < cluster.firstMillis() + cluster.intervalMillis()));
     if (primaries.max() > 0) {
@@ -331,6 +322,13 @@ final class Leadership {
           primaries.episodes(count -> count > 1),
           "Several PostgreSQL servers were primaries from %s to %s.");
     }
+  }
+
+  private Curve longest(Function<RecordedServer, Curve> curve) {
+    return cluster.servers().stream()
+        .map(curve)
+        .max(Comparator.comparing(Curve::size))
+        .orElseThrow();
   }
 
   private void note(List<Episode> episodes, String template) {

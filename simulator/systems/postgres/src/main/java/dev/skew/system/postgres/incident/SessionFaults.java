@@ -70,9 +70,7 @@ record SessionFaults(RecordedServer server, DetectorResults evidence) {
     for (Episode locked : exclusive.episodes(count -> count > 0)) {
       double seconds = oldest(ACTIVE).at(locked.last(), 0);
       long startMillis = locked.last() - Math.round(1000 * seconds);
-      double waiting =
-          activeSessions().between(locked.first(), locked.last()).max()
-              - activeSessions().baseline();
+      double waiting = activeSessions().during(locked).max() - activeSessions().baseline();
       if (seconds < MIN_LOCK_SECONDS
           || startMillis > locked.first() + 1000
           || !(waiting >= 2)

@@ -220,7 +220,7 @@ record Change(Measured series, Episode when, double usual, double level, double 
 
   /** What another series did at the same time. A level without samples is NaN. */
   Change seenIn(Measured other, double otherFloor) {
-    double during = other.curve().between(when.first(), when.last()).median();
+    double during = other.curve().during(when).median();
     return new Change(other, when, normal(other.curve()).median(), during, otherFloor);
   }
 

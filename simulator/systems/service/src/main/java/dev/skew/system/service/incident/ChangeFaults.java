@@ -112,7 +112,7 @@ record ChangeFaults(ApplicationDraft draft, Period period, Optional<Scenario> ow
   }
 
   private static String leak(Change change, int instances) {
-    Curve during = change.series().curve().between(change.when().first(), change.when().last());
+    Curve during = change.series().curve().during(change.when());
     double peak = during.quantile(0.95);
     long reached =
         during

@@ -7,24 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads series that were scraped at different times at the same instants, and adds them up. */
-final class Counters {
+/**
+ * Reads series that were scraped at different times at the same instants, and adds them up.
+ *
+ * @param instants its values do not matter
+ * @param windowMillis the time before each instant over which a rate is taken
+ */
+record Counters(Curve instants, long windowMillis) {
   /** A longer gap between two samples, in scrape intervals, is not interpolated. */
   private static final int MAX_GAP = 3;
-
-  private final Curve instants;
-  private final long windowMillis;
-
-  /**
-   * Creates a reader.
-   *
-   * @param instants its values do not matter
-   * @param windowMillis the time before each instant over which a rate is taken
-   */
-  Counters(Curve instants, long windowMillis) {
-    this.instants = instants;
-    this.windowMillis = windowMillis;
-  }
 
   /** At the multiples of the usual scrape interval that have samples near them. */
   static Counters over(Collection<Curve> series) {

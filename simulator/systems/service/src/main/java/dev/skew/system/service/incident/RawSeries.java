@@ -156,11 +156,8 @@ final class RawSeries {
   Calls calls(Counters counters) {
     Calls calls = new Calls();
     for (RequestMetric metric : metrics) {
-      for (var each :
-          group(
-                  metric.counter(),
-                  series -> metric.callerOf(series) + " " + metric.serviceOf(series))
-              .entrySet()) {
+      Function<Labels, String> call = each -> metric.callerOf(each) + " " + metric.serviceOf(each);
+      for (var each : group(metric.counter(), call).entrySet()) {
         String[] ends = each.getKey().split(" ", 2);
         if (!ends[0].isEmpty() && !ends[1].isEmpty()) {
           calls.add(ends[0], ends[1], counters.rate(each.getValue()));

@@ -64,7 +64,7 @@ record StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
   private void attribute(Episode when, Map<RecordedServer, Curve> unreachable) {
     Map<RecordedServer, Double> counts = new LinkedHashMap<>();
     for (var each : unreachable.entrySet()) {
-      double count = each.getValue().between(when.first(), when.last()).max();
+      double count = each.getValue().during(when).max();
       counts.put(each.getKey(), count > 0 ? count : 0);
     }
     double maxDown = Collections.max(counts.values());
@@ -152,7 +152,7 @@ record StoreDetectors(RecordedCluster cluster, DetectorResults evidence) {
     List<DetectedFault> periods = new ArrayList<>();
     for (Episode each : latency.episodes(value -> value > limit)) {
       if (each.samples() > 1) {
-        double added = latency.between(each.first(), each.last()).median() - baseline;
+        double added = latency.during(each).median() - baseline;
         String text =
             "The requests that it coordinated took %s longer, unlike those of most nodes.";
         Episode when = each.ofIntervals(node.intervalMillis());
