@@ -21,24 +21,17 @@ final class BiasCorrection {
   private static final double MAX_EXPONENT = 8;
 
   private final List<Finding> recorded;
-  private final Duration tolerance;
   private @Nullable FitTrial previous;
 
-  /**
-   * Creates the correction for one fit.
-   *
-   * @param tolerance how far the start of an observed finding may be from the recorded one
-   */
-  BiasCorrection(List<Finding> recorded, Duration tolerance) {
+  BiasCorrection(List<Finding> recorded) {
     this.recorded = recorded;
-    this.tolerance = tolerance;
   }
 
   /** The findings to run next. Times change only after the first trial. */
   List<Finding> next(FitTrial trial) {
     List<Finding> next = new ArrayList<>(trial.findings());
     for (int i = 0; i < next.size(); i++) {
-      Optional<Finding> observed = trial.counterpart(recorded.get(i), tolerance);
+      Optional<Finding> observed = trial.counterpart(recorded.get(i));
       if (observed.isPresent()) {
         Finding timed = previous == null ? withTimes(next.get(i), observed.get()) : next.get(i);
         next.set(i, timed.with(timed.start(), timed.end(), size(i, timed, observedSize(trial, i))));
@@ -68,7 +61,7 @@ final class BiasCorrection {
   private double observedSize(FitTrial trial, int index) {
     Finding finding = recorded.get(index);
     if (!finding.kind().equals(Finding.Kind.SLOW_DISK)) {
-      return trial.counterpart(finding, tolerance).map(Finding::size).orElse(Double.NaN);
+      return trial.counterpart(finding).map(Finding::size).orElse(Double.NaN);
     }
     for (ComparedSeries each : trial.series()) {
       if (each.name().equals(Signal.DISK_LATENCY) && finding.nodes().contains(each.node())) {

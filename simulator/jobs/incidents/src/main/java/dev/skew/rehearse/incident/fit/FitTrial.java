@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 
 /**
  * One simulation of a set of findings, compared with the recording.
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param stoppedAt when an invariant violation ended the run early
  */
 record FitTrial(
+    Analysis analysis,
     List<Finding> findings,
     List<ComparedSeries> series,
     List<Finding> observed,
@@ -53,6 +55,7 @@ record FitTrial(
       Analysis.Observation observation =
           analysis.observe(monitoring.series().withoutHistory(), false);
       return new FitTrial(
+          analysis,
           findings,
           SignalComparison.of(analysis.signals(), observation.signals()),
           observation.findings(),
@@ -63,12 +66,30 @@ record FitTrial(
     }
   }
 
+  /** The objective that fitting minimizes. */
   double loss() {
-    return SignalComparison.loss(series);
+    return squaredErrors().sum();
   }
 
-  /** The observed finding that corresponds to a recorded one. */
-  Optional<Finding> counterpart(Finding recorded, Duration tolerance) {
+  /** The root mean square of the errors of the series that vary. */
+  double error() {
+    return Math.sqrt(squaredErrors().average().orElse(0));
+  }
+
+  private DoubleStream squaredErrors() {
+    return series.stream()
+        .filter(ComparedSeries::varies)
+        .mapToDouble(each -> each.error() * each.error());
+  }
+
+  /** The recorded findings that the simulation does not show. */
+  List<Finding> missing() {
+    return analysis.findings().stream().filter(each -> counterpart(each).isEmpty()).toList();
+  }
+
+  /** The observed finding that corresponds to a recorded one, and starts near it. */
+  Optional<Finding> counterpart(Finding recorded) {
+    Duration tolerance = analysis.resolution().multipliedBy(3).plusSeconds(30);
     return observed.stream()
         .filter(
             each ->

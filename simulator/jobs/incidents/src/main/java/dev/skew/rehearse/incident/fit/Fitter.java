@@ -86,8 +86,8 @@ public final class Fitter {
   }
 
   private Fit fit() {
-    double initialError = SignalComparison.error(best.series());
-    BiasCorrection correction = new BiasCorrection(detected, tolerance());
+    double initialError = best.error();
+    BiasCorrection correction = new BiasCorrection(detected);
     Optional<FitTrial> latest = Optional.of(best);
     for (int i = 0; i < MAX_CORRECTIONS; i++) {
       latest = latest.map(correction::next).flatMap(this::attempt);
@@ -101,9 +101,8 @@ public final class Fitter {
         }
       }
     }
-    double error = SignalComparison.error(best.series());
     return new Fit(
-        best.findings(), best.series(), unexplained(), initialError, error, tried.size());
+        best.findings(), best.series(), unexplained(), initialError, best.error(), tried.size());
   }
 
   private boolean attemptMove(int index, FitParameter parameter, double step) {
@@ -122,27 +121,17 @@ public final class Fitter {
     }
     FitTrial trial = FitTrial.run(analysis, findings, scenario.apply(findings), seed, runner);
     if (trial.stoppedAt().isEmpty()
-        && reproduced(trial) >= reproduced(best)
+        && trial.missing().size() <= best.missing().size()
         && trial.loss() < (1 - MIN_GAIN) * best.loss()) {
       best = trial;
     }
     return Optional.of(trial);
   }
 
-  private long reproduced(FitTrial trial) {
-    return detected.stream()
-        .filter(each -> trial.counterpart(each, tolerance()).isPresent())
-        .count();
-  }
-
   private boolean isValid(Finding finding) {
     Instant end = finding.end();
     return !finding.start().isBefore(analysis.start())
         && (end == null || end.isAfter(finding.start()));
-  }
-
-  private Duration tolerance() {
-    return analysis.resolution().multipliedBy(3).plusSeconds(30);
   }
 
   private List<String> unexplained() {
@@ -156,12 +145,10 @@ public final class Fitter {
       sentences.add(
           "The scenario has none of the recorded series and times, so nothing was compared.");
     }
-    for (Finding each : detected) {
-      if (best.counterpart(each, tolerance()).isEmpty()) {
-        sentences.add(
-            "The simulated metrics do not show the %s at %s."
-                .formatted(each.summary(), Units.time(each.start().toEpochMilli())));
-      }
+    for (Finding each : best.missing()) {
+      sentences.add(
+          "The simulated metrics do not show the %s at %s."
+              .formatted(each.summary(), Units.time(each.start().toEpochMilli())));
     }
     best.series().stream()
         .filter(each -> !each.explained())

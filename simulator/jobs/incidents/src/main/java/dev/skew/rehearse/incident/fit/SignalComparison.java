@@ -1,6 +1,7 @@
 package dev.skew.rehearse.incident.fit;
 
 import dev.skew.rehearse.incident.metrics.Curve;
+import dev.skew.rehearse.incident.metrics.Episode;
 import dev.skew.rehearse.incident.metrics.Signal;
 import dev.skew.rehearse.meter.Units;
 import java.util.ArrayList;
@@ -8,43 +9,21 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Compares a recorded signal with a simulated one that was sampled at the same times. */
-final class SignalComparison {
+/**
+ * Compares a recorded signal with a simulated one that was sampled at the same times.
+ *
+ * @param excess of the recorded over the simulated value, at the times that both have
+ */
+record SignalComparison(Signal signal, Curve simulated, Curve excess) {
   /** A difference is lasting if it exceeds this fraction of the scale for this many scrapes. */
   private static final double TOLERANCE = 0.3;
 
   private static final int LASTING_SCRAPES = 3;
   private static final double MAX_EXPLAINED_ERROR = 0.3;
-
-  private final Signal signal;
-  private final List<Point> recorded;
-  private final List<Point> simulated;
-  private final List<Pair> pairs = new ArrayList<>();
-
-  private record Pair(long atMillis, double recorded, double simulated) {
-    boolean isAbove() {
-      return recorded > simulated;
-    }
-
-    double difference() {
-      return Math.abs(recorded - simulated);
-    }
-  }
-
-  private SignalComparison(Signal signal, Curve simulation) {
-    this.signal = signal;
-    this.recorded = points(signal.curve());
-    this.simulated = points(simulation);
-    for (Point each : recorded) {
-      double value = simulation.at(each.atMillis(), 0);
-      if (!Double.isNaN(value)) {
-        pairs.add(new Pair(each.atMillis(), each.value(), value));
-      }
-    }
-  }
 
   /** Compares the signals that both have. */
   static List<ComparedSeries> of(List<Signal> recorded, List<Signal> simulated) {
@@ -56,9 +35,9 @@ final class SignalComparison {
       if (other != null) {
         // A scaled-down load has more noise than the recorded one.
         double resolution = Math.max(each.resolution(), other.resolution());
-        SignalComparison comparison = new SignalComparison(each, other.curve());
-        if (!comparison.pairs.isEmpty()) {
-          series.add(comparison.result(resolution));
+        Curve excess = each.curve().with(other.curve(), (recording, run) -> recording - run);
+        if (!excess.isEmpty()) {
+          series.add(new SignalComparison(each, other.curve(), excess).result(resolution));
         }
       }
     }
@@ -69,20 +48,6 @@ final class SignalComparison {
     return series;
   }
 
-  /** The root mean square of the errors of the series that vary. */
-  static double error(List<ComparedSeries> series) {
-    return Math.sqrt(
-        loss(series) / Math.max(1, series.stream().filter(ComparedSeries::varies).count()));
-  }
-
-  /** The objective that fitting minimizes. */
-  static double loss(List<ComparedSeries> series) {
-    return series.stream()
-        .filter(ComparedSeries::varies)
-        .mapToDouble(each -> each.error() * each.error())
-        .sum();
-  }
-
   private static List<Point> points(Curve curve) {
     return IntStream.range(0, curve.size())
         .mapToObj(i -> new Point(curve.time(i), curve.value(i)))
@@ -91,65 +56,57 @@ final class SignalComparison {
 
   private ComparedSeries result(double resolution) {
     double scale = Math.max(resolution, magnitude());
-    double error =
-        Math.sqrt(
-            pairs.stream()
-                .mapToDouble(each -> Math.min(1, each.difference() / scale))
-                .map(fraction -> fraction * fraction)
-                .average()
-                .orElseThrow());
-    List<Pair> worst = worstRun(TOLERANCE * scale);
-    boolean differs =
-        worst.size() >= LASTING_SCRAPES || (error > MAX_EXPLAINED_ERROR && worst.size() > 1);
+    Curve recorded = signal.curve();
+    Curve fractions = excess.map(each -> Math.min(1, Math.abs(each) / scale));
+    double error = Math.sqrt(fractions.values().map(each -> each * each).average().orElseThrow());
+    Optional<Episode> worst = worstRun(TOLERANCE * scale);
     boolean varies =
-        !worst.isEmpty() || Math.max(spread(recorded), spread(simulated)) > resolution / 2;
-    String mismatch = differs ? describe(worst) : "";
+        worst.isPresent() || Math.max(spread(recorded), spread(simulated)) > resolution / 2;
+    int lasting = error > MAX_EXPLAINED_ERROR ? 2 : LASTING_SCRAPES;
+    String mismatch = worst.filter(run -> run.samples() >= lasting).map(this::describe).orElse("");
     return new ComparedSeries(
-        signal.name(), signal.node(), signal.unit(), recorded, simulated, error, varies, mismatch);
+        signal.name(),
+        signal.node(),
+        signal.unit(),
+        points(recorded),
+        points(simulated),
+        error,
+        varies,
+        mismatch);
   }
 
   /** The second largest recorded magnitude, so that one spike does not hide other differences. */
   private double magnitude() {
-    double[] sorted =
-        recorded.stream().mapToDouble(each -> Math.abs(each.value())).sorted().toArray();
+    double[] sorted = signal.curve().values().map(Math::abs).sorted().toArray();
     return sorted[Math.max(0, sorted.length - 2)];
   }
 
-  private static double spread(List<Point> points) {
-    var statistics = points.stream().mapToDouble(Point::value).summaryStatistics();
-    return statistics.getMax() - statistics.getMin();
+  private static double spread(Curve curve) {
+    return curve.max() - curve.quantile(0);
   }
 
   /** The longest run of scrapes at which one curve exceeds the other by more than the tolerance. */
-  private List<Pair> worstRun(double tolerance) {
-    List<Pair> worst = List.of();
-    int start = 0;
-    for (int i = 0; i < pairs.size(); i++) {
-      if (i > 0 && pairs.get(i).isAbove() != pairs.get(i - 1).isAbove()) {
-        start = i;
-      }
-      if (pairs.get(i).difference() <= tolerance) {
-        start = i + 1;
-      } else if (i + 1 - start > worst.size()) {
-        worst = pairs.subList(start, i + 1);
-      }
-    }
-    return worst;
+  private Optional<Episode> worstRun(double tolerance) {
+    return Stream.of(excess, excess.map(each -> -each))
+        .flatMap(side -> side.episodes(each -> each > tolerance).stream())
+        .min(
+            Comparator.comparingInt((Episode run) -> -run.samples()).thenComparing(Episode::first));
   }
 
-  private String describe(List<Pair> run) {
+  private String describe(Episode run) {
     return "%s on %s: recorded %s, simulated %s, on average from %s to %s."
         .formatted(
             signal.name(),
             signal.node(),
-            mean(run, Pair::recorded),
-            mean(run, Pair::simulated),
-            Units.time(run.get(0).atMillis()),
-            Units.time(run.get(run.size() - 1).atMillis()));
+            mean(signal.curve(), run),
+            mean(simulated, run),
+            Units.time(run.first()),
+            Units.time(run.last()));
   }
 
-  private String mean(List<Pair> run, ToDoubleFunction<Pair> value) {
-    double mean = run.stream().mapToDouble(value).average().orElseThrow();
+  private String mean(Curve curve, Episode run) {
+    double mean =
+        excess.during(run).compute(time -> curve.at(time, 0)).values().average().orElseThrow();
     return signal.unit().equals("s") ? Units.duration(mean) : Units.number(mean) + signal.unit();
   }
 }
