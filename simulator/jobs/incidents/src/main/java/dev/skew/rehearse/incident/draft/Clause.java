@@ -84,7 +84,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
     List<RowToken> tokens = Tokenizer.tokens(text);
     int start = 0;
     for (int i = 0; i <= tokens.size(); i++) {
-      if (i == tokens.size() || SENTENCE_ENDS.contains(tokens.get(i).word())) {
+      if (i == tokens.size() || SENTENCE_ENDS.contains(tokens.get(i).text())) {
         List<RowToken> sentence = tokens.subList(start, i);
         boolean isQuestion = i < tokens.size() && tokens.get(i).is("?");
         boolean isDoubted = isQuestion || contains(sentence, DISMISSIVE);
@@ -103,7 +103,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
         continue;
       }
       List<RowToken> part = sentence.subList(start, i);
-      String opener = start == 0 ? "" : sentence.get(start - 1).word();
+      String opener = start == 0 ? "" : sentence.get(start - 1).text();
       inherited = opener.equals("but") ? initial : inherited;
       Mood mood = mood(part, opener, inherited);
       if (!part.isEmpty()) {
@@ -116,7 +116,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
   }
 
   private static boolean isBoundary(List<RowToken> sentence, int index) {
-    String word = sentence.get(index).word();
+    String word = sentence.get(index).text();
     if (word.equals("and") || word.equals(",")) {
       return !joinsHosts(sentence, index)
           && !(word.equals("and") && followsBetween(sentence, index));
@@ -141,7 +141,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
         && sentence.get(before + 1).is(",")
         && !sentence.get(before - 1).is(",")
         && after + 1 < sentence.size()
-        && !CONJUNCTIONS.contains(sentence.get(after + 1).word());
+        && !CONJUNCTIONS.contains(sentence.get(after + 1).text());
   }
 
   private static boolean followsBetween(List<RowToken> sentence, int index) {
@@ -164,7 +164,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
   }
 
   private static boolean contains(List<RowToken> tokens, Set<String> words) {
-    return tokens.stream().anyMatch(token -> words.contains(token.word()));
+    return tokens.stream().anyMatch(token -> words.contains(token.text()));
   }
 
   boolean hasAny(Set<String> words) {
@@ -185,7 +185,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
 
   /** Empty outside the clause. */
   String word(int index) {
-    return index < 0 || index >= tokens.size() ? "" : tokens.get(index).word();
+    return index < 0 || index >= tokens.size() ? "" : tokens.get(index).text();
   }
 
   /** The values of the tokens of one class, without repetitions. */
@@ -199,7 +199,7 @@ record Clause(List<RowToken> tokens, Mood mood) {
 
   /** The roles of the systems that it names. */
   List<String> systems() {
-    return tokens.stream().flatMap(token -> HostNames.systemOf(token.word()).stream()).toList();
+    return tokens.stream().flatMap(token -> HostNames.systemOf(token.text()).stream()).toList();
   }
 
   /** The part between two positions, which can lie outside it. */

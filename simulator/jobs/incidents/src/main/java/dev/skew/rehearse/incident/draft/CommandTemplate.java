@@ -157,7 +157,7 @@ final class CommandTemplate {
 
   private Optional<String> multiple(String stem, String factor) {
     return Optional.of(factor)
-        .filter(any -> clause.tokens().stream().anyMatch(token -> token.word().startsWith(stem)));
+        .filter(any -> clause.tokens().stream().anyMatch(token -> token.text().startsWith(stem)));
   }
 
   private String signed(String size) {

@@ -108,12 +108,12 @@ final class InventoryBuilder {
 
   private void addToken(Clause clause, int index, Optional<PhraseRule> rule, boolean isRelevant) {
     RowToken token = clause.tokens().get(index);
-    Optional<String> system = HostNames.systemOf(token.word());
+    Optional<String> system = HostNames.systemOf(token.text());
     if (system.isPresent()) {
       count(system.get());
-      addProduct(token.word(), system.get());
+      addProduct(token.text(), system.get());
     } else if (token.is(RowToken.SERVICE)
-        || (clause.word(index + 1).equals("service") && token.word().matches("[a-z]+"))) {
+        || (clause.word(index + 1).equals("service") && token.text().matches("[a-z]+"))) {
       services.add(token.value());
     } else if (token.is(RowToken.HOST) && (isRelevant || !groupOf(clause, index).isEmpty())) {
       addHost(clause, index, rule);
@@ -142,10 +142,10 @@ final class InventoryBuilder {
     for (Clause clause : prose) {
       for (int i = 0; i < clause.tokens().size(); i++) {
         RowToken token = clause.tokens().get(i);
-        String role = HostNames.systemOf(token.word()).orElse("");
+        String role = HostNames.systemOf(token.text()).orElse("");
         if (SystemTerms.of(role).has(Setting.PRIMARY) || inTitle.contains(role)) {
           databases.merge(role, 1, Integer::sum);
-          addProduct(token.word(), role);
+          addProduct(token.text(), role);
         } else if (token.is(RowToken.HOST) && hosts.containsKey(token.value())) {
           addHost(clause, i, Optional.empty());
         }

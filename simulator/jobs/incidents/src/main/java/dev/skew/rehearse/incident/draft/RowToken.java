@@ -1,12 +1,14 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.rehearse.incident.impact.PhraseMatcher;
+
 /**
  * A word of a row.
  *
- * @param word in lower case, or an upper-case class such as {@link #HOST}
+ * @param text in lower case, or an upper-case class such as {@link #HOST}
  * @param value the host name or the normalized quantity of a class; otherwise the word
  */
-record RowToken(String word, String value) {
+record RowToken(String text, String value) implements PhraseMatcher.Token {
 
   static final String HOST = "HOST";
   static final String SERVICE = "SERVICE";
@@ -28,6 +30,6 @@ record RowToken(String word, String value) {
   }
 
   boolean is(String other) {
-    return word.equals(other);
+    return text.equals(other);
   }
 }

@@ -128,7 +128,7 @@ final class TargetResolver {
     int hosts = 0;
     for (RowToken token : clause.tokens()) {
       if (hosts > 0
-          && LINK_WORDS.contains(token.word())
+          && LINK_WORDS.contains(token.text())
           && (!token.is("and") || clause.has("between"))) {
         return hosts;
       }

@@ -130,9 +130,9 @@ final class Tokenizer {
     if (unit != null) {
       tokens.add(quantity(number, unit));
     } else if (last >= 0
-        && NUMBERED.contains(tokens.get(last).word())
+        && NUMBERED.contains(tokens.get(last).text())
         && number.matches("\\d\\d?")) {
-      tokens.set(last, new RowToken(RowToken.HOST, tokens.get(last).word() + "-" + number));
+      tokens.set(last, new RowToken(RowToken.HOST, tokens.get(last).text() + "-" + number));
     } else {
       tokens.add(new RowToken(RowToken.NUMBER, number));
     }

@@ -2,29 +2,24 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
+import dev.skew.rehearse.incident.impact.PhraseMatcher;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The settings and rules of the shared {@code vocabulary.txt} and of each system's. Rules are
- * indexed by the first letters of their phrases.
- */
+/** The settings and rules of the shared {@code vocabulary.txt} and of each system's. */
 final class Vocabulary {
 
-  private static final int KEY_LENGTH = 3;
+  private static final int GAP = 3;
   private static final Pattern HEADER =
       Pattern.compile(
           "(\\w+) (\\S+) (\\w+)(?: ends (\\S+))?(?: after (\\S+))?(?: with (\\S+))?: ?(.*)");
@@ -36,13 +31,12 @@ final class Vocabulary {
 
   private record Declaration(int priority, PhraseRule rule, List<String> phrases) {}
 
-  private record Entry(int rule, Phrase phrase) {}
-
   private final List<SystemTerms> systems = new ArrayList<>();
-  private final Map<String, List<String>> sets = new HashMap<>();
   private final Map<Setting, List<String>> shared = new EnumMap<>(Setting.class);
   private final List<PhraseRule> rules = new ArrayList<>();
-  private final Map<String, List<Entry>> index = new HashMap<>();
+
+  /** Each phrase means an index of the rules. */
+  private final PhraseMatcher<Integer> phrases = new PhraseMatcher<>();
 
   Vocabulary(List<VocabularySource> sources) {
     List<Declaration> declared = read("", BundledText.read(Vocabulary.class, "vocabulary.txt"));
@@ -51,7 +45,7 @@ final class Vocabulary {
     declared.sort(Comparator.comparingInt(Declaration::priority));
     for (Declaration each : declared) {
       rules.add(each.rule());
-      each.phrases().forEach(phrase -> add(new Phrase(phrase, sets)));
+      each.phrases().forEach(phrase -> phrases.add(rules.size() - 1, phrase));
     }
   }
 
@@ -67,7 +61,7 @@ final class Vocabulary {
           String name = definition.group(1);
           List<String> words = List.of(definition.group(2).split(" +"));
           if (name.startsWith("$")) {
-            sets.computeIfAbsent(name, absent -> new ArrayList<>()).addAll(words);
+            phrases.define(name, words);
           } else if (name.equals("read") && words.size() != 1) {
             throw new IllegalArgumentException("expected one operation");
           } else {
@@ -110,18 +104,6 @@ final class Vocabulary {
         header.group(7));
   }
 
-  private void add(Phrase phrase) {
-    Entry entry = new Entry(rules.size() - 1, phrase);
-    phrase.openers().stream()
-        .map(Vocabulary::key)
-        .distinct()
-        .forEach(key -> index.computeIfAbsent(key, absent -> new ArrayList<>()).add(entry));
-  }
-
-  private static String key(String word) {
-    return word.substring(0, Math.min(word.length(), KEY_LENGTH));
-  }
-
   List<SystemTerms> systems() {
     return Collections.unmodifiableList(systems);
   }
@@ -132,7 +114,7 @@ final class Vocabulary {
   }
 
   boolean isUnsimulated(String word) {
-    return sets.getOrDefault("$unsimulated", List.of()).contains(word);
+    return phrases.contains("$unsimulated", word);
   }
 
   List<PhraseRule> rules() {
@@ -142,17 +124,20 @@ final class Vocabulary {
   /** The rules that match a clause, by priority, except that symptoms come last. */
   List<Mention> find(Clause clause) {
     Map<Integer, Mention> found = new TreeMap<>();
-    for (int position = 0; position < clause.tokens().size(); position++) {
-      for (Entry entry : index.getOrDefault(key(clause.word(position)), List.of())) {
-        Optional<BitSet> matched = entry.phrase().match(clause, position);
-        if (matched.isPresent() && !found.containsKey(entry.rule())) {
-          found.put(entry.rule(), Mention.of(rules.get(entry.rule()), clause, matched.get()));
-        }
-      }
+    for (var each : phrases.find(clause.tokens(), position -> gap(clause, position))) {
+      found.computeIfAbsent(
+          each.meaning(), rule -> Mention.of(rules.get(rule), clause, each.words()));
     }
     return found.values().stream()
         .sorted(Comparator.comparing(each -> each.rule().isSymptom()))
         .toList();
+  }
+
+  /** "On db-1" does not count toward a gap. */
+  private static int gap(Clause clause, int from) {
+    return List.of(clause.word(from + 1), clause.word(from + 2)).contains(RowToken.HOST)
+        ? GAP + 2
+        : GAP;
   }
 
   /** The topic of a command; empty if no rule suggests its kind. */

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param type such as {@code HOST}, as {@code phrases.txt} lists them; empty for a plain word
  * @param index its place in the sentence, in characters
  */
-record Word(String text, String type, int index) {
+record Word(String text, String type, int index) implements PhraseMatcher.Token {
 
   private static final List<String> NUMBERS =
       List.of("zero one two three four five six seven eight nine ten eleven twelve".split(" "));
