@@ -1,5 +1,7 @@
 package dev.skew.rehearse.incident.impact;
 
+import static dev.skew.rehearse.incident.impact.Evidence.NEAR;
+
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +15,8 @@ final class EndReader {
 
   /** Rows after a longer pause are usually follow-up work. */
   private static final long PAUSE = Duration.ofHours(2).toNanos();
+
+  private static final Set<Cue> BETTER = Set.of(Cue.RECOVERED, Cue.MITIGATED);
 
   private final Evidence evidence;
   private final long from;
@@ -60,29 +64,24 @@ final class EndReader {
 
   /** Doubts an end that no recovery in the rows agrees with, or after which trouble persists. */
   private Fact<Long> comparedWithRows(Fact<Long> end) {
+    long at = end.value();
     boolean isInRows =
         evidence
-            .between(end.value() - Evidence.NEAR, end.value() + Evidence.NEAR)
-            .anyMatch(event -> event.hasAny(Cue.RELIEF) || isAction(event));
-    return isInRows
-        ? end
-        : evidence.compared(
-            end,
-            evidence
-                .between(from, to)
-                .filter(
-                    event -> !event.hasAny(Set.of(Cue.CONFIRMATION, Cue.CLOSED, Cue.INCOMPLETE)))
-                .filter(
-                    event ->
-                        event.has(Cue.RECOVERED)
-                            || (event.isSymptom() && evidence.at(event) > end.value()))
-                .map(evidence::time));
+            .between(at - NEAR, at + NEAR)
+            .anyMatch(event -> event.hasAny(Cue.RELIEF) || event.isAction());
+    Stream<Fact<Long>> others =
+        evidence
+            .between(from, to)
+            .filter(event -> !event.hasAny(Set.of(Cue.CONFIRMATION, Cue.CLOSED, Cue.INCOMPLETE)))
+            .filter(each -> each.has(Cue.RECOVERED) || (each.isSymptom() && evidence.at(each) > at))
+            .map(evidence::time);
+    return isInRows ? end : evidence.compared(end, others);
   }
 
   /** Whether the document counts several episodes, and symptoms follow this end. */
   private boolean isOfEpisode(Fact<Long> end) {
     return evidence.any(Cue.EPISODES).isPresent()
-        && evidence.between(end.value() + Evidence.NEAR + 1, to).anyMatch(Sentence::isSymptom);
+        && evidence.between(end.value() + NEAR + 1, to).anyMatch(Sentence::isSymptom);
   }
 
   private Fact<Long> afterClosing(Fact<Long> end) {
@@ -91,33 +90,21 @@ final class EndReader {
 
   /** The first full recovery that lasts. */
   private Optional<Fact<Long>> recovered() {
-    List<Sentence> all =
-        evidence
-            .between(from, to)
-            .filter(event -> event.has(Cue.RECOVERED) || event.has(Cue.MITIGATED))
-            .toList();
+    List<Sentence> all = evidence.between(from, to).filter(each -> each.hasAny(BETTER)).toList();
     List<Sentence> full = all.stream().filter(event -> !event.has(Cue.INCOMPLETE)).toList();
     List<Fact<Long>> inText =
-        evidence.stated().stream()
-            .filter(each -> each.cue() == Cue.RECOVERED || each.cue() == Cue.MITIGATED)
-            .map(StatedTimes.Stated::fact)
-            .filter(time -> time.value() >= from && time.value() <= to)
-            .toList();
+        evidence.inText(BETTER).filter(time -> time.value() >= from && time.value() <= to).toList();
     if (full.isEmpty()) {
-      return inText.stream()
-          .findFirst()
-          .map(end -> evidence.compared(end, inText.stream()))
-          .or(
-              () ->
-                  last(all.stream())
-                      .map(end -> end.doubted("The recovery may not have been complete.")));
+      return inText.isEmpty()
+          ? last(all.stream()).map(end -> end.doubted("The recovery may not have been complete."))
+          : Optional.of(evidence.compared(inText.get(0), inText.stream()));
     }
     Fact<Long> first = evidence.time(full.get(0));
     Optional<Fact<Long>> repaired = afterFirstRepair(full);
     if (repaired.isPresent()) {
       return repaired.map(end -> evidence.compared(end, Stream.of(first)));
     }
-    Optional<Fact<Long>> relapse = lastTrouble(first.value() + Evidence.NEAR + 1, to);
+    Optional<Fact<Long>> relapse = lastTrouble(first.value() + NEAR + 1, to);
     if (relapse.isPresent()) {
       return Optional.of(afterRelapse(full.stream().map(evidence::time).toList(), relapse.get()));
     }
@@ -133,11 +120,9 @@ final class EndReader {
   private Optional<Fact<Long>> afterFirstRepair(List<Sentence> recoveries) {
     long first = evidence.at(recoveries.get(0));
     return evidence
-        .between(from, first + PAUSE)
-        .filter(event -> event.hasAny(Cue.REPAIRS))
-        .findFirst()
-        .map(evidence::at)
-        .filter(repair -> repair > first + Evidence.NEAR)
+        .first(from, first + PAUSE, Sentence::isRepair)
+        .map(Fact::value)
+        .filter(repair -> repair > first + NEAR)
         .flatMap(
             repair ->
                 recoveries.stream()
@@ -149,26 +134,19 @@ final class EndReader {
   /** The recovery or closing after the last relapse, or else the last recovery from one. */
   private Fact<Long> afterRelapse(List<Fact<Long>> recoveries, Fact<Long> relapse) {
     Fact<Long> first = recoveries.get(0);
-    long before =
-        lastTrouble(
-                first.value() + Evidence.NEAR + 1, recoveries.get(recoveries.size() - 1).value())
-            .orElse(first)
-            .value();
+    long until = recoveries.get(recoveries.size() - 1).value();
+    long before = lastTrouble(first.value() + NEAR + 1, until).orElse(first).value();
     Fact<Long> last =
         recoveries.stream().filter(end -> end.value() >= before).findFirst().orElseThrow();
     return Optional.of(last)
         .filter(end -> end.value() >= relapse.value())
         .or(() -> new EndReader(evidence, relapse.value() + 1, to).closed())
-        .map(end -> end.doubted("There was an earlier recovery, at " + evidence.cite(first) + "."))
-        .orElse(last.doubted("Trouble is reported again at " + evidence.cite(relapse) + "."));
+        .map(end -> evidence.doubted(end, "There was an earlier recovery, at", first))
+        .orElse(evidence.doubted(last, "Trouble is reported again at", relapse));
   }
 
   private Optional<Fact<Long>> lastTrouble(long since, long until) {
-    Set<Integer> reviews =
-        evidence.sentences().stream()
-            .filter(each -> each.has(Cue.PAST))
-            .map(Sentence::row)
-            .collect(Collectors.toSet());
+    Set<Integer> reviews = evidence.rowsWith(Cue.PAST);
     return last(
         evidence
             .between(since, until)
@@ -178,29 +156,18 @@ final class EndReader {
 
   /** Doubts a recovery that is a late confirmation, or only that of a server. */
   private Fact<Long> checked(Sentence recovery) {
-    Fact<Long> end = evidence.time(recovery);
+    long at = evidence.at(recovery);
     Optional<Fact<Long>> repair =
-        last(
-            evidence
-                .between(from, end.value())
-                .filter(
-                    event -> event.equals(recovery) ? event.hasAny(Cue.REPAIRS) : isAction(event)));
+        evidence.last(from, at, each -> each.equals(recovery) ? each.isRepair() : each.isAction());
     boolean isOfServer =
         recovery.has(Cue.SERVER) && evidence.events().stream().anyMatch(Sentence::isSymptom);
-    Fact<Long> checked =
+    Optional<Fact<Long>> work =
         evidence
-            .between(end.value() + Evidence.NEAR + 1, end.value() + PAUSE)
-            .filter(event -> event.hasAny(Cue.REPAIRS) || event.has(Cue.RESPONSE))
-            .findFirst()
-            .filter(event -> repair.isEmpty())
-            .map(evidence::time)
-            .map(
-                later ->
-                    end.doubted(
-                        "No repair precedes it, and work goes on at " + evidence.cite(later) + "."))
-            .orElse(end);
+            .first(at + NEAR + 1, at + PAUSE, each -> each.isRepair() || each.has(Cue.RESPONSE))
+            .filter(any -> repair.isEmpty());
     return evidence.compared(
-        checked,
+        evidence.doubtedIf(
+            evidence.time(recovery), "No repair precedes it, and work goes on at", work),
         Stream.concat(
             recovery.has(Cue.CONFIRMATION) ? repair.stream() : Stream.empty(),
             isOfServer ? times(Cue.CLOSED) : Stream.empty()));
@@ -214,30 +181,26 @@ final class EndReader {
   }
 
   private Fact<Long> closed(Fact<Long> end) {
-    Fact<Long> repair =
-        last(evidence.between(from, end.value()).filter(EndReader::isAction)).orElse(null);
+    Fact<Long> repair = evidence.last(from, end.value(), Sentence::isAction).orElse(null);
     if (repair != null) {
       return Evidence.agree(repair.value(), end.value())
           ? end
-          : repair.doubted(
-              "This is the last repair; the incident was closed at " + evidence.cite(end) + ".");
+          : evidence.doubted(repair, "This is the last repair; the incident was closed at", end);
     }
     // Any row after the last response may be the recovery, even if it names a symptom.
     long response =
-        last(evidence
-                .between(from - 1, end.value())
-                .filter(each -> !each.has(Cue.CLOSED) && each.has(Cue.RESPONSE)))
+        evidence
+            .last(from - 1, end.value(), each -> !each.has(Cue.CLOSED) && each.has(Cue.RESPONSE))
             .map(Fact::value)
             .orElse(from);
-    return evidence.clock().hasRow(response + 1, end.value() - Evidence.NEAR)
+    return evidence.clock().hasRow(response + 1, end.value() - NEAR)
         ? end.doubted("This is when the incident was closed; the impact may have ended earlier.")
         : end;
   }
 
   /** The last repair. It is certain only as the one repair of a server's fault. */
   private Optional<Fact<Long>> repaired() {
-    List<Sentence> repairs =
-        evidence.between(from, to).filter(event -> event.hasAny(Cue.REPAIRS)).toList();
+    List<Sentence> repairs = evidence.between(from, to).filter(Sentence::isRepair).toList();
     boolean isCertain =
         repairs.size() == 1
             && evidence.any(Cue.FAULT).isPresent()
@@ -246,39 +209,27 @@ final class EndReader {
         .or(() -> last(repairs.stream()))
         .map(
             end ->
-                isCertain
-                    ? end
-                    : end.doubted("This is the last repair; no row reports a recovery."));
+                end.doubted(
+                    isCertain ? "" : "This is the last repair; no row reports a recovery."));
   }
 
   /** The last row before the timeline pauses, if people acted but no row tells the outcome. */
   static Optional<Fact<Long>> guess(Evidence evidence, long start) {
     long limit = start + ImpactAnswers.MAX_LENGTH.toNanos();
-    return evidence
-        .between(start + 1, limit)
-        .filter(EndReader::isAction)
-        .findFirst()
-        .flatMap(
-            action ->
-                evidence
-                    .rows(evidence.at(action), limit)
-                    .reduce((last, next) -> next.value() - last.value() > PAUSE ? last : next))
+    return evidence.first(start + 1, limit, Sentence::isAction).stream()
+        .flatMap(action -> evidence.rows(action.value(), limit))
+        .reduce((last, next) -> next.value() - last.value() > PAUSE ? last : next)
         .map(
             row -> row.doubted("This is the last row of the response; no row reports a recovery."));
   }
 
   /** The impact ends with a repair that comes just before the recovery. */
   private Fact<Long> withRepair(Fact<Long> end) {
-    return last(evidence
-            .between(Math.max(from, end.value() - Evidence.NEAR), end.value())
-            .filter(event -> event.hasAny(Cue.REPAIRS)))
+    return evidence
+        .last(Math.max(from, end.value() - NEAR), end.value(), Sentence::isRepair)
         .filter(repair -> repair.value() < end.value())
         .map(repair -> repair.doubted(end.doubt()))
         .orElse(end);
-  }
-
-  static boolean isAction(Sentence event) {
-    return event.hasAny(Cue.REPAIRS) || event.has(Cue.ACTION);
   }
 
   private Optional<Fact<Long>> last(Stream<Sentence> events) {

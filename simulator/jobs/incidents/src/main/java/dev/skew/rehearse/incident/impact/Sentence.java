@@ -139,6 +139,14 @@ record Sentence(String text, String place, int row, Part part, List<Match> match
     return has(Cue.SYMPTOM) && !has(Cue.ELSEWHERE) && (row < 0 || !hasAny(Cue.RELIEF));
   }
 
+  boolean isRepair() {
+    return hasAny(Cue.REPAIRS);
+  }
+
+  boolean isAction() {
+    return isRepair() || has(Cue.ACTION);
+  }
+
   <T> Fact<T> fact(T value, String doubt) {
     return new Fact<>(value, row, place, shorten(text, MAX_QUOTED), doubt);
   }

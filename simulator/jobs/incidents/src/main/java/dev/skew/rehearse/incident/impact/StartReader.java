@@ -1,9 +1,12 @@
 package dev.skew.rehearse.incident.impact;
 
+import static dev.skew.rehearse.incident.impact.Evidence.NEAR;
+
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds when users began to be affected. */
@@ -47,6 +50,7 @@ final class StartReader {
 
   /** A start that the document calls one. */
   private Optional<Fact<Long>> stated() {
+    Predicate<Sentence> isSign = event -> event.isSymptom() || event.has(Cue.FIRST_REPORT);
     return evidence
         .times(Cue.BEGINS)
         .findFirst()
@@ -54,11 +58,7 @@ final class StartReader {
         .map(
             start ->
                 evidence.compared(
-                    start,
-                    evidence
-                        .between(start.value() - DAY, start.value())
-                        .filter(event -> event.isSymptom() || event.has(Cue.FIRST_REPORT))
-                        .map(evidence::time)));
+                    start, evidence.times(start.value() - DAY, start.value(), isSign)));
   }
 
   /** The first sign of trouble, in a row with a time of day if there is one. */
@@ -68,32 +68,24 @@ final class StartReader {
     if (timed.isEmpty() || timed.get(0).equals(all.get(0))) {
       return reported(all);
     }
-    return reported(timed)
-        .map(
-            start ->
-                start.doubted(
-                    "A row without a time of day reports trouble earlier ("
-                        + all.get(0).place()
-                        + ")."));
+    String doubt = "A row without a time of day reports trouble earlier (%s).";
+    return reported(timed).map(start -> start.doubted(doubt.formatted(all.get(0).place())));
   }
 
   private Optional<Fact<Long>> reported(List<Sentence> trouble) {
     Optional<Fact<Long>> inText =
-        evidence.stated().stream()
-            .filter(each -> Cue.TROUBLE.contains(each.cue()))
-            .map(StatedTimes.Stated::fact)
-            .min(Comparator.comparing(Fact::value));
+        evidence.inText(Cue.TROUBLE).min(Comparator.comparing(Fact::value));
     if (trouble.isEmpty()) {
       return inText.map(this::noticed);
     }
     Sentence first = trouble.get(0);
     Fact<Long> start = evidence.time(first);
-    if (inText.isPresent() && inText.get().value() < start.value() - Evidence.NEAR) {
+    if (inText.isPresent() && inText.get().value() < start.value() - NEAR) {
       return Optional.of(evidence.compared(inText.get(), Stream.of(start)));
     }
     List<Sentence> opening =
         evidence
-            .between(start.value(), start.value() + Evidence.NEAR)
+            .between(start.value(), start.value() + NEAR)
             .filter(StartReader::isTrouble)
             .toList();
     boolean isCalledFirst = opening.stream().anyMatch(each -> each.has(Cue.FIRST_REPORT));
@@ -115,7 +107,7 @@ final class StartReader {
     Fact<Long> noticed = noticed(report);
     boolean isDated =
         !noticed.value().equals(report.value())
-            && evidence.clock().distance(noticed.value()) <= Evidence.NEAR;
+            && evidence.clock().distance(noticed.value()) <= NEAR;
     Optional<Fact<Long>> earlier = isCalledFirst || isDated ? Optional.empty() : earlierRow(report);
     return earlier.or(() -> Optional.of(afterOtherRows(noticed, isCalledFirst)));
   }
@@ -129,37 +121,29 @@ final class StartReader {
                     each.has(Cue.NOTICED) && each.fact(0, "").sentence().equals(start.sentence()));
     boolean isLabelled =
         evidence.times(Cue.FIRST_REPORT).anyMatch(label -> label.value().equals(start.value()));
-    return isSeen && !isLabelled && change(start.value() - 1, Evidence.NEAR - 1).isEmpty()
+    return isSeen && !isLabelled && change(start.value() - 1, NEAR - 1).isEmpty()
         ? start.doubted("This is when someone noticed the trouble; it may have begun earlier.")
         : start;
   }
 
   /** Trouble is not the first if people are already responding, and may not be after other rows. */
   private Fact<Long> checkedOnset(Fact<Long> onset) {
-    boolean isLate =
-        evidence
-            .between(onset.value() - RECENT, onset.value() - Evidence.NEAR - 1)
-            .anyMatch(event -> event.has(Cue.RESPONSE));
-    if (isLate) {
+    long at = onset.value();
+    if (evidence.between(at - RECENT, at - NEAR - 1).anyMatch(each -> each.has(Cue.RESPONSE))) {
       return earlierRow(onset).orElse(onset).doubted("The response began before this.");
     }
-    return change(onset.value(), LATENT).isPresent()
+    Optional<Fact<Long>> earlier = evidence.rows(at - LATENT, at - NEAR - 1).findFirst();
+    return change(at, LATENT).isPresent()
         ? onset
-        : evidence
-            .rows(onset.value() - LATENT, onset.value() - Evidence.NEAR - 1)
-            .findFirst()
-            .map(row -> onset.doubted("It may have begun at " + evidence.cite(row) + "."))
-            .orElse(onset);
+        : evidence.doubtedIf(onset, "It may have begun at", earlier);
   }
 
   /** The likely start before a report: the last change, or else the row that opens the episode. */
   private Optional<Fact<Long>> earlierRow(Fact<Long> report) {
     long noticed =
         evidence
-            .between(report.value() - RECENT, report.value())
-            .filter(event -> event.has(Cue.RESPONSE))
-            .findFirst()
-            .map(evidence::at)
+            .first(report.value() - RECENT, report.value(), event -> event.has(Cue.RESPONSE))
+            .map(Fact::value)
             .orElse(report.value());
     return change(noticed, LATENT)
         .map(evidence::time)
@@ -169,10 +153,8 @@ final class StartReader {
         .filter(row -> !Evidence.agree(row.value(), report.value()))
         .map(
             row ->
-                row.doubted(
-                    "This is the likely start; trouble is first reported at "
-                        + evidence.cite(report)
-                        + "."));
+                evidence.doubted(
+                    row, "This is the likely start; trouble is first reported at", report));
   }
 
   /** Moves or doubts a first report if the document says that it came late. */
@@ -184,12 +166,10 @@ final class StartReader {
       if (evidence.clock().rowAt(at) < 0 && evidence.clock().rowAt(report.value() + length) >= 0) {
         return report; // the delay counts from this row to a later one
       }
-      return length <= Evidence.NEAR
+      Fact<Long> start = delay.fact(at, "").inRow(evidence.clock().rowAt(at));
+      return length <= NEAR
           ? report
-          : delay
-              .fact(
-                  at, "This is estimated from the first report, at " + evidence.cite(report) + ".")
-              .inRow(evidence.clock().rowAt(at));
+          : evidence.doubted(start, "This is estimated from the first report, at", report);
     }
     return evidence
         .any(Cue.EARLIER)
@@ -202,20 +182,17 @@ final class StartReader {
   /** Doubts a first report that other rows precede, or that nothing follows. */
   private Fact<Long> afterOtherRows(Fact<Long> report, boolean isCalledFirst) {
     long at = report.value();
-    if (change(at - 1, Evidence.NEAR - 1).isPresent()) {
+    if (change(at - 1, NEAR - 1).isPresent()) {
       return checkedOnset(report);
     }
     Optional<Fact<Long>> before =
-        evidence
-            .between(at - DAY, at - Evidence.NEAR - 1)
-            .filter(event -> event.has(Cue.CHANGE) || event.has(Cue.RESPONSE))
-            .reduce((first, last) -> last)
-            .map(evidence::time);
+        evidence.last(
+            at - DAY, at - NEAR - 1, each -> each.has(Cue.CHANGE) || each.has(Cue.RESPONSE));
     if (before.isPresent()) {
-      return report.doubted(
-          "This is the first report; it may have begun at " + evidence.cite(before.get()) + ".");
+      return evidence.doubted(
+          report, "This is the first report; it may have begun at", before.get());
     }
-    if (!isCalledFirst && evidence.clock().hasRow(at - DAY, at - Evidence.NEAR)) {
+    if (!isCalledFirst && evidence.clock().hasRow(at - DAY, at - NEAR)) {
       return report.doubted("This is the first report; it may have begun with an earlier row.");
     }
     boolean isAlone =
@@ -247,13 +224,9 @@ final class StartReader {
 
   /** A recovery before the start is the end of trouble that was not recognized. */
   private Fact<Long> afterRecovery(Fact<Long> start) {
-    return evidence
-        .between(start.value() - DAY, start.value() - 1)
-        .filter(event -> event.has(Cue.RECOVERED) || event.has(Cue.ENDS))
-        .findFirst()
-        .map(evidence::time)
-        .map(end -> start.doubted("A recovery comes before it, at " + evidence.cite(end) + "."))
-        .orElse(start);
+    Predicate<Sentence> isEnd = event -> event.has(Cue.RECOVERED) || event.has(Cue.ENDS);
+    Optional<Fact<Long>> end = evidence.first(start.value() - DAY, start.value() - 1, isEnd);
+    return evidence.doubtedIf(start, "A recovery comes before it, at", end);
   }
 
   private Optional<Sentence> change(long start, long within) {
@@ -267,7 +240,7 @@ final class StartReader {
 
   /** The impact starts with a change that comes just before it. A server's fault does not. */
   private Fact<Long> withChange(Fact<Long> start) {
-    return change(start.value(), Evidence.NEAR)
+    return change(start.value(), NEAR)
         .filter(
             change -> evidence.any(Cue.SYMPTOM).isPresent() || evidence.any(Cue.FAULT).isEmpty())
         .filter(change -> evidence.at(change) < start.value())

@@ -1,5 +1,7 @@
 package dev.skew.rehearse.incident.impact;
 
+import static dev.skew.rehearse.incident.impact.Evidence.NEAR;
+
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.Comparator;
@@ -23,13 +25,12 @@ record Window(Optional<Fact<Long>> start, Optional<Fact<Long>> end) {
     }
 
     boolean fits(long length) {
-      return Math.abs(length - nanos)
-          <= (isExact() ? Evidence.NEAR : Math.min(nanos / 6, HOUR / 2));
+      return Math.abs(length - nanos) <= (isExact() ? NEAR : Math.min(nanos / 6, HOUR / 2));
     }
 
     /** Whether the agreement is too close to be chance. */
     boolean confirms(long length) {
-      return isExact() && Math.abs(length - nanos) <= Math.min(Evidence.NEAR, nanos / 20);
+      return isExact() && Math.abs(length - nanos) <= Math.min(NEAR, nanos / 20);
     }
 
     String misfit() {
@@ -90,7 +91,7 @@ record Window(Optional<Fact<Long>> start, Optional<Fact<Long>> end) {
   private boolean fitsEarlier(Length length, Evidence evidence) {
     long from = start.orElseThrow().value();
     return evidence
-        .between(from - length.nanos(), from - Evidence.NEAR - 1)
+        .between(from - length.nanos(), from - NEAR - 1)
         .anyMatch(
             event ->
                 event.isSymptom()
@@ -105,39 +106,25 @@ record Window(Optional<Fact<Long>> start, Optional<Fact<Long>> end) {
     long to = end.get().value();
     long length = to - start.get().value();
     long since = length < MINUTE ? start.get().value() : to + 1;
-    return length <= Evidence.NEAR
-            && evidence.between(since, to + HOUR).anyMatch(Sentence::isSymptom)
-        ? new Window(
-            start,
-            end.map(
-                at ->
-                    at.doubted(
-                        "This is very soon after the start; the impact may have lasted longer.")))
+    return length <= NEAR && evidence.between(since, to + HOUR).anyMatch(Sentence::isSymptom)
+        ? endDoubted("This is very soon after the start; the impact may have lasted longer.")
         : this;
   }
 
   /** Moves the start or the end to the row that the author of a duration had in mind. */
   private Optional<Window> fitted(Length length, Evidence evidence) {
-    if (!length.isExact()
-        || length.nanos() <= Evidence.NEAR
-        || evidence.any(Cue.EPISODES).isPresent()) {
+    if (!length.isExact() || length.nanos() <= NEAR || evidence.any(Cue.EPISODES).isPresent()) {
       return Optional.empty();
     }
     Fact<Long> from = start.orElseThrow();
     Fact<Long> to = end.orElseThrow();
+    Predicate<Sentence> begins = each -> each.hasAny(Cue.TROUBLE) || each.has(Cue.CHANGE);
+    Predicate<Sentence> ends = each -> each.hasAny(Cue.RELIEF) || each.isAction();
     Optional<Window> withStart =
-        moved(
-                from,
-                to.value() - length.nanos(),
-                evidence,
-                each -> each.hasAny(Cue.TROUBLE) || each.has(Cue.CHANGE))
+        moved(from, to.value() - length.nanos(), evidence, begins)
             .map(at -> new Window(Optional.of(at), end));
     Optional<Window> withEnd =
-        moved(
-                to,
-                from.value() + length.nanos(),
-                evidence,
-                each -> each.hasAny(Cue.RELIEF) || EndReader.isAction(each))
+        moved(to, from.value() + length.nanos(), evidence, ends)
             .map(at -> new Window(start, Optional.of(at)));
     return to.doubt().isEmpty() ? withStart.or(() -> withEnd) : withEnd.or(() -> withStart);
   }
@@ -152,29 +139,22 @@ record Window(Optional<Fact<Long>> start, Optional<Fact<Long>> end) {
       return Optional.empty();
     }
     return evidence
-        .between(at - Evidence.NEAR, at + Evidence.NEAR)
-        .filter(test)
-        .min(Comparator.comparingLong(event -> Math.abs(evidence.at(event) - at)))
-        .map(evidence::time)
+        .times(at - NEAR, at + NEAR, test)
+        .min(Comparator.comparingLong(event -> Math.abs(event.value() - at)))
         .or(() -> evidence.rows(at, at).findFirst())
         .map(
             row ->
-                row.doubted(
-                    "This row fits the stated duration, but the timeline suggests "
-                        + evidence.cite(time)
-                        + "."));
+                evidence.doubted(
+                    row, "This row fits the stated duration, but the timeline suggests", time));
   }
 
   private static Fact<Long> derived(
       Fact<Long> known, long shift, Length length, Evidence evidence) {
     long at = known.value() + shift;
+    boolean isCertain = length.isExact() && known.doubt().isEmpty();
     return length
         .sentence()
-        .fact(
-            at,
-            length.isExact() && known.doubt().isEmpty()
-                ? ""
-                : "This is estimated from the stated duration.")
+        .fact(at, isCertain ? "" : "This is estimated from the stated duration.")
         .inRow(evidence.clock().rowAt(at));
   }
 
@@ -186,22 +166,19 @@ record Window(Optional<Fact<Long>> start, Optional<Fact<Long>> end) {
     }
     Length length = lengths.get(0);
     if (end.isEmpty()) {
-      return new Window(
-          start,
-          start.map(
-              at ->
-                  derived(at, length.nanos(), length, evidence)
-                      .doubted("This is estimated from the time to repair.")));
+      return new Window(start, start.map(at -> derived(at, length.nanos(), length, evidence)))
+          .endDoubted("This is estimated from the time to repair.");
     }
     long to = end.get().value();
     boolean fits =
         Stream.of(start.stream(), evidence.times(Cue.FIRST_REPORT), evidence.times(Cue.RESPONSE))
             .flatMap(times -> times)
             .anyMatch(from -> lengths.stream().anyMatch(each -> each.fits(to - from.value())));
-    return fits
-        ? this
-        : fitted(length, evidence)
-            .orElse(new Window(start, end.map(at -> at.doubted(length.misfit()))));
+    return fits ? this : fitted(length, evidence).orElse(endDoubted(length.misfit()));
+  }
+
+  private Window endDoubted(String doubt) {
+    return new Window(start, end.map(at -> at.doubted(doubt)));
   }
 
   private Window doubted(String doubt) {
