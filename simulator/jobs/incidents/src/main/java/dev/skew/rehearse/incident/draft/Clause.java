@@ -4,12 +4,16 @@ import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A part of a sentence that can state one event. */
-record Clause(List<RowToken> tokens, Mood mood) {
+/**
+ * A part of a sentence that can state one event.
+ *
+ * @param phrases where it has the phrases of {@code words.txt}, by their names
+ */
+record Clause(List<RowToken> tokens, Mood mood, Map<String, BitSet> phrases) {
 
   /** How a clause relates to the events at the time of its row. */
   enum Mood {
@@ -29,54 +33,14 @@ record Clause(List<RowToken> tokens, Mood mood) {
   }
 
   private static final Set<String> SENTENCE_ENDS = Set.of(".", ";", "!", "?", "\n");
-  private static final Set<String> CONJUNCTIONS =
-      Words.of(", and then but so causing leaving which while when");
-  private static final Set<String> CAUSAL = Words.of("after because due following since caused");
-  private static final Set<String> CONDITIONAL =
-      Words.of("before until if unless whether avoid prevent instead rather");
-
-  private static final Set<String> HYPOTHETICAL =
-      Words.of(
-          """
-          suspect suspects suspected suspecting suspicion maybe perhaps possibly possible probably
-          likely might may could would should will shall hypothesis theory think thinks thought
-          believe believes believed guess wonder wonders wondering assume assumed assumes seems seem
-          appears consider considers considered considering discuss discusses discussed discussing
-          propose proposes proposed suggest suggests suggested plan plans planning prepare prepares
-          preparing decide decides decided decision investigate investigates investigating
-          investigated check checks checked checking look looks looked looking ask asks asked risk
-          potential potentially todo need needs want wants let ll going please recommend recommends
-          recommended unclear unsure similar resembles yesterday ago previous previously ready
-          review reviews reviewed documentation documented explains explained analysed analyzed
-          analysing analyzing
-          """);
-  private static final Set<String> DISMISSIVE =
-      Words.of("ruled unconfirmed excluded herring dismissed disproved unrelated postponed");
-  private static final Set<String> ALERTING =
-      Words.of(
-          """
-          alert alerts alerted alerting alarm alarms page pages paged paging pager pagerduty
-          opsgenie fires fired firing statuspage status acknowledged acknowledges ack acked declared
-          declares notified notifies announce announces announced tweet tweeted posted warning warns
-          postmortem retrospective ticket case monitoring
-          """);
 
   /** With one of these, an alarm is a state of a system, not a notification. */
-  private static final Set<String> ALARMS =
-      SystemTerms.all().stream()
-          .flatMap(each -> each.words(Setting.ALARMS).stream())
-          .collect(Collectors.toSet());
+  private static final List<String> ALARMS =
+      SystemTerms.all().stream().flatMap(each -> each.words(Setting.ALARMS).stream()).toList();
 
-  private static final Set<String> FOUND =
-      Words.of(
-          """
-          found finds find identified identifies identify discovered discovers confirmed confirms
-          notices noticed realize realizes realized realised determined determines traced cause
-          shows show showed reveals revealed sees saw spots spotted diagnosed observed observes
-          finding learned learns uncovered
-          """);
-  private static final Set<String> CONTINUING =
-      Words.of("still remains remain remained continues continue continuing persists ongoing");
+  Clause(List<RowToken> tokens, Mood mood) {
+    this(tokens, mood, Words.find(tokens));
+  }
 
   /** Splits a row. A hypothesis or an alert extends to the end of its sentence, or to "but". */
   static List<Clause> split(String text) {
@@ -85,90 +49,85 @@ record Clause(List<RowToken> tokens, Mood mood) {
     int start = 0;
     for (int i = 0; i <= tokens.size(); i++) {
       if (i == tokens.size() || SENTENCE_ENDS.contains(tokens.get(i).text())) {
-        List<RowToken> sentence = tokens.subList(start, i);
+        Clause sentence = new Clause(tokens.subList(start, i), Mood.EVENT);
         boolean isQuestion = i < tokens.size() && tokens.get(i).is("?");
-        boolean isDoubted = isQuestion || contains(sentence, DISMISSIVE);
-        splitSentence(sentence, isDoubted ? Mood.HYPOTHESIS : Mood.EVENT, clauses);
+        boolean isDoubted = isQuestion || sentence.says("dismissive");
+        sentence.addParts(isDoubted ? Mood.HYPOTHESIS : Mood.EVENT, clauses);
         start = i + 1;
       }
     }
     return clauses;
   }
 
-  private static void splitSentence(List<RowToken> sentence, Mood initial, List<Clause> clauses) {
+  private void addParts(Mood initial, List<Clause> clauses) {
     Mood inherited = initial;
     int start = 0;
-    for (int i = 0; i <= sentence.size(); i++) {
-      if (i < sentence.size() && !isBoundary(sentence, i)) {
+    for (int i = 0; i <= tokens.size(); i++) {
+      if (i < tokens.size() && !isBoundary(i)) {
         continue;
       }
-      List<RowToken> part = sentence.subList(start, i);
-      String opener = start == 0 ? "" : sentence.get(start - 1).text();
-      inherited = opener.equals("but") ? initial : inherited;
-      Mood mood = mood(part, opener, inherited);
-      if (!part.isEmpty()) {
-        clauses.add(new Clause(List.copyOf(part), mood));
+      Clause part = slice(start, i);
+      boolean isCause = says("causal", start - 1);
+      inherited = word(start - 1).equals("but") ? initial : inherited;
+      Mood own =
+          says("conditional", start - 1) ? Mood.HYPOTHESIS : part.moodAfter(inherited, isCause);
+      if (start < i) {
+        clauses.add(part.in(own));
       }
-      boolean carriesOver = mood != Mood.ONGOING && !CAUSAL.contains(opener);
-      inherited = carriesOver ? mood : inherited;
+      inherited = own == Mood.ONGOING || isCause ? inherited : own;
       start = i + 1;
     }
   }
 
-  private static boolean isBoundary(List<RowToken> sentence, int index) {
-    String word = sentence.get(index).text();
-    if (word.equals("and") || word.equals(",")) {
-      return !joinsHosts(sentence, index)
-          && !(word.equals("and") && followsBetween(sentence, index));
+  private boolean isBoundary(int index) {
+    if (word(index).equals("and") || word(index).equals(",")) {
+      return !joinsHosts(index)
+          && !(word(index).equals("and") && slice(index - 7, index).has("between"));
     }
-    return CONJUNCTIONS.contains(word) || CAUSAL.contains(word) || CONDITIONAL.contains(word);
+    return says("conjunction", index) || says("causal", index) || says("conditional", index);
   }
 
-  private static boolean joinsHosts(List<RowToken> sentence, int index) {
-    int before = index > 1 && sentence.get(index - 1).is(",") ? index - 2 : index - 1;
-    int after =
-        index + 2 < sentence.size() && sentence.get(index + 1).is("and") ? index + 2 : index + 1;
-    return before >= 0
-        && after < sentence.size()
-        && sentence.get(before).is(RowToken.HOST)
-        && sentence.get(after).is(RowToken.HOST)
-        && !startsNewStatement(sentence, before, after);
+  private boolean joinsHosts(int index) {
+    int before = word(index - 1).equals(",") ? index - 2 : index - 1;
+    int after = word(index + 1).equals("and") ? index + 2 : index + 1;
+    return word(before).equals(RowToken.HOST)
+        && word(after).equals(RowToken.HOST)
+        && !startsNewStatement(before, after);
   }
 
   /** In "a switch isolates db-1, db-2 takes over", the list has a verb on both sides. */
-  private static boolean startsNewStatement(List<RowToken> sentence, int before, int after) {
+  private boolean startsNewStatement(int before, int after) {
     return before > 1
-        && sentence.get(before + 1).is(",")
-        && !sentence.get(before - 1).is(",")
-        && after + 1 < sentence.size()
-        && !CONJUNCTIONS.contains(sentence.get(after + 1).text());
+        && word(before + 1).equals(",")
+        && !word(before - 1).equals(",")
+        && after + 1 < tokens.size()
+        && !says("conjunction", after + 1);
   }
 
-  private static boolean followsBetween(List<RowToken> sentence, int index) {
-    return contains(sentence.subList(Math.max(0, index - 7), index), Set.of("between"));
-  }
-
-  private static Mood mood(List<RowToken> part, String opener, Mood inherited) {
-    if (inherited == Mood.HYPOTHESIS
-        || CONDITIONAL.contains(opener)
-        || contains(part, HYPOTHETICAL)) {
+  private Mood moodAfter(Mood inherited, boolean isCause) {
+    if (inherited == Mood.HYPOTHESIS || says("hypothetical")) {
       return Mood.HYPOTHESIS;
     }
-    if (inherited == Mood.ALERT || (contains(part, ALERTING) && !contains(part, ALARMS))) {
+    if (inherited == Mood.ALERT || (says("alerting") && ALARMS.stream().noneMatch(this::has))) {
       return Mood.ALERT;
     }
-    if (contains(part, CONTINUING)) {
+    if (says("continuing")) {
       return Mood.ONGOING;
     }
-    return CAUSAL.contains(opener) || contains(part, FOUND) ? Mood.FINDING : inherited;
+    return isCause || says("found") ? Mood.FINDING : inherited;
   }
 
-  private static boolean contains(List<RowToken> tokens, Set<String> words) {
-    return tokens.stream().anyMatch(token -> words.contains(token.text()));
+  Clause in(Mood other) {
+    return new Clause(tokens, other, phrases);
   }
 
-  boolean hasAny(Set<String> words) {
-    return contains(tokens, words);
+  /** Whether it has a phrase of {@code words.txt}. */
+  boolean says(String name) {
+    return phrases.containsKey(name);
+  }
+
+  boolean says(String name, int index) {
+    return index >= 0 && phrases.getOrDefault(name, new BitSet()).get(index);
   }
 
   boolean has(String word) {

@@ -17,6 +17,10 @@ record ClauseTarget(String group, List<String> nodes, List<String> peers, boolea
     return new ClauseTarget(group, nodes, List.of(), true);
   }
 
+  static ClauseTarget assumed(String group, List<String> nodes) {
+    return new ClauseTarget(group, nodes, List.of(), false);
+  }
+
   String selector() {
     return String.join(",", nodes);
   }
@@ -43,7 +47,7 @@ record ClauseTarget(String group, List<String> nodes, List<String> peers, boolea
     return isIdentified() && other.isIdentified() && !Collections.disjoint(nodes, other.nodes);
   }
 
-  /** Whether the row says which servers of a data store it means. */
+  /** Whether the row says which servers it means. */
   boolean isIdentified() {
     return isStated && isNamed();
   }

@@ -4,7 +4,6 @@ import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,12 +17,6 @@ final class CommandTemplate {
 
   /** That of {@code chaos host reboot}. */
   private static final String REBOOT_TIME = "45s";
-
-  private static final Set<String> LASTING = Words.of("for lasting lasts lasted");
-  private static final Set<String> NOT_A_LENGTH =
-      Words.of("after within in every to from than by at ago later earlier");
-  private static final Set<String> BACKWARD = Words.of("behind back backward backwards slow past");
-  private static final Set<String> FORWARD = Words.of("ahead forward forwards fast future");
 
   private final Clause clause;
   private final ClauseTarget target;
@@ -110,7 +103,10 @@ final class CommandTemplate {
           last(RowToken.PERCENT)
               .or(() -> last(RowToken.PERCENT_ALL))
               .map(CommandTemplate::unsigned);
-      case "factor" -> factor();
+      case "factor" ->
+          last(RowToken.FACTOR)
+              .or(() -> Optional.of("2").filter(any -> clause.says("doubling")))
+              .or(() -> Optional.of("3").filter(any -> clause.says("tripling")));
       case "assumed" -> Optional.empty();
       case "count" -> last(RowToken.NUMBER);
       case "bandwidth" -> last(RowToken.BANDWIDTH);
@@ -121,9 +117,7 @@ final class CommandTemplate {
   /** The new value in "from 5 ms to 200 ms" and in "to 200 ms from 5 ms". */
   private Optional<String> last(String tokenClass) {
     return indexes(tokenClass)
-        .filter(
-            index ->
-                !isLength(index) && !clause.word(index - 1).matches("from|normally|normal|usual"))
+        .filter(index -> !clause.says("length", index) && !clause.says("old-value", index - 1))
         .mapToObj(index -> clause.tokens().get(index).value())
         .reduce((first, second) -> second);
   }
@@ -132,40 +126,24 @@ final class CommandTemplate {
     return clause.positions().filter(index -> clause.word(index).equals(tokenClass));
   }
 
-  private boolean isLength(int index) {
-    return clause.word(index).equals(RowToken.DURATION)
-        && (LASTING.contains(clause.word(index - 1))
-            || (LASTING.contains(clause.word(index - 2))
-                && clause.word(index - 1).matches("about|around|roughly|nearly|over|almost")));
-  }
-
   private Optional<String> lasting(boolean needsPreposition) {
     return indexes(RowToken.DURATION)
         .filter(
             index ->
-                isLength(index)
+                clause.says("length", index)
                     || !(needsPreposition
-                        || NOT_A_LENGTH.contains(clause.word(index - 1))
-                        || NOT_A_LENGTH.contains(clause.word(index + 1))))
+                        || clause.says("not-a-length", index - 1)
+                        || clause.says("not-a-length", index + 1)))
         .mapToObj(index -> unsigned(clause.tokens().get(index).value()))
         .findFirst();
   }
 
-  private Optional<String> factor() {
-    return last(RowToken.FACTOR).or(() -> multiple("doubl", "2")).or(() -> multiple("tripl", "3"));
-  }
-
-  private Optional<String> multiple(String stem, String factor) {
-    return Optional.of(factor)
-        .filter(any -> clause.tokens().stream().anyMatch(token -> token.text().startsWith(stem)));
-  }
-
   private String signed(String size) {
-    if (size.startsWith("-") || clause.hasAny(BACKWARD)) {
+    if (size.startsWith("-") || clause.says("backward")) {
       return "-" + unsigned(size);
     }
     String forward = "+" + unsigned(size);
-    return size.startsWith("+") || clause.hasAny(FORWARD) ? forward : assume("direction", forward);
+    return size.startsWith("+") || clause.says("forward") ? forward : assume("direction", forward);
   }
 
   private static String unsigned(String size) {

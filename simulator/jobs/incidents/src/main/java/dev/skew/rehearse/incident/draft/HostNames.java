@@ -4,33 +4,11 @@ import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Recognizes the names of hosts, services and systems. */
 final class HostNames {
-
-  private static final Set<String> MACHINES =
-      Words.of("node host server srv vm ip member worker master cp replica primary");
-
-  /** Next to the name of a data store, these mean another program, as in db-proxy-2. */
-  private static final Set<String> COMPANIONS =
-      Words.of(
-          """
-          proxy exporter backup backups migrate sync job cron api client operator team object blob
-          """);
-
-  /** Numbered things that are not servers. */
-  private static final Set<String> OTHER_THINGS =
-      Words.of(
-          """
-          sev inc incident ticket jira pr cve chg ops bug issue case rfc http https tls ssl ipv utf
-          sha md base eth ens eno enp bond sda sdb xvda nvme dm vlan port rack row pdu psu sw switch
-          tor spine leaf router rtr core fw lb az dc zone region us eu ap sa ca me af europe asia
-          east west north south shard partition term step phase tier level layer attempt day week
-          build release version rev rc top utc gmt route log oauth ext raid covid percentile error
-          """);
 
   private static final Pattern SERVICE =
       Pattern.compile("svc-[a-z-]{1,30}[a-z]|[a-z][a-z-]{0,30}-(?:svc|service|api|gw|gateway)");
@@ -45,12 +23,12 @@ final class HostNames {
       return false;
     }
     String first = PARTS.split(name, 2)[0];
-    boolean isKnown = groupOf(name).isPresent() || MACHINES.contains(first);
+    boolean isKnown = groupOf(name).isPresent() || Words.is("machine-prefix", first);
     return name.indexOf('_') < 0
         && (isKnown
             || (endsWithNumber(name)
                 && (first.length() >= 3 || name.indexOf('-') == 2)
-                && !OTHER_THINGS.contains(first)));
+                && !Words.is("other-thing", first)));
   }
 
   /** As in node-a. */
@@ -83,21 +61,17 @@ final class HostNames {
         each -> each.isCalled(part) || each.words(Setting.HOST_NAMES).contains(part));
   }
 
-  static boolean isCompanion(String word) {
-    return COMPANIONS.contains(word);
-  }
-
   /** What the hosts of one cluster have in common, such as "kv" in kv-7; empty for "node-7". */
   static String stem(String host) {
     String stem = host.replaceFirst("-[a-z]\\d*$|[-.\\d]+[a-z]?$", "");
-    return MACHINES.contains(stem) ? "" : stem;
+    return Words.is("machine-prefix", stem) ? "" : stem;
   }
 
   /** The role that a host's name implies, or {@link SystemTerms#DATABASE}. */
   static Optional<String> groupOf(String host) {
     List<String> parts = List.of(PARTS.split(host));
     return parts.stream()
-        .filter(any -> parts.stream().noneMatch(HostNames::isCompanion))
+        .filter(any -> parts.stream().noneMatch(part -> Words.is("companion", part)))
         .flatMap(part -> systemInHostName(part).stream())
         .min(Comparator.comparing(each -> each.has(Setting.WEAK_HOST_NAMES)))
         .map(SystemTerms::role);

@@ -25,17 +25,6 @@ final class InventoryBuilder {
   private static final int MAX_GROUP_SIZE = 9;
   private static final int MAX_PASSAGES = 1_000;
   private static final int MAX_HOSTS = 200;
-  private static final Set<String> PRIMARY = Words.of("primary master");
-  private static final Set<String> REPLICA = Words.of("replica standby secondary slave");
-  private static final Set<String> MEMBERS = Words.of("node member nodes members");
-
-  /** Words that can stand between a host and the name of its system. */
-  private static final Set<String> LABEL =
-      Words.of(
-          """
-          the a an our is are on node nodes host hosts server servers instance member members cluster
-          leader follower master slave secondary read old new runs running HOST , and
-          """);
 
   private final Map<String, Integer> mentions = new LinkedHashMap<>();
   private final Map<String, Integer> statedSizes = new HashMap<>();
@@ -117,9 +106,7 @@ final class InventoryBuilder {
       services.add(token.value());
     } else if (token.is(RowToken.HOST) && (isRelevant || !groupOf(clause, index).isEmpty())) {
       addHost(clause, index, rule);
-    } else if (token.is(RowToken.NUMBER)
-        && token.value().matches("[3-9]")
-        && isClusterSize(clause, index)) {
+    } else if (clause.says("cluster-size", index) && token.value().matches("[3-9]")) {
       String group = clause.systems().stream().findFirst().orElse("");
       statedSizes.putIfAbsent(group, Integer.valueOf(token.value()));
     }
@@ -157,13 +144,6 @@ final class InventoryBuilder {
         .forEach(role -> mentions.putIfAbsent(role, 0));
   }
 
-  /** As in "a five-node cluster" or "two of the five members". */
-  private static boolean isClusterSize(Clause clause, int index) {
-    boolean isTotal = clause.word(index - 1).equals("of") || clause.word(index - 2).equals("of");
-    return (MEMBERS.contains(clause.word(index + 1)) || MEMBERS.contains(clause.word(index + 2)))
-        && (isTotal || clause.word(index + 1).matches("node|member"));
-  }
-
   private void count(String group) {
     mentions.merge(group, 1, Integer::sum);
     namedInRow.add(group);
@@ -196,7 +176,7 @@ final class InventoryBuilder {
       }
       if (system.isPresent()) {
         found = system;
-      } else if (!LABEL.contains(word)) {
+      } else if (!clause.says("label", i)) {
         break;
       }
     }
@@ -211,8 +191,8 @@ final class InventoryBuilder {
     Clause label = clause.slice(index - 2, index + 4);
     boolean isOnlyHost = label.values(RowToken.HOST).size() == 1;
     boolean isPrimary =
-        (isOnlyHost && label.hasAny(PRIMARY)) || host.matches(".*(primary|master).*");
-    boolean isReplica = (isOnlyHost && label.hasAny(REPLICA)) || host.contains("replica");
+        (isOnlyHost && label.says("called-primary")) || host.matches(".*(primary|master).*");
+    boolean isReplica = (isOnlyHost && label.says("replica")) || host.contains("replica");
     String group = groupOf(clause, index);
     hosts.merge(
         host,
@@ -221,15 +201,12 @@ final class InventoryBuilder {
     if (!group.isEmpty()) {
       count(group);
     }
-    boolean isSource =
-        clause.word(index - 1).matches("from|behind")
-            || (clause.word(index + 2).equals("over") && clause.word(index + 3).equals("to"));
     boolean actsOnReplica = rule.filter(each -> each.scope() == Scope.REPLICA).isPresent();
     boolean isOldPrimary =
         hasFailover && rule.filter(each -> each.topic().equals("promote")).isEmpty();
     if (isPrimary && !group.isEmpty() && primary.isEmpty() && !hasFailover && !actsOnReplica) {
       primary = host;
-    } else if ((isReplica || (actsOnReplica && !isSource)) && !isOldPrimary) {
+    } else if ((isReplica || (actsOnReplica && !clause.says("source", index))) && !isOldPrimary) {
       replicas.add(host);
     }
     if (isOnlyHost && label.has("leader") && leader.isEmpty() && !hasFault && !label.has("new")) {

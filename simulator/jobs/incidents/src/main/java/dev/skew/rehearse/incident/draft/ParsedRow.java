@@ -20,15 +20,6 @@ record ParsedRow(List<Clause> clauses, List<List<Mention>> mentions) {
       Pattern.compile(
           "(?i)alert.*|page.*|comms|declare|status.*|notif.*|ack.*|escalat.*|trigger.*");
   private static final Pattern FINDING = Pattern.compile("(?i)diagnos.*|detect.*");
-  private static final Pattern INEFFECTIVE =
-      Pattern.compile(
-          "(?i)no (effect|change|improvement|luck)|(not|n.t) (help|fix|work|resolve|come)|\\bstill\\b|persists");
-
-  private static final Pattern REPLACEMENT =
-      Pattern.compile("(?i)\\b(replac|recycl|re-?creat|re-?provision|rebuil[dt])");
-  private static final Pattern STUCK =
-      Pattern.compile(
-          "(?i)\\b(hangs|hung|stuck|(not|n.t|never|fail(s|ed) to) (c[oa]mes? (back|up)|boot|start))");
 
   /** Parses a row. The names of the people are in lower case. */
   static ParsedRow of(Row row, Set<String> people) {
@@ -44,25 +35,15 @@ record ParsedRow(List<Clause> clauses, List<List<Mention>> mentions) {
   /** Adjusts a clause's mood by the type of its row. */
   private static Clause withRowMood(Clause clause, Row row) {
     if (NOTIFICATION.matcher(row.kind()).matches()) {
-      return new Clause(clause.tokens(), Clause.Mood.ALERT);
+      return clause.in(Clause.Mood.ALERT);
     }
     return clause.mood() == Clause.Mood.EVENT && FINDING.matcher(row.kind()).matches()
-        ? new Clause(clause.tokens(), Clause.Mood.FINDING)
+        ? clause.in(Clause.Mood.FINDING)
         : clause;
   }
 
-  /** Whether a row reports that its action did not help. */
-  static boolean isIneffective(Row row) {
-    return INEFFECTIVE.matcher(row.message()).find();
-  }
-
-  static boolean isReplacement(Row row) {
-    return REPLACEMENT.matcher(row.message()).find();
-  }
-
-  /** Whether a row reports that a machine did not come back. */
-  static boolean isStuck(Row row) {
-    return STUCK.matcher(row.message()).find();
+  boolean says(String name) {
+    return clauses.stream().anyMatch(clause -> clause.says(name));
   }
 
   Stream<Mention> allMentions() {

@@ -11,13 +11,7 @@ import java.util.stream.Collectors;
 /** Tells the names of people, such as Oncall2, from those of hosts. */
 final class People {
 
-  private static final Set<String> OBSERVING =
-      Words.of("notices noticed sees saw finds found confirms confirmed says said");
-  private static final Set<String> AUXILIARY = Words.of("is was has gets goes becomes");
   private static final Pattern VERB = Pattern.compile(".*(s|ed|ing)|set|ran|took|put|made|froze");
-
-  /** After these, the verb has no object, as in "kv-3 failed over" or "kv-3 cordoned by Dana". */
-  private static final Set<String> NO_OBJECT = Words.of("by from to at as in over back up again");
 
   private People() {}
 
@@ -43,7 +37,7 @@ final class People {
         tokens.set(i, RowToken.of("someone"));
       }
     }
-    return new Clause(List.copyOf(tokens), clause.mood());
+    return tokens.equals(clause.tokens()) ? clause : new Clause(List.copyOf(tokens), clause.mood());
   }
 
   private static boolean acts(Clause clause, int index) {
@@ -54,8 +48,8 @@ final class People {
     if (index > 0 || clause.word(2).isEmpty()) {
       return false;
     }
-    boolean hasObject = !AUXILIARY.contains(verb) && !NO_OBJECT.contains(clause.word(2));
-    return OBSERVING.contains(verb)
+    boolean hasObject = !clause.says("auxiliary", 1) && !clause.says("no-object", 2);
+    return clause.says("observing", 1)
         || (hasObject
             && VERB.matcher(verb).matches()
             && isAction(clause.slice(1, clause.tokens().size())));

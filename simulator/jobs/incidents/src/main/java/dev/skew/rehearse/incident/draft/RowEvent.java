@@ -33,11 +33,6 @@ record RowEvent(
   }
 
   static Optional<RowEvent> latest(List<RowEvent> events, Predicate<RowEvent> test) {
-    for (int i = events.size() - 1; i >= 0; i--) {
-      if (test.test(events.get(i))) {
-        return Optional.of(events.get(i));
-      }
-    }
-    return Optional.empty();
+    return events.stream().filter(test).reduce((first, last) -> last);
   }
 }

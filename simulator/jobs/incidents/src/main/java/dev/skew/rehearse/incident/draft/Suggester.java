@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.draft.Draft.Origin;
+import dev.skew.rehearse.incident.draft.PhraseRule.Kind;
 import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
 import dev.skew.world.fault.Quantities;
@@ -30,7 +31,6 @@ final class Suggester {
   /** "Restarting db-1" and "db-1 restarted" within this time are one action. */
   private static final long SAME_ACTION_NANOS = Duration.ofMinutes(15).toNanos();
 
-  private static final Set<String> AGAIN = Words.of("again another second recurs");
   private static final Set<String> OUTAGES = Words.of("crash pause partition disk disk-full");
 
   /** How many rows after a reboot or a repair can report that its node is back. */
@@ -80,14 +80,14 @@ final class Suggester {
   private boolean findsCause(ParsedRow parsed) {
     return parsed
         .allMentions()
-        .filter(each -> each.rule().kind() == PhraseRule.Kind.FAULT && each.isFinding())
+        .filter(each -> each.rule().kind() == Kind.FAULT && each.isFinding())
         .anyMatch(each -> each.skipReason().isEmpty() && targets.of(each, parsed).isPresent());
   }
 
   private RowDecision decide(int index) {
     row = index;
     String given = rows.get(row).fault();
-    if (given.isEmpty() && parsedRows.get(row).mentions().isEmpty()) {
+    if (given.isEmpty() && parsed().mentions().isEmpty()) {
       return RowDecision.NONE;
     }
     if (history.size() >= MAX_COMMANDS) {
@@ -100,8 +100,9 @@ final class Suggester {
     if (!given.isEmpty()) {
       return given(given);
     }
-    boolean hasFault = hasFault(parsedRows.get(row));
-    parsedRows.get(row).mentions().stream()
+    boolean hasFault =
+        parsed().mentions().stream().anyMatch(found -> found.get(0).rule().kind() == Kind.FAULT);
+    parsed().mentions().stream()
         .sorted(Comparator.comparing(found -> hasFault && found.get(0).rule().isSymptom()))
         .forEach(this::consider);
     if (parts.isEmpty()) {
@@ -114,16 +115,11 @@ final class Suggester {
     return new RowDecision(List.copyOf(parts), Origin.SUGGESTED, reason, contradiction);
   }
 
-  private static boolean hasFault(ParsedRow parsed) {
-    return parsed.mentions().stream()
-        .anyMatch(found -> found.get(0).rule().kind() == PhraseRule.Kind.FAULT);
-  }
-
   /** A given command is kept as it is, but later rows do not repeat it. */
   private RowDecision given(String command) {
     RowDecision decision = RowDecision.parse(command, Origin.GIVEN);
-    PhraseRule.Kind kind = decision.isAction() ? PhraseRule.Kind.ACTION : PhraseRule.Kind.FAULT;
-    ClauseTarget anywhere = new ClauseTarget("", List.of(), List.of(), false);
+    Kind kind = decision.isAction() ? Kind.ACTION : Kind.FAULT;
+    ClauseTarget anywhere = ClauseTarget.assumed("", List.of());
     RowEvent event =
         new RowEvent("", row, kind, Vocabulary.STANDARD.topicOf(command), anywhere, now(), false);
     history.add(event);
@@ -142,6 +138,10 @@ final class Suggester {
     return found.isPresent();
   }
 
+  private ParsedRow parsed() {
+    return parsedRows.get(row);
+  }
+
   private long now() {
     return rows.get(row).offsetNanos();
   }
@@ -152,11 +152,11 @@ final class Suggester {
         omissions.add(mention.skipReason());
         return;
       }
-      if (mention.rule().topic().equals("resolved") && !SystemResolver.matchesService(mention)) {
+      if (mention.rule().topic().equals("resolved") && !TargetResolver.matchesService(mention)) {
         resolve();
         return;
       }
-      Optional<ClauseTarget> target = targets.of(mention, parsedRows.get(row));
+      Optional<ClauseTarget> target = targets.of(mention, parsed());
       if (target.isPresent()) {
         if (!mention.rule().isFault()) {
           respond(mention, target.get());
@@ -179,7 +179,7 @@ final class Suggester {
    */
   private boolean isRepair(Mention mention, ClauseTarget target) {
     Removal removal = Removal.of(mention);
-    boolean isReplaced = ParsedRow.isReplacement(rows.get(row));
+    boolean isReplaced = parsed().says("replacement");
     boolean isStated = removal == Removal.OF_BROKEN || isReplaced;
     List<RowEvent> broken =
         faultsOf(target).stream()
@@ -190,7 +190,7 @@ final class Suggester {
     }
     notes.add("a repair, not a fault");
     if (!broken.isEmpty()) {
-      record(PhraseRule.Kind.ACTION, "replace", target);
+      record(Kind.ACTION, "replace", target);
       if (!awaitReturn(broken) && isReplaced) {
         end(broken, true);
       }
@@ -237,7 +237,7 @@ final class Suggester {
       return alternatives;
     }
     for (Mention mention : alternatives) {
-      Optional<ClauseTarget> target = targets.of(mention, parsedRows.get(row));
+      Optional<ClauseTarget> target = targets.of(mention, parsed());
       if (target.isPresent() && !endedBy(mention.rule(), target.get()).isEmpty()) {
         return List.of(mention);
       }
@@ -249,7 +249,7 @@ final class Suggester {
     PhraseRule rule = mention.rule();
     boolean isFinding = mention.isFinding();
     Clause clause = mention.clause();
-    boolean isNew = clause.hasAny(AGAIN) || (target.isStated() && !isFinding);
+    boolean isNew = clause.says("again") || (target.isStated() && !isFinding);
     boolean isAnother =
         (clause.has("another") || clause.has("second")) && !rule.topic().equals("leap");
     Optional<RowEvent> same =
@@ -283,13 +283,12 @@ final class Suggester {
 
   private void respond(Mention mention, ClauseTarget target) {
     PhraseRule rule = mention.rule();
-    List<RowEvent> ended =
-        ParsedRow.isIneffective(rows.get(row)) ? List.of() : endedBy(mention, target);
+    List<RowEvent> ended = parsed().says("ineffective") ? List.of() : endedBy(mention, target);
     Optional<RowEvent> same =
         RowEvent.latest(
             history, event -> event.isAbout(rule.topic(), target) && isRecent(event, target));
     if (!ended.isEmpty()) {
-      boolean isAction = rule.kind() == PhraseRule.Kind.ACTION;
+      boolean isAction = rule.kind() == Kind.ACTION;
       boolean isDown = ended.stream().allMatch(RowEvent::isDown);
       if (!(isAction && isDown && awaitReturn(ended))) {
         end(ended, isAction || ended.stream().anyMatch(repairs::containsKey));
@@ -304,14 +303,14 @@ final class Suggester {
       undo(mention, target);
     } else if (rule.template().isEmpty()) {
       omissions.add(NOTHING_TO_END);
-    } else if (same.isPresent() && !mention.clause().hasAny(AGAIN)) {
+    } else if (same.isPresent() && !mention.clause().says("again")) {
       omissions.add("repeats row " + (same.get().row() + 1));
     } else {
       addAction(mention, target);
     }
   }
 
-  private void record(PhraseRule.Kind kind, String topic, ClauseTarget target) {
+  private void record(Kind kind, String topic, ClauseTarget target) {
     history.add(new RowEvent("", row, kind, topic, target, now(), false));
   }
 
@@ -413,13 +412,12 @@ final class Suggester {
             history, event -> !event.isAction() && event.target().group().equals(group))
         .map(event -> event.target().nodes())
         .filter(nodes -> rule.scope() != Scope.REPLICA || !nodes.contains(targets.primary()))
-        .map(nodes -> new ClauseTarget(group, nodes, List.of(), false));
+        .map(nodes -> ClauseTarget.assumed(group, nodes));
   }
 
   private boolean emit(Mention mention, ClauseTarget target) {
     OptionalInt back = mention.rule().isRestart() ? returnOf(target) : OptionalInt.empty();
-    boolean staysDown =
-        back.isPresent() || (mention.rule().isReboot() && ParsedRow.isStuck(rows.get(row)));
+    boolean staysDown = back.isPresent() || (mention.rule().isReboot() && parsed().says("stuck"));
     PhraseRule rule = staysDown ? mention.rule().untilBack() : mention.rule();
     boolean isPrimaryLost =
         active.stream()

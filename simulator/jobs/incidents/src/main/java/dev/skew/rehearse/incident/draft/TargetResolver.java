@@ -4,34 +4,29 @@ import dev.skew.rehearse.incident.draft.PhraseRule.Scope;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
-/** Finds the simulated nodes that a clause refers to, and follows the primary through failovers. */
+/**
+ * Finds the data store and the nodes that a clause refers to, and follows the primary through
+ * failovers. There is no default data store.
+ */
 final class TargetResolver {
 
-  private static final Set<String> PRIMARY = Words.of("primary master leader database db cluster");
-  private static final Set<String> REPLICA = Words.of("replica standby secondary slave");
-  private static final Set<String> ALL = Words.of("all every each rolling fleet");
-  private static final Set<String> FORMER = Words.of("old former original");
-  private static final Set<String> PLURAL =
-      Words.of("nodes members hosts servers machines instances replicas followers");
-  private static final Set<String> LINK_WORDS = Words.of("from to reach and");
-
   private final DraftInventory inventory;
-  private final SystemResolver systems;
 
-  /** The role whose primary it follows. */
-  private final String replicated;
+  /** The role that "the database" means, and whose primary it follows; empty if there is none. */
+  private final String database;
 
   private String primary;
   private String formerPrimary;
   private boolean hasFault;
 
+  /** The group of the latest fault; empty before the first. */
+  private String affected = "";
+
   TargetResolver(DraftInventory inventory) {
     this.inventory = inventory;
-    this.systems = new SystemResolver(inventory);
-    this.replicated = systems.database();
-    this.primary = replicated + "-0";
+    this.database = SystemTerms.databaseAmong(inventory.sizes().keySet());
+    this.primary = database + "-0";
     this.formerPrimary = primary;
   }
 
@@ -51,11 +46,7 @@ final class TargetResolver {
   /** Records the group of a fault. */
   void setAffected(String group) {
     hasFault = true;
-    systems.setAffected(group);
-  }
-
-  String whyNone(Clause clause) {
-    return systems.whyNone(clause);
+    affected = group;
   }
 
   /**
@@ -69,7 +60,7 @@ final class TargetResolver {
     Optional<ClauseTarget> target =
         clause.has(RowToken.HOST)
             ? named(hosts, clause, rule)
-            : systems.of(mention, hosts).flatMap(group -> within(group, mention, hosts));
+            : groupOf(mention, hosts).flatMap(group -> within(group, mention, hosts));
     return target
         .filter(found -> !isAboutReplica(clause, rule, found.group()) || !replicas().isEmpty())
         .filter(found -> rule.role().map(found.group()::equals).orElse(true))
@@ -78,8 +69,8 @@ final class TargetResolver {
   }
 
   private boolean isAboutReplica(Clause clause, PhraseRule rule, String group) {
-    return group.equals(replicated)
-        && (rule.scope() == Scope.REPLICA || clause.hasAny(REPLICA) || clause.has("replicas"));
+    return group.equals(database)
+        && (rule.scope() == Scope.REPLICA || clause.says("replica") || clause.has("replicas"));
   }
 
   /** For a clause without hosts, given those elsewhere in its row. */
@@ -128,7 +119,7 @@ final class TargetResolver {
     int hosts = 0;
     for (RowToken token : clause.tokens()) {
       if (hosts > 0
-          && LINK_WORDS.contains(token.text())
+          && Words.is("link-word", token.text())
           && (!token.is("and") || clause.has("between"))) {
         return hosts;
       }
@@ -156,28 +147,26 @@ final class TargetResolver {
           .findFirst()
           .map(word -> ClauseTarget.stated(group, List.of(word)));
     }
-    if (group.equals(replicated)
-        && clause.hasAny(PRIMARY)
-        && (!isReplica || clause.hasAny(FORMER))) {
+    if (group.equals(database) && clause.says("primary") && (!isReplica || clause.says("former"))) {
       return Optional.of(
-          ClauseTarget.stated(group, List.of(clause.hasAny(FORMER) ? formerPrimary : primary)));
+          ClauseTarget.stated(group, List.of(clause.says("former") ? formerPrimary : primary)));
     }
-    if (group.equals(replicated) && clause.hasAny(REPLICA)) {
+    if (group.equals(database) && clause.says("replica")) {
       return candidates.stream()
           .findFirst()
-          .map(node -> new ClauseTarget(group, List.of(node), List.of(), false));
+          .map(node -> ClauseTarget.assumed(group, List.of(node)));
     }
     return Optional.empty();
   }
 
   /** As in "all nodes" or "2 of the 5 members"; 0 if it gives no number. */
   private static int count(Clause clause, int size) {
-    if (clause.hasAny(ALL) && (clause.hasAny(PLURAL) || !clause.has("all"))) {
+    if (clause.says("all") && (clause.says("plural") || !clause.has("all"))) {
       return size;
     }
     for (int i = 0; i < clause.tokens().size(); i++) {
       String value = clause.tokens().get(i).value();
-      if (value.matches("[1-9]") && clause.slice(i, i + 6).hasAny(PLURAL)) {
+      if (value.matches("[1-9]") && clause.slice(i, i + 6).says("plural")) {
         return Math.min(size, Integer.parseInt(value));
       }
     }
@@ -185,18 +174,116 @@ final class TargetResolver {
   }
 
   private List<String> replicas() {
-    return inventory.nodes(replicated).stream().filter(node -> !node.equals(primary)).toList();
+    return inventory.nodes(database).stream().filter(node -> !node.equals(primary)).toList();
   }
 
   private ClauseTarget assumed(PhraseRule rule, String group) {
     List<String> nodes = inventory.nodes(group);
     String node = nodes.get(nodes.size() - 1);
-    if (group.equals(replicated)) {
+    if (group.equals(database)) {
       node =
           rule.scope() == Scope.REPLICA ? replicas().stream().findFirst().orElse(primary) : primary;
     } else if (SystemTerms.of(group).has(Setting.PRIMARY) && rule.scope() != Scope.REPLICA) {
       node = nodes.get(0);
     }
-    return new ClauseTarget(group, List.of(node), List.of(), false);
+    return ClauseTarget.assumed(group, List.of(node));
+  }
+
+  /**
+   * The group of a clause without hosts. If the clause names none, it is that of the hosts in its
+   * row, the subject of the document, or that of the latest fault.
+   */
+  private Optional<String> groupOf(Mention mention, List<String> nearHosts) {
+    Clause clause = mention.clause();
+    boolean namesService =
+        clause.has(RowToken.SERVICE)
+            || clause.positions().anyMatch(index -> isOther("service", mention, index));
+    return namedGroup(mention.rule(), clause)
+        .or(() -> nearHosts.stream().findFirst().map(inventory::groupOfHost))
+        .or(() -> namesService ? Optional.empty() : Optional.of(impliedGroup(mention.rule())))
+        .filter(group -> !isForeign(mention) && inventory.sizes().containsKey(group));
+  }
+
+  /** The empty string for a database of an unknown product. */
+  private Optional<String> namedGroup(PhraseRule rule, Clause clause) {
+    String own = rule.role().orElse("");
+    List<String> systems = clause.systems();
+    if (SystemTerms.of(own).words(Setting.OWN_WORDS).stream().anyMatch(clause::has)) {
+      return Optional.of(own).filter(systems::contains);
+    }
+    boolean isDatabase =
+        !systems.isEmpty()
+            || namesPrimary(clause)
+            || (SystemTerms.of(own).has(Setting.PRIMARY) && clause.says("database-word"));
+    return systems.stream()
+        .filter(SystemTerms::isRole)
+        .findFirst()
+        .or(() -> Optional.of(database).filter(any -> isDatabase));
+  }
+
+  private static boolean namesPrimary(Clause clause) {
+    int index = Math.max(clause.indexOf("primary"), clause.indexOf("standby"));
+    return index >= 0 && !clause.says("not-a-database", index + 1);
+  }
+
+  /** A fault that any machine can have does not follow from an earlier fault of a data store. */
+  private String impliedGroup(PhraseRule rule) {
+    boolean isGeneric = rule.isFault() && rule.role().isEmpty();
+    return SystemTerms.isRole(affected) && !isGeneric ? affected : inventory.subject();
+  }
+
+  /** Whether a clause is about something other than the servers of a data store. */
+  private static boolean isForeign(Mention mention) {
+    Clause clause = mention.clause();
+    return (clause.says("platform") && clause.systems().isEmpty())
+        || clause
+            .positions()
+            .anyMatch(i -> isOther("machine", mention, i) || isNeighbor(mention, i));
+  }
+
+  /** "The upload service recovered" does not end the incident of a data store. */
+  static boolean matchesService(Mention mention) {
+    return mention.matched().stream().anyMatch(index -> isOther("service", mention, index));
+  }
+
+  /** As in "the web server", "the cache primary" and "the upload service". */
+  private static boolean isOther(String noun, Mention mention, int index) {
+    String before = mention.clause().word(index - 1);
+    return index > 0
+        && mention.clause().says(noun, index)
+        && !mention.matched().get(index - 1)
+        && !mention.clause().says("neutral", index - 1)
+        && !mention.clause().says("machine", index - 1)
+        && !before.matches(".*(ed|ing)")
+        && HostNames.systemOf(before).isEmpty();
+  }
+
+  /** As in "the database proxy", or in a client that "loses connectivity to the database". */
+  private static boolean isNeighbor(Mention mention, int index) {
+    Clause clause = mention.clause();
+    int preposition = index - (clause.word(index - 1).equals("the") ? 2 : 1);
+    return HostNames.systemOf(clause.word(index)).isPresent()
+        && ((clause.says("companion", index + 1) && mention.matched().get(index))
+            || (mention.rule().topic().equals("partition")
+                && clause.word(preposition).equals("to")));
+  }
+
+  /** Why a fault gets no command. */
+  String whyNone(Clause clause) {
+    Optional<String> unknown =
+        clause.values(RowToken.HOST).stream()
+            .filter(host -> inventory.groupOfHost(host).isEmpty())
+            .findFirst();
+    boolean isDatabase =
+        namesPrimary(clause)
+            || clause.systems().contains(SystemTerms.DATABASE)
+            || clause.has("replication")
+            || unknown.flatMap(HostNames::groupOf).equals(Optional.of(SystemTerms.DATABASE));
+    if (isDatabase && database.isEmpty()) {
+      return "the document does not name the database product";
+    }
+    return unknown
+        .map(host -> host + " is not a known node of a simulated system")
+        .orElse("not a fault of a named data store");
   }
 }

@@ -1,9 +1,9 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.kernel.text.BundledText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,28 +32,15 @@ final class Tokenizer {
       List.of("zero one two three four five six seven eight nine ten".split(" "));
 
   private static final Pattern SPELLED =
-      Pattern.compile(
-          "\\b(?:"
-              + String.join("|", NUMBERS)
-              + ")\\b|n't\\b|\\bcannot\\b|\\bi/o\\b"
-              + "|\\b(?:super_)?read[-_ ]only\\b|\\bre-(?=[a-z])|\u00d7|\\ban? (?=hour|minute)");
+      Pattern.compile("\\b(?:" + String.join("|", NUMBERS) + ")\\b");
 
-  /** "db-1, the primary, crashed" is one clause. */
-  private static final Pattern APPOSITION =
-      Pattern.compile(
-          ", ((?:the|our|an?) (?:\\w+ ){0,2}(?:primary|leader|master|replica|follower)),");
+  private record Spelling(Pattern pattern, String replacement) {}
 
-  /** "Check" alone would make the clause a hypothesis. */
-  private static final Pattern PROBE = Pattern.compile("\\b(health|liveness|readiness) checks?");
-
-  /** So would "plan". */
-  private static final Pattern QUERY_PLAN = Pattern.compile("\\b(query|execution) plans?\\b");
-
-  /** "Monitoring" alone would make the clause an alert. */
-  private static final Pattern MONITORING =
-      Pattern.compile("\\bmonitoring (?:shows|showed|detects|detected|reports|reported)\\b");
-
-  private static final Set<String> NUMBERED = Words.of("node member host server replica");
+  private static final List<Spelling> SPELLINGS =
+      BundledText.lines(Tokenizer.class, "spellings.txt").stream()
+          .map(line -> line.split("\"", -1))
+          .map(parts -> new Spelling(Pattern.compile(parts[1]), parts[3]))
+          .toList();
 
   private Tokenizer() {}
 
@@ -78,31 +65,13 @@ final class Tokenizer {
 
   private static String normalize(String text) {
     String lower =
-        text.substring(0, Math.min(text.length(), MAX_CHARACTERS))
-            .toLowerCase(Locale.ROOT)
-            .replace('\u2019', '\'')
-            .replace('\u00a0', ' ')
-            .replace("can't", "cannot")
-            .replace("won't", "will not");
-    String renamed =
-        PROBE.matcher(QUERY_PLAN.matcher(lower).replaceAll("queryplan")).replaceAll("probe");
+        text.substring(0, Math.min(text.length(), MAX_CHARACTERS)).toLowerCase(Locale.ROOT);
     String plain =
-        SPELLED
-            .matcher(MONITORING.matcher(renamed).replaceAll(""))
-            .replaceAll(found -> respell(found.group()));
-    return APPOSITION.matcher(plain).replaceAll(" $1");
-  }
-
-  private static String respell(String word) {
-    return switch (word) {
-      case "n't" -> " not";
-      case "cannot" -> "can not";
-      case "i/o" -> "io";
-      case "re-" -> "re";
-      case "\u00d7" -> "x";
-      case "a ", "an " -> "1 ";
-      default -> word.endsWith("only") ? "readonly" : String.valueOf(NUMBERS.indexOf(word));
-    };
+        SPELLED.matcher(lower).replaceAll(found -> String.valueOf(NUMBERS.indexOf(found.group())));
+    for (Spelling each : SPELLINGS) {
+      plain = each.pattern().matcher(plain).replaceAll(each.replacement());
+    }
+    return plain;
   }
 
   /** In "db-1 (10.0.0.1)", the address is not a second host. */
@@ -130,7 +99,7 @@ final class Tokenizer {
     if (unit != null) {
       tokens.add(quantity(number, unit));
     } else if (last >= 0
-        && NUMBERED.contains(tokens.get(last).text())
+        && Words.is("numbered", tokens.get(last).text())
         && number.matches("\\d\\d?")) {
       tokens.set(last, new RowToken(RowToken.HOST, tokens.get(last).text() + "-" + number));
     } else {
