@@ -309,10 +309,10 @@ class CauseDraftTest {
   }
 
   private static FactSummary fact(Draft draft, Topic topic) {
- return draft.facts().stream().filter(each -> each.topic() == topic).findFirst().orElseThrow();
-}
+    return draft.facts().stream().filter(each -> each.topic() == topic).findFirst().orElseThrow();
+  }
 
-private static Draft because(Draft draft, String cause) {
+  private static Draft because(Draft draft, String cause) {
     return draft.withAnswers(Map.of(Topic.CAUSE, cause));
   }
 
