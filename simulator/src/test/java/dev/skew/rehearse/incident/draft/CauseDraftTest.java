@@ -221,6 +221,23 @@ class CauseDraftTest {
     assertThat(draft.impact().severity().orElseThrow().doubt()).contains("partial impact");
   }
 
+  @ParameterizedTest
+  @CsvSource({"503, stated", "404, doubtful"})
+  void theStatusOfAClientsErrorIsDoubtful(String status, String trust) throws Exception {
+    FactSummary read = fact(of("- 09:00 All shop requests fail with " + status), Topic.STATUS);
+
+    assertThat(read.value()).isEqualTo(status);
+    assertThat(read.status().label()).isEqualTo(trust);
+  }
+
+  @Test
+  void theBuiltInSystemHasSpareCpuOnlyIfACauseSlowsItDown() throws Exception {
+    Draft slow = pool().withAnswers(Map.of(Topic.SEVERITY, "2s"));
+
+    assertThat(because(slow, "app-latency").yaml()).contains("cpu: \"30\"");
+    assertThat(because(slow, "app-traffic").yaml()).contains("cpu: \"1\"", "rate: 50/s");
+  }
+
   @Test
   void aDrillNeverRewardsAResponseThatDidNotHelp() throws Exception {
     Draft draft =

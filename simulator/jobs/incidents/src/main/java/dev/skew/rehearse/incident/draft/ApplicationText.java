@@ -63,6 +63,7 @@ record ApplicationText(
     // A database with a full disk still answers reads.
     long reads = cause.contains("log-growth") ? 0 : Math.round(dependent * 800);
     long writes = Math.max(1, Math.round(dependent * 1000) - reads);
+    boolean isSlowed = !latency.isZero() && !cause.startsWith("chaos workload ");
     String patience = Math.max(60, HEADROOM * latency.toSeconds()) + "s";
     String text =
         BundledText.read(ApplicationText.class, "application.yaml")
@@ -76,9 +77,9 @@ record ApplicationText(
             // With a second node, the pods would leave a broken one within minutes.
             .replace(
                 "<nodes>", cause.contains("--nodes kubernetes-0") && dependent > 0.5 ? "1" : "2")
-            // Slow requests use CPU time, and must not overload the pods.
-            .replace("<cpu>", latency.isZero() ? "1" : "30")
-            .replace("<rate>", latency.isZero() ? RATE + "/s" : sample);
+            // Slow requests use CPU time, and must not overload the pods unless load is the cause.
+            .replace("<cpu>", isSlowed ? "30" : "1")
+            .replace("<rate>", isSlowed ? sample : RATE + "/s");
     return TeamScenario.read("application.yaml", text);
   }
 

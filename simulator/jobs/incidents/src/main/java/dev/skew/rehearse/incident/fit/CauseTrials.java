@@ -34,7 +34,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
   public static final int MAX_RUNS = 6;
 
   private static final Duration LENGTH = Duration.ofMinutes(6);
-  private static final Duration ON_TIME = Duration.ofSeconds(15);
+  private static final Duration ON_TIME = Duration.ofSeconds(20);
   private static final double MAX_STEP = 3;
 
   /** From the best. */

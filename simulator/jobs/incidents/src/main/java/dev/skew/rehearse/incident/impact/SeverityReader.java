@@ -53,7 +53,12 @@ final class SeverityReader {
             .toList();
     return all.stream()
         .findFirst()
-        .filter(any -> all.stream().map(Fact::value).distinct().count() == 1);
+        .filter(any -> all.stream().map(Fact::value).distinct().count() == 1)
+        .map(
+            fact ->
+                fact.value() < 500
+                    ? fact.doubted("It may be the status of a faulty client's requests.")
+                    : fact);
   }
 
   /**
