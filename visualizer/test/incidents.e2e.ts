@@ -18,25 +18,12 @@ const RULES = `groups:
       - { alert: MemberDown, expr: 'up{job="etcd"} == 0', for: 30s, labels: { severity: page } }
       - { alert: KafkaLag, expr: kafka_consumergroup_lag > 1000 }`;
 
-const BAD_RELEASE = `# Checkout errors, 2024-06-04
-
-All times UTC.
-
-- 09:00 Deployed v2.4.0 of the checkout service
-- 09:02 About 35% of checkout requests fail with 500
-- 09:10 On-call is paged
-- 09:25 Rolled back to v2.3.9
-- 09:27 Error rate back to normal`;
-
-const ERROR_RULES = `groups:
-  - name: checkout
-    rules:
-      - alert: CheckoutErrors
-        expr: |
-          sum(rate(nginx_ingress_controller_requests{status=~"5.."}[2m]))
-            / sum(rate(nginx_ingress_controller_requests[2m])) > 0.05
-        for: 1m
-        labels: { severity: page }`;
+/** The code blocks that the guide tells its reader to paste, in their order. */
+const [POOL_LEAK = "", ERROR_RULES = "", ITEMS = "", RESPONSE = ""] = [
+  ...readFileSync("../docs/guides/replay-incident.md", "utf8").matchAll(
+    /```(?:text|yaml)\n(.*?)\n```/gs,
+  ),
+].map(([, block]) => block);
 
 const ROUTING =
   "route: { receiver: pager, group_wait: 10s }\nreceivers: [{ name: pager, pagerduty_configs: [{ routing_key: secret }] }]";
@@ -79,14 +66,34 @@ async function importPostmortem(page: Page, fault: string): Promise<void> {
 }
 
 soakTest(
-  "a bad release shows which rules page sooner, and becomes a scored drill",
+  "the guide leads from a postmortem to its cause, an action item and a drill",
   async ({ open }) => {
     const page = await open("/incidents", { width: 1400 });
-    await page.getByLabel("Timeline", { exact: true }).fill(BAD_RELEASE);
+    await page.getByLabel("Timeline", { exact: true }).fill(POOL_LEAK);
     await page.getByRole("button", { name: "Import" }).click();
-    expect(await page.getByLabel("How badly?").inputValue()).toBe("35%");
-    await page.getByText("About 35% of checkout requests fail with 500").first().waitFor();
-    await page.getByRole("row", { name: /^Size agrees 35% fail/ }).waitFor();
+    expect(await page.getByLabel("How badly?").inputValue()).toBe("60%");
+    await page.getByText("Optional", { exact: true }).waitFor();
+    await screenshot(page, "incidents-imported");
+    await page.getByRole("button", { name: "Confirm all facts" }).click();
+    await page.getByRole("button", { name: "Reset the affected" }).waitFor();
+
+    await page.getByRole("button", { name: "Try the likeliest causes" }).click();
+    const leak = page.getByRole("checkbox", { name: "app-pool-leak", exact: true });
+    await page
+      .getByRole("listitem")
+      .filter({ has: leak })
+      .getByText("Reproduces the symptom")
+      .waitFor();
+    await leak.check();
+    await page.getByRole("button", { name: "Fit to the record" }).scrollIntoViewIfNeeded();
+    await screenshot(page, "incidents-causes");
+    expect(await a11yViolations(page)).toEqual([]);
+    await page.getByRole("button", { name: "Fit to the record" }).click();
+    await page
+      .getByRole("status")
+      .getByText(/recorded cause.* matches the record/)
+      .waitFor();
+    await page.getByRole("row", { name: /^Size agrees 60% fail/ }).waitFor();
     await page.getByRole("img", { name: "Chart of Failed requests at the ingress" }).waitFor();
     await screenshot(page, "incidents-facts");
 
@@ -103,14 +110,29 @@ soakTest(
     await verdict.waitFor();
     await page
       .getByRole("region", { name: /^This rests on/ })
-      .getByText(/severity 35%/)
+      .getByText(/app-pool-leak/)
       .waitFor();
+    await page
+      .getByRole("row", { name: /^CertificateExpiring Not exercised/ })
+      .scrollIntoViewIfNeeded();
+    await screenshot(page, "incidents-not-exercised");
 
     await page.reload();
     await verdict.waitFor();
     expect(await rules.inputValue()).toBe(ERROR_RULES);
     await page.getByRole("button", { name: "Remove custom routing" }).waitFor();
     expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain("secret");
+    await page.getByRole("button", { name: "Remove custom routing" }).click();
+
+    await page.getByRole("tab", { name: /^Would an action item/ }).click();
+    const items = page.getByRole("textbox", { name: "Action items" });
+    await page.getByRole("button", { name: "Add pool checkout=50" }).click();
+    expect(await items.inputValue()).toBe("pool checkout=50");
+    await items.fill(ITEMS);
+    await page.getByRole("button", { name: "Test the items" }).click();
+    await page.getByRole("row", { name: /^pool checkout=50 \d+ of \d+ .* no effect$/ }).waitFor();
+    await page.getByRole("row", { name: /^alert .* pages sooner/ }).scrollIntoViewIfNeeded();
+    await screenshot(page, "incidents-action-items");
 
     await page.getByRole("button", { name: "Make this a drill" }).click();
     await screen(page).getByText("oncall@skew").first().waitFor();
@@ -119,7 +141,7 @@ soakTest(
     await page.locator(".xterm-helper-textarea").focus();
     await enter(
       page,
-      "claim bad-release checkout; kubectl rollout undo deployment/checkout; echo status $?",
+      RESPONSE.replace(/finish$/, "echo status $?").replaceAll("\n", "; "),
       "status 0",
     );
     await enter(page, "finish", "] END ");
@@ -130,7 +152,7 @@ soakTest(
       .first()
       .waitFor();
     await page
-      .getByText(/Read from the text and not confirmed/)
+      .getByText(/The system is assumed/)
       .first()
       .waitFor();
   },
@@ -154,6 +176,14 @@ soakTest("answers to open questions give a symptom replay", async ({ open }) => 
     .waitFor();
   await page.getByLabel("How badly?").fill("2s");
   await page.getByRole("button", { name: "Save answers" }).click();
+  await page.getByRole("button", { name: "Reset the severity" }).waitFor();
+  await page.getByLabel("Search all causes").fill("certificate");
+  await page
+    .getByRole("checkbox", { name: /certificate/ })
+    .first()
+    .waitFor();
+  await page.getByRole("button", { name: "Only the symptom" }).click();
+  await page.getByText("Cause: unknown").waitFor();
 
   await page
     .getByRole("status")

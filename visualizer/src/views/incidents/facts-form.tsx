@@ -19,9 +19,10 @@ const STATUS: Record<Fact["status"], string> = {
   confirmed: "Confirmed",
 };
 
+const OPTIONAL: readonly Fact["topic"][] = ["status", "phases"];
+
 /** The facts from which the replay is drafted, each with the sentence behind it. */
-export function FactsForm({ incident }: { incident: Incident }) {
-  const { facts } = incident;
+export function FactsForm({ incident, facts }: { incident: Incident; facts: readonly Fact[] }) {
   const edit = useEdit(incident.id, "answers");
   const [typed, setTyped] = useState<Partial<Record<Fact["topic"], string>>>({});
   const changes: Answers = Object.fromEntries(
@@ -146,6 +147,7 @@ function FactRow(props: {
   };
   const rows = props.incident.events.filter(({ detected }) => !detected);
   const isConfirmed = status === "confirmed";
+  const isOptional = status === "missing" && OPTIONAL.includes(topic);
   const action = isConfirmed ? "Reset" : "Confirm";
   return (
     <div className={styles.fact}>
@@ -173,8 +175,10 @@ function FactRow(props: {
           </NativeSelect>
         )}
       </div>
-      <div id={`${id}-source`}>
-        <span data-status={fact.open ? "open" : status}>{STATUS[status]}</span>
+      <div id={`${id}-source`} className={isOptional ? "dim" : undefined}>
+        <span data-status={fact.open ? "open" : status}>
+          {isOptional ? "Optional" : STATUS[status]}
+        </span>
         {status === "missing" && choices.length === 0 && `. Enter ${fact.form}.`}
         {fact.sentence !== "" && (
           <>

@@ -1,6 +1,4 @@
 import { Button } from "@mantine/core";
-import { useQueryClient } from "@tanstack/react-query";
-import { useEffect } from "react";
 import { plural } from "../../base/plural";
 import { Panel } from "../../widgets/panel";
 import { type Incident, useAnalysis } from "./incidents";
@@ -11,15 +9,9 @@ const percent = (error: number) => `${(100 * error).toFixed(1)}%`;
 
 /** The faults in the metrics, the services in which they may have begun, and the fitting of their times and sizes. */
 export function Findings({ incident }: { incident: Incident }) {
-  const { id, findings, ranking, fit } = incident;
+  const { findings, ranking, fit } = incident;
   const fitting = useAnalysis(incident, "fit");
   const state = fitting.status?.state;
-  const queries = useQueryClient();
-  useEffect(() => {
-    if (state === "done") {
-      void queries.invalidateQueries({ queryKey: ["incident", id] });
-    }
-  }, [id, queries, state]);
   const start = (
     <Button
       size="compact-xs"

@@ -3,6 +3,8 @@ import { Link, useSearchParams } from "wouter";
 import { useStart } from "../../state/start";
 import { useOpenInEditor } from "../../state/scenario-draft";
 import { ErrorMessage } from "../../widgets/error-message";
+import { ActionItems } from "./action-items";
+import { Causes } from "./causes";
 import { CheckLine } from "./check";
 import { EventTable } from "./event-table";
 import { FactsForm } from "./facts-form";
@@ -12,13 +14,13 @@ import styles from "./incidents.module.css";
 import { Failure, Notes, Warnings } from "./messages";
 import { Replay } from "./replay";
 import { RuleCheck } from "./rule-check";
+import { useSavedRules } from "./saved-rules";
 import { WhatIf } from "./what-if";
 
-const TABS = ["replay", "what-if", "rules"];
+const TABS = ["replay", "what-if", "rules", "items"];
 
 export function IncidentPage({ id }: { id: string }) {
   const { data: incident, error, refetch } = useIncident(id);
-  const [search, setSearch] = useSearchParams();
   if (error) {
     return (
       <ErrorMessage problem={error} retry={refetch}>
@@ -29,40 +31,56 @@ export function IncidentPage({ id }: { id: string }) {
   if (!incident) {
     return <div aria-busy />;
   }
+  // The cause has a step of its own if the catalog offers any.
+  const cause = incident.facts.find(({ topic }) => topic === "cause" && incident.causes?.length);
+  const facts = incident.facts.filter((fact) => fact !== cause);
   return (
     <div className={styles.page}>
       <Header incident={incident} />
       <Notes title="Drafted again" lines={incident.notices} />
-      {!incident.builtIn && <FactsForm incident={incident} />}
+      {!incident.builtIn && <FactsForm incident={incident} facts={facts} />}
+      {cause && <Causes incident={incident} fact={cause} />}
       <Notes title="Contradictions in the record" lines={incident.contradictions} />
       <Warnings lines={incident.warnings} />
       {incident.events.length > 0 && <EventTable incident={incident} />}
       {(incident.findings.length > 0 || incident.ranking) && <Findings incident={incident} />}
-      <Tabs
-        value={TABS.find((tab) => tab === search.get("tab")) ?? "replay"}
-        onChange={(tab) => {
-          setSearch({ id, tab: tab ?? "" }, { replace: true });
-        }}
-        // The replay runs after each change, whichever tab is shown.
-        keepMountedMode="display-none"
-        classNames={{ panel: styles.tab ?? "" }}
-      >
-        <Tabs.List>
-          <Tabs.Tab value="replay">Replay</Tabs.Tab>
-          <Tabs.Tab value="what-if">What if we had acted sooner?</Tabs.Tab>
-          <Tabs.Tab value="rules">Would these rules have paged sooner?</Tabs.Tab>
-        </Tabs.List>
-        <Tabs.Panel value="replay">
-          <Replay key={incident.revision} incident={incident} />
-        </Tabs.Panel>
-        <Tabs.Panel value="what-if">
-          <WhatIf key={incident.revision} incident={incident} />
-        </Tabs.Panel>
-        <Tabs.Panel value="rules">
-          <RuleCheck incident={incident} />
-        </Tabs.Panel>
-      </Tabs>
+      <Analyses key={id} incident={incident} />
     </div>
+  );
+}
+
+function Analyses({ incident }: { incident: Incident }) {
+  const [search, setSearch] = useSearchParams();
+  const saved = useSavedRules(incident);
+  return (
+    <Tabs
+      value={TABS.find((tab) => tab === search.get("tab")) ?? "replay"}
+      onChange={(tab) => {
+        setSearch({ id: incident.id, tab: tab ?? "" }, { replace: true });
+      }}
+      // The replay runs after each change, whichever tab is shown.
+      keepMountedMode="display-none"
+      classNames={{ panel: styles.tab ?? "" }}
+    >
+      <Tabs.List>
+        <Tabs.Tab value="replay">Replay</Tabs.Tab>
+        <Tabs.Tab value="what-if">What if we had acted sooner?</Tabs.Tab>
+        <Tabs.Tab value="rules">Would these rules have paged sooner?</Tabs.Tab>
+        <Tabs.Tab value="items">Would an action item have helped?</Tabs.Tab>
+      </Tabs.List>
+      <Tabs.Panel value="replay">
+        <Replay key={incident.revision} incident={incident} />
+      </Tabs.Panel>
+      <Tabs.Panel value="what-if">
+        <WhatIf key={incident.revision} incident={incident} />
+      </Tabs.Panel>
+      <Tabs.Panel value="rules">
+        <RuleCheck incident={incident} saved={saved} />
+      </Tabs.Panel>
+      <Tabs.Panel value="items">
+        <ActionItems incident={incident} saved={saved} />
+      </Tabs.Panel>
+    </Tabs>
   );
 }
 
@@ -120,6 +138,12 @@ function Header({ incident }: { incident: Incident }) {
         </div>
       </div>
       {!incident.builtIn && <CheckLine incident={incident} />}
+      {!incident.builtIn && !hasDrill && incident.replay !== "none" && (
+        <Notes
+          title="No drill: it would reward a response that the record calls ineffective. Name another cause, or correct these assumptions."
+          lines={incident.assumptions}
+        />
+      )}
       <Failure problem={scenario.error ?? start.error ?? report.error} />
       {incident.description !== "" && <p className="dim">{incident.description}</p>}
     </header>

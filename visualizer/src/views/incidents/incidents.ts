@@ -1,4 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useEffect } from "react";
 import { callApi, type ApiRequest, type Schema, send } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { saveFile } from "../../base/save-file";
@@ -11,6 +12,7 @@ export type Fact = Incident["facts"][number];
 export type Check = Schema<"IncidentCheck">;
 
 interface Statuses {
+  causes: Schema<"IncidentCauses">;
   fit: Schema<"IncidentFit">;
   replay: Schema<"IncidentReplay">;
   "what-if": Schema<"IncidentWhatIf">;
@@ -46,6 +48,15 @@ export function useExampleCommands() {
   return useQuery({
     queryKey: ["example commands"],
     queryFn: ({ signal }) => callApi("/api/example-commands", { signal }),
+  });
+}
+
+/** The action items that fit the affected service. */
+export function useActionItems({ id, revision }: Incident) {
+  return useQuery({
+    queryKey: ["incident action items", id, revision],
+    queryFn: ({ signal }) =>
+      callApi("/api/incidents/{incident}/action-items", { ...detailsFor(id), signal }),
   });
 }
 
@@ -119,6 +130,12 @@ export function useAnalysis<K extends Kind>({ id, revision }: Incident, kind: K)
     queryFn: () => request("get"),
     refetchInterval: ({ state }) => (state.data?.state === "running" ? POLL_MILLIS : false),
   });
+  useEffect(() => {
+    // A fit changes the incident.
+    if (data?.state === "done" && (kind === "fit" || kind === "causes")) {
+      void queries.invalidateQueries({ queryKey: ["incident", id] });
+    }
+  }, [data, id, kind, queries]);
   const start = useMutation<Status, Problem, ApiRequest<Route<K>>>({
     mutationFn: (body) => request("post", body),
     onSuccess: () => queries.invalidateQueries({ queryKey }),

@@ -1,14 +1,13 @@
 import { Button, NativeSelect, Textarea } from "@mantine/core";
 import type { Schema } from "../../api/client";
 import { duration } from "../../base/time";
-import { requestFields, withFiles } from "../../state/monitoring";
 import { MonitoringFiles } from "../../widgets/monitoring-files";
 import { Panel } from "../../widgets/panel";
 import { Basis, doubtOf } from "./check";
 import { type Incident, useAnalysis } from "./incidents";
 import styles from "./incidents.module.css";
 import { AnalysisState, Warnings } from "./messages";
-import { useSavedRules } from "./saved-rules";
+import type { SavedRules } from "./saved-rules";
 import { eventLabel } from "./times";
 
 type Result = NonNullable<Schema<"IncidentRules">["result"]>;
@@ -30,12 +29,12 @@ const STATES: Record<Result["rules"][number]["state"], string> = {
   silent: "Silent",
 };
 
+const NOT_EXERCISED = "not exercised: ";
+
 /** Evaluates the user's rules on the simulated incident. */
-export function RuleCheck({ incident }: { incident: Incident }) {
+export function RuleCheck({ incident, saved }: { incident: Incident; saved: SavedRules }) {
   const analysis = useAnalysis(incident, "rules");
-  const { text, monitoring, firstPage, setText, setMonitoring, setFirstPage } =
-    useSavedRules(incident);
-  const rules = withFiles(monitoring.rules, text.trim() === "" ? [] : [{ name: "pasted", text }]);
+  const { text, monitoring, request, firstPage, setText, setMonitoring, setFirstPage } = saved;
   const result = analysis.status?.result;
   return (
     <div className={styles.stack}>
@@ -43,11 +42,7 @@ export function RuleCheck({ incident }: { incident: Incident }) {
         className={styles.stack}
         onSubmit={(event) => {
           event.preventDefault();
-          analysis.start({
-            ...requestFields(monitoring),
-            rules,
-            ...(firstPage !== null && { firstPage }),
-          });
+          analysis.start({ ...request, ...(firstPage !== null && { firstPage }) });
         }}
       >
         <Textarea
@@ -84,7 +79,7 @@ export function RuleCheck({ incident }: { incident: Incident }) {
           <Button
             size="xs"
             type="submit"
-            disabled={rules.length === 0}
+            disabled={request.rules.length === 0}
             loading={analysis.isStarting}
           >
             Check the rules
@@ -130,9 +125,16 @@ function Verdict({ result }: { result: Result }) {
                 {result.rules.map((rule, i) => (
                   <tr key={i}>
                     <th scope="row">{rule.name}</th>
-                    <td data-status={rule.state}>{STATES[rule.state]}</td>
-                    <td>{rule.delay !== null && duration(rule.delay)}</td>
-                    <td>{rule.detail}</td>
+                    <td data-status={rule.state}>
+                      {rule.detail.startsWith(NOT_EXERCISED) ? "Not exercised" : STATES[rule.state]}
+                    </td>
+                    <td>
+                      {rule.delay !== null && duration(rule.delay)}
+                      {typeof rule.recordedDelay === "number" && (
+                        <p className="dim">recorded: {after(rule.recordedDelay)}</p>
+                      )}
+                    </td>
+                    <td>{rule.detail.replace(NOT_EXERCISED, "")}</td>
                   </tr>
                 ))}
               </tbody>

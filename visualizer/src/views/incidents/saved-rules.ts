@@ -1,6 +1,6 @@
 import { useLocalStorage, useSessionStorage } from "@mantine/hooks";
 import type { Schema } from "../../api/client";
-import type { Monitoring } from "../../state/monitoring";
+import { type Monitoring, requestFields, withFiles } from "../../state/monitoring";
 
 type Incident = Schema<"Incident">;
 
@@ -9,6 +9,8 @@ interface Saved extends Omit<Monitoring, "routing"> {
   /** The chosen row, or null for none. Absent until the user chooses. */
   readonly page?: string | null;
 }
+
+export type SavedRules = ReturnType<typeof useSavedRules>;
 
 const EMPTY: Saved = { text: "", rules: [], profile: "" };
 
@@ -27,9 +29,12 @@ export function useSavedRules({ id, events, firstPage }: Incident) {
   const [saved, save] = useLocalStorage({ ...options, defaultValue: EMPTY });
   const [routing, setRouting] = useSessionStorage({ ...options, defaultValue: "" });
   const { text, rules, profile, page } = saved;
+  const monitoring = { rules, routing, profile };
+  const pasted = text.trim() === "" ? [] : [{ name: "pasted", text }];
   return {
     text,
-    monitoring: { rules, routing, profile },
+    monitoring,
+    request: { ...requestFields(monitoring), rules: withFiles(rules, pasted) },
     firstPage:
       page === null ? null : (events.find((each) => pageOf(each) === page)?.row ?? firstPage),
     setText: (next: string) => {

@@ -102,7 +102,7 @@ export function WhatIf({ incident }: { incident: Incident }) {
         )}
       </form>
       <AnalysisState of={analysis}>
-        {result && <Comparison incident={incident} result={result} />}
+        {result && !result.outcomes && <Comparison incident={incident} result={result} />}
       </AnalysisState>
     </div>
   );

@@ -1,0 +1,151 @@
+import { Button, Checkbox, TextInput } from "@mantine/core";
+import { useState } from "react";
+import { Panel } from "../../widgets/panel";
+import { listCauses, type Trial } from "./cause-list";
+import { type Fact, type Incident, useAnalysis, useEdit } from "./incidents";
+import styles from "./incidents.module.css";
+import { AnalysisState, Failure } from "./messages";
+
+const MAX_CHAIN = 3;
+
+const RESULTS: Record<Trial["result"], string> = {
+  matches: "Reproduces the symptom",
+  differs: "Differs from the record",
+  "not-reproduced": "Does not reproduce it",
+  unchecked: "Not compared",
+};
+
+/** The user names the cause among the faults of the catalog, and the server fits it to the record. */
+export function Causes({ incident, fact }: { incident: Incident; fact: Fact }) {
+  const edit = useEdit(incident.id, "answers");
+  const isOpen = fact.value === "" && incident.replay !== "cause";
+  const answer = (cause: string | null, label: string) => (
+    <Button
+      size="compact-xs"
+      variant="subtle"
+      loading={edit.isPending}
+      onClick={() => {
+        edit.mutate({ answers: { cause } });
+      }}
+    >
+      {label}
+    </Button>
+  );
+  return (
+    <Panel title={fact.question} side={isOpen && <span data-status="open">Not named yet</span>}>
+      <div className={styles.stack}>
+        <div className={styles.title}>
+          {fact.value === "" ? (
+            <p>
+              {isOpen
+                ? "Name the cause, so that rules and action items meet the real mechanism."
+                : "The rows of the timeline give the fault."}
+            </p>
+          ) : (
+            <p>
+              Cause: <code>{fact.value}</code>
+            </p>
+          )}
+          {fact.value === ""
+            ? answer("unknown", "Only the symptom")
+            : answer(null, "Reset the cause")}
+        </div>
+        <Failure problem={edit.error} />
+        <details key={fact.value} className={styles.choice} open={isOpen}>
+          <summary>Faults of the catalog</summary>
+          <Choice incident={incident} />
+        </details>
+      </div>
+    </Panel>
+  );
+}
+
+function Choice({ incident }: { incident: Incident }) {
+  const analysis = useAnalysis(incident, "causes");
+  const { status, start } = analysis;
+  const [filter, setFilter] = useState("");
+  const [text, setText] = useState("");
+  const links = text.split("+").flatMap((link) => link.trim() || []);
+  const chain = links.map((link) => link.replace(/\s.*/, ""));
+  const trials = status?.outdated ? [] : (status?.result?.trials ?? []);
+  const causes = listCauses(incident.causes ?? [], trials, filter, chain);
+  const isBusy = analysis.isStarting || status?.state === "running";
+  return (
+    <div className={styles.stack}>
+      <div className={styles.row}>
+        <TextInput
+          size="xs"
+          type="search"
+          className={styles.grow}
+          aria-label="Search all causes"
+          placeholder="These are the likeliest. Search all causes: certificate, disk, postgres"
+          value={filter}
+          onChange={(event) => {
+            setFilter(event.currentTarget.value);
+          }}
+        />
+        <Button
+          size="xs"
+          variant="light"
+          disabled={isBusy}
+          onClick={() => {
+            setFilter("");
+            start({});
+          }}
+        >
+          Try the likeliest causes
+        </Button>
+      </div>
+      <ul className={`${styles.causes ?? ""} ${styles.scroll ?? ""}`} aria-label="Causes">
+        {causes.map(({ name, description, trial }) => (
+          <li key={name}>
+            <Checkbox
+              size="xs"
+              label={<code>{name}</code>}
+              checked={chain.includes(name)}
+              disabled={chain.length >= MAX_CHAIN && !chain.includes(name)}
+              onChange={({ currentTarget: { checked } }) => {
+                const next = checked ? [...links, name] : links.filter((_, i) => chain[i] !== name);
+                setText(next.join(" + "));
+              }}
+            />
+            <span>{description}</span>
+            {trial && (
+              <span>
+                <span data-status={trial.result}>{RESULTS[trial.result]}.</span> {trial.summary}
+              </span>
+            )}
+          </li>
+        ))}
+        {causes.length === 0 && <li className="dim">No cause has these words.</li>}
+      </ul>
+      <form
+        className={styles.row}
+        onSubmit={(event) => {
+          event.preventDefault();
+          start({ cause: text });
+        }}
+      >
+        <TextInput
+          size="xs"
+          className={styles.grow}
+          classNames={{ input: styles.code }}
+          label="Cause to fit"
+          description="Select one fault, or up to three in the order in which they began. If you know its size or how long before the impact it began, add size=5% or lead=10m."
+          spellCheck={false}
+          value={text}
+          onChange={(event) => {
+            setText(event.currentTarget.value);
+          }}
+        />
+        <Button size="xs" type="submit" disabled={isBusy || chain.length === 0}>
+          Fit to the record
+        </Button>
+      </form>
+      {/* A fit outdates its own result, which is no reason for a notice. */}
+      <AnalysisState of={{ ...analysis, status: status && { ...status, outdated: false } }}>
+        {null}
+      </AnalysisState>
+    </div>
+  );
+}
