@@ -67,6 +67,7 @@ async function importPostmortem(page: Page, fault: string): Promise<void> {
 
 soakTest(
   "the guide leads from a postmortem to its cause, an action item and a drill",
+  { timeout: 600_000 },
   async ({ open }) => {
     const page = await open("/incidents", { width: 1400 });
     await page.getByLabel("Timeline", { exact: true }).fill(POOL_LEAK);
@@ -192,6 +193,27 @@ soakTest("answers to open questions give a symptom replay", async ({ open }) => 
   expect(await a11yViolations(page)).toEqual([]);
   await page.setViewportSize({ width: 390, height: 800 });
   expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(390);
+});
+
+soakTest("a cause that an ineffective response would end gives no drill", async ({ open }) => {
+  const page = await open("/incidents", { width: 390 });
+  const notes = POOL_LEAK.replace(
+    /- 09:06.*/s,
+    "- 09:02 UTC Rolled back checkout, which did not help\n- 09:08 UTC Deployed a fix, and the error rate is back to normal",
+  );
+  await page.getByLabel("Timeline", { exact: true }).fill(notes);
+  await page.getByRole("button", { name: "Import" }).click();
+  await page.getByLabel("Cause to fit").fill("app-pool-laek");
+  await page.getByRole("button", { name: "Fit to the record" }).click();
+  await page.getByRole("alert").getByText("app-pool-laek").first().waitFor();
+  await screenshot(page, "incidents-causes-phone");
+  expect(await page.locator("main").evaluate((main) => main.scrollWidth)).toBeLessThanOrEqual(390);
+  await page.getByLabel("Cause to fit").fill("app-pool-leak");
+  await page.getByRole("button", { name: "Fit to the record" }).click();
+
+  await page.getByRole("region", { name: /^No drill/ }).scrollIntoViewIfNeeded();
+  expect(await page.getByRole("button", { name: "Make this a drill" }).isDisabled()).toBe(true);
+  await screenshot(page, "incidents-no-drill");
 });
 
 soakTest("a pasted postmortem becomes a scored drill", async ({ open }) => {

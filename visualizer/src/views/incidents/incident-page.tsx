@@ -140,8 +140,8 @@ function Header({ incident }: { incident: Incident }) {
       {!incident.builtIn && <CheckLine incident={incident} />}
       {!incident.builtIn && !hasDrill && incident.replay !== "none" && (
         <Notes
-          title="No drill: it would reward a response that the record calls ineffective. Name another cause, or correct these assumptions."
-          lines={incident.assumptions}
+          title="No drill, because it would reward an ineffective response. Name another cause."
+          lines={incident.assumptions.filter((line) => line.includes("did not help"))}
         />
       )}
       <Failure problem={scenario.error ?? start.error ?? report.error} />
