@@ -3695,6 +3695,8 @@ components:
         end: { type: [string, "null"] }
         ending: { type: [string, "null"] }
         cause: { type: [string, "null"] }
+        status: { type: [string, "null"] }
+        phases: { type: [string, "null"] }
     IncidentCheck:
       type: object
       description: How the simulated incident compares with the record. A result of an earlier release has none.

@@ -175,6 +175,7 @@ class ContractTest {
         .filter(call -> !call.operation().get("responses").has("101"))
         .map(call -> call.path().equals("/api/recordings") ? withRecording(call) : call)
         .map(call -> call.path().endsWith("/fit") ? withMetrics(call) : call)
+        .map(call -> call.path().endsWith("/causes") ? withStart(call) : call)
         .map(call -> call.method().equals("DELETE") ? withOwnResource(call) : call)
         .map(call -> DynamicTest.dynamicTest(call.route() + " " + call.body(), () -> check(call)));
   }
@@ -190,6 +191,14 @@ class ContractTest {
   /** Waits, so that the response has a result to validate. */
   private void waitFor(String job) {
     server.awaitJob(job);
+  }
+
+  /** Only an impact has causes. One of a few seconds keeps their trials short. */
+  private DocumentedCall withStart(DocumentedCall call) {
+    String incident = "/api/incidents/" + newIncident();
+    server.post(incident + "/answers", "{\"answers\": {\"start\": \"row-1\", \"end\": \"5s\"}}");
+    return new DocumentedCall(
+        call.route(), call.method(), incident + "/causes", call.body(), call.operation());
   }
 
   private DocumentedCall withMetrics(DocumentedCall call) {

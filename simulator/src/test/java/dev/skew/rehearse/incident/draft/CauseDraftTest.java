@@ -93,6 +93,7 @@ class CauseDraftTest {
     "app-dependency-errors, fail --service provider --share 40% --duration",
     "app-dependency-errors-cache, fail --service cache",
     "host-down, --nodes postgres-0",
+    "app-pool-leak size=1%, --leak-connections 1%",
     "app-cache-cold, flush --service cache",
     "deployment-unavailable, wrong-image"
   })
@@ -184,19 +185,13 @@ class CauseDraftTest {
   }
 
   @Test
-  void aSystemWithoutServicesHasNoCauses() throws Exception {
-    String etcd =
-        """
-        name: team
-        duration: 1m
-        topology: { nodes: [{ role: etcd, count: 3 }, { role: client }] }
-        workloads: [{ name: users, target: consensus, mix: { write: 1 }, open: { rate: 1/s } }]
-        """;
-    Draft draft = pool().on("team.yaml", etcd);
+  void aRepairThatDidNotHelpIsNotTheEnd() throws Exception {
+    Draft draft =
+        of(
+            "- 09:00 All shop requests fail\n- 09:02 Rolled back, which did not help\n- 09:04 The error rate is back to normal");
 
-    assertThat(draft.causes()).isEmpty();
-    assertThatThrownBy(() -> because(draft, "etcd-member-down"))
-        .hasMessageContaining("no application service");
+    assertThat(fact(draft, Topic.END).value()).contains("09:04");
+    assertThat(because(draft, "app-errors").conflict()).isPresent();
   }
 
   @ParameterizedTest
@@ -295,7 +290,7 @@ class CauseDraftTest {
   @ParameterizedTest
   @CsvSource({
     "cause, app-pool-leek, app-pool-leak",
-    "cause, app-pool-leak size=3, has no size",
+    "cause, host-down size=3, has no size",
     "cause, app-errors size=300%, cannot run",
     "cause, app-errors lead=soon, cause:",
     "cause, a + b + c + d, at most 3 faults",

@@ -31,7 +31,8 @@ public record Mechanism(
   private static final Duration LEAD_UP = Duration.ofHours(2);
 
   private static final Pattern SIZE =
-      Pattern.compile("(?<=--(?:fail|share|slow|factor|takes|latency) )[\\d.]+[%a-z]*");
+      Pattern.compile(
+          "(?<=--(?:fail|share|leak-connections|slow|factor|takes|latency) )[\\d.]+[%a-z]*");
   private static final Pattern EXPIRY = Pattern.compile("(?<=--expires-in )[01]s");
   private static final Pattern GROWTH =
       Pattern.compile("(?<=(?:log-growth|inode-leak|fd-leak|memory-leak) --rate )[\\d.]+");
@@ -54,7 +55,7 @@ public record Mechanism(
   }
 
   boolean hasShare() {
-    return size().filter(each -> each.endsWith("%")).isPresent();
+    return command.matches(".*--(fail|share) .*");
   }
 
   Mechanism withSize(String size) {

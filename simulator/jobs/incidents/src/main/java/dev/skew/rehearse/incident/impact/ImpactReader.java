@@ -84,7 +84,10 @@ public final class ImpactReader {
   }
 
   private static Optional<Fact<Ending>> lastRepair(List<Sentence> events) {
-    return events.stream().flatMap(each -> repair(each).stream()).reduce((first, last) -> last);
+    return events.stream()
+        .filter(Sentence::isRepair)
+        .flatMap(each -> repair(each).stream())
+        .reduce((first, last) -> last);
   }
 
   private static Optional<Fact<Ending>> repair(List<Sentence> prose) {

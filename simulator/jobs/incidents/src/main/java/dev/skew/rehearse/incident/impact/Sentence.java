@@ -140,11 +140,11 @@ record Sentence(String text, String place, int row, Part part, List<Match> match
   }
 
   boolean isRepair() {
-    return hasAny(Cue.REPAIRS);
+    return hasAny(Cue.REPAIRS) && !has(Cue.PERSISTS);
   }
 
   boolean isAction() {
-    return isRepair() || has(Cue.ACTION);
+    return isRepair() || (has(Cue.ACTION) && !has(Cue.PERSISTS));
   }
 
   <T> Fact<T> fact(T value, String doubt) {
