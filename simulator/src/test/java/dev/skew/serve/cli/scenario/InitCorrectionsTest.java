@@ -75,6 +75,28 @@ class InitCorrectionsTest {
         .contains("mail?, search\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({"shop-team, true", "critical, false", "warning, false"})
+  void aTeamsOwnSeverityPagesUntilItHasARouting(String severity, boolean isAssumed)
+      throws IOException {
+    String rules =
+        "groups: [{ name: a, rules: [{ alert: Down, expr: up == 0, labels: { severity: %s } }] }]";
+    project.write("in/compose.yaml", "services: { web: { build: . } }");
+    project.write("in/rules.yml", rules.formatted(severity));
+    String inputs = project.directory().resolve("in").toString();
+    Path routing = project.directory().resolve("out/alertmanager.yml");
+
+    project.init(inputs);
+
+    assertThat(routing.toFile().exists()).isEqualTo(isAssumed);
+    if (isAssumed) {
+      assertThat(routing).content().contains("severity=~\"shop-team\"", "pagerduty_configs");
+      project.write("out/alertmanager.yml", "# ours");
+      project.init(inputs);
+      assertThat(routing).hasContent("# ours");
+    }
+  }
+
   @Test
   void aProxyKeepsTheShareOfARoute() throws IOException {
     String proxied =
