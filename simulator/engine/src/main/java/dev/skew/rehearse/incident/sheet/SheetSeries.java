@@ -2,7 +2,6 @@ package dev.skew.rehearse.incident.sheet;
 
 import dev.skew.kernel.text.CsvSource.Cell;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.rehearse.incident.metrics.Curve;
 import dev.skew.rehearse.incident.sheet.SheetWords.Unit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -181,11 +180,12 @@ public final class SheetSeries {
       boolean isShare = peak >= 0.9 * whole || name.words().contains("availability");
       return isShare ? new Unit("%", 1 / whole) : Unit.NONE;
     }
-    Map<Long, Double> values = new TreeMap<>();
-    samples.forEach(each -> values.put(each.millis, each.value));
-    long step = Curve.of(values).spacingMillis();
+    long[] times = samples.stream().mapToLong(Sample::millis).distinct().sorted().toArray();
+    long[] steps =
+        IntStream.range(1, times.length).mapToLong(i -> times[i] - times[i - 1]).sorted().toArray();
+    long step = steps.length == 0 ? 0 : steps[(steps.length - 1) / 2];
     boolean isCount =
-        name.words().contains("sum") && values.values().stream().allMatch(each -> each % 1 == 0);
+        name.words().contains("sum") && samples.stream().allMatch(each -> each.value % 1 == 0);
     return signal.equals("traffic") && isCount && step > 0 ? new Unit("/s", 1e3 / step) : Unit.NONE;
   }
 
