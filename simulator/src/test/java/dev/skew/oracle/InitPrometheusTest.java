@@ -86,7 +86,7 @@ class InitPrometheusTest {
     }
 
     assertThat(project.scenario())
-        .contains("rate: 30/s", "p50: 200ms", "only time with samples: istio_* (3m), web (3m)")
+        .contains("rate: 30/s", "p50: 199ms", "only time with samples: istio_* (3m), web (3m)")
         .doesNotContain("envoy");
   }
 

@@ -29,6 +29,11 @@ public record Product(
     return kind == Kind.DATABASE && !system.equals(title);
   }
 
+  /** Whether its instances are members of a cluster, which a variable gives any names. */
+  public boolean namesMembers() {
+    return variables.stream().anyMatch(name -> name.endsWith("_NAME"));
+  }
+
   public boolean isDatabase() {
     return kind == Kind.SIMULATED || kind == Kind.DATABASE;
   }

@@ -123,7 +123,7 @@ public final class HttpServer {
     this.endpoints =
         Stream.of(
                 serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(),
-                documents(),
+                documents(blocking),
                 new PeopleEndpoints(personal.people(), personal).all(),
                 new ScenarioEndpoints(scenarios).all(),
                 new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate()).all(pacer),
@@ -133,7 +133,6 @@ public final class HttpServer {
                 new SearchEndpoints(jobs, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
                 new DraftEndpoints(scenarios, factory, blocking).all(),
-                new RuleFileEndpoints(blocking).all(),
                 new TuningEndpoints(jobs, scenarios, factory, blocking).all(),
                 events.all(),
                 new ObservationEndpoints(sandboxes, limits.queryTime(), sql).all(),
@@ -153,9 +152,12 @@ public final class HttpServer {
     this.router = router(sandboxes, peers, metrics, personal.people());
   }
 
-  private static List<Endpoint> documents() {
-    return Stream.concat(
-            DocsPage.endpoints().stream(), new OperationsEndpoints(Handbook.read()).all().stream())
+  private static List<Endpoint> documents(Executor blocking) {
+    return Stream.of(
+            DocsPage.endpoints(),
+            new OperationsEndpoints(Handbook.read()).all(),
+            new RuleFileEndpoints(blocking).all())
+        .flatMap(List::stream)
         .toList();
   }
 

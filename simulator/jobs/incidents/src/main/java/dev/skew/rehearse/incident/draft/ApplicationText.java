@@ -63,7 +63,7 @@ record ApplicationText(
     // A database with a full disk still answers reads.
     long reads = cause.contains("log-growth") ? 0 : Math.round(dependent * 800);
     long writes = Math.max(1, Math.round(dependent * 1000) - reads);
-    boolean isSlowed = !latency.isZero() && !cause.startsWith("chaos workload ");
+    boolean isSlowed = !latency.isZero() && !cause.contains(" workload --factor ");
     String patience = Math.max(60, HEADROOM * latency.toSeconds()) + "s";
     String text =
         BundledText.read(ApplicationText.class, "application.yaml")

@@ -1,8 +1,9 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
+import dev.skew.rehearse.incident.impact.Cause;
 import dev.skew.rehearse.incident.impact.Impact;
-import dev.skew.world.fault.Quantities;
+import dev.skew.rehearse.incident.impact.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +46,7 @@ final class CauseSchedule {
       add(cause, startNanos, end);
       return;
     }
-    boolean isSymptom =
-        cause.mechanism().command().startsWith("chaos service fail --service " + service + " ");
+    boolean isSymptom = cause.mechanism().command().contains(" fail --service " + service + " ");
     double least = isSymptom ? 0 : impact.leastShare().orElseThrow();
     double before = 0;
     for (Map.Entry<Long, Double> phase : shares.entrySet()) {
@@ -65,10 +65,16 @@ final class CauseSchedule {
             until(pause));
       }
       if (share > least) {
-        String added = Quantities.share(Math.rint(1e4 * (share - least) / (1 - least)) / 1e4);
-        String status = impact.status().map(each -> " --status " + each.value()).orElse("");
-        String command = "chaos service fail --service " + service + " --share " + added + status;
-        add(command, "", at, until(shares.higherKey(at)));
+        Severity added = new Severity.Errors(Math.rint(1e4 * (share - least) / (1 - least)) / 1e4);
+        Mechanism symptom =
+            ImpactCommand.of(Cause.UNKNOWN, added, false, false, Duration.ZERO)
+                .at(service, service, "")
+                .sizedFor(added, Duration.ZERO);
+        add(
+            impact.status().map(each -> symptom.withStatus(each.value())).orElse(symptom).command(),
+            "",
+            at,
+            until(shares.higherKey(at)));
       }
       before = share;
     }

@@ -52,7 +52,7 @@ final class ImpactPlanner {
   /** A cause of the catalog also replaces a symptom that was confirmed before. */
   private boolean isCommandOf(Optional<ImpactReplay> own, DraftEntry entry) {
     boolean isReplaced =
-        impact.chain().isPresent() && entry.command().matches("chaos service (fail|slow) .*");
+        impact.chain().isPresent() && entry.command().matches("\\w+ service (fail|slow) .*");
     return own.flatMap(ImpactReplay::entry)
         .filter(
             each ->

@@ -45,7 +45,7 @@ public record Mechanism(
           Ending.RESTART,
           "(pause|--kind kill) --nodes @-|/@ .*--with stale-secret",
           Ending.SCALING,
-          "chaos workload ",
+          " workload --factor ",
           Ending.FAILOVER,
           "--nodes \\w+-0$");
 
@@ -71,7 +71,7 @@ public record Mechanism(
       return hasShare() ? withSize(Quantities.share(errors.share())) : this;
     }
     Duration latency = ((Severity.Latency) severity).typical();
-    if (command.matches("chaos service .*--(slow|factor) .*")) {
+    if (command.matches(".*--service .*--(slow|factor) .*")) {
       return withSize(Long.toString(Math.max(2, latency.toNanos() / Math.max(1, work.toNanos()))));
     }
     return command.matches(".*--(takes|latency) .*") ? withSize(latency.toMillis() + "ms") : this;
@@ -79,7 +79,7 @@ public record Mechanism(
 
   /** Whether its failed requests can get any status. */
   boolean hasStatus() {
-    return hasShare() && command.startsWith("chaos service ");
+    return hasShare() && command.contains(" --service ");
   }
 
   Mechanism withStatus(int status) {

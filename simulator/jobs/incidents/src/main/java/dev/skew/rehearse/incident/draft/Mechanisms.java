@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class Mechanisms {
 
   /** Faults of monitoring, and those that differ from another one only in their status. */
-  private static final Pattern NOT_OFFERED = Pattern.compile("chaos scrape |--status |fail-once");
+  private static final Pattern NOT_OFFERED = Pattern.compile(" scrape |--status |fail-once");
 
   private static final Pattern WORD = Pattern.compile("[a-z]{3,}");
   private static final Pattern ABOUT_CAUSE = Pattern.compile("(?i)cause|trigger|summary|title|^$");

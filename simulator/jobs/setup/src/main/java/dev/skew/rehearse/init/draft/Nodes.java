@@ -61,8 +61,10 @@ final class Nodes {
   }
 
   Node add(Component component, Optional<Product> product, Node.Role role) {
-    return add(
-        component, product, role, Words.stem(component.name() + "." + component.namespace()));
+
+    String name =
+        product.filter(Product::namesMembers).map(Product::title).orElse(component.name());
+    return add(component, product, role, Words.stem(name + "." + component.namespace()));
   }
 
   /**

@@ -8,6 +8,8 @@ import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Platform;
 import dev.skew.rehearse.meter.Units;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.grammar.ChaosLine;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +106,10 @@ final class ScenarioText {
     Node broken = victim();
     String command =
         broken.role == Node.Role.SYSTEM
-            ? "chaos node crash --kind kill --nodes %s-0".formatted(broken.name)
+            ? ChaosLine.chaos(NodeFault.Crash.class)
+                .with("kind", "kill")
+                .on(broken.name + "-0")
+                .toString()
             : Plugins.of(InitSupport.class).stream()
                 .flatMap(each -> each.failure(broken.name).stream())
                 .findFirst()
