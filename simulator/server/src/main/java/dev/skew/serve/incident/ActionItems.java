@@ -162,16 +162,16 @@ public record ActionItems(
     Map<Object, Object> source = new LinkedHashMap<>(DrillScenarios.load(text));
     source.put("model", base.model().number());
     var groups = new ArrayList<>(alerting.rules());
+    long sizes =
+        recorded.stream()
+            .flatMap(each -> each.phases().values().stream())
+            .filter(share -> share > 0)
+            .distinct()
+            .count();
     try {
       for (ActionItem item : items.stream().map(ActionItem::of).toList()) {
         List<String> alert = item.alert();
         refuseIf(isSymptom && alert.isEmpty(), "a symptom replay does not simulate the cause");
-        long sizes =
-            recorded.stream()
-                .flatMap(each -> each.phases().values().stream())
-                .filter(share -> share > 0)
-                .distinct()
-                .count();
         refuseIf(
             sizes > 1 && alert.isEmpty(),
             "the larger phases are replayed as symptoms; set the phases to none");
@@ -184,8 +184,9 @@ public record ActionItems(
           groups.addAll(file.groups());
         }
       }
-      Scenario read = ScenarioReader.read("scenario", DrillScenarios.dump(source));
-      var unused = limits.apply(DrillScenarios.dump(source));
+      String changed = DrillScenarios.dump(source);
+      Scenario read = ScenarioReader.read("scenario", changed);
+      var unused = limits.apply(changed);
       for (var added : read.timeline().stream().skip(base.timeline().size()).toList()) {
         refuseIf(!TimelineChange.isResponse(added, List.of()), "it is not an operator action");
         refuseIf(faultNanos() < 30e9, "a command needs 30 s before the first fault to settle");

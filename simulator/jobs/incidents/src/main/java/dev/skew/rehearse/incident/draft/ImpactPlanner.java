@@ -91,7 +91,7 @@ final class ImpactPlanner {
   /**
    * The simulated service that stands for the affected one; empty if the user's system has none.
    */
-  Optional<String> service() {
+  private Optional<String> service() {
     TeamScenario team = inputs.team();
     if (team == null) {
       return Optional.of(affected().orElse(front));

@@ -85,7 +85,7 @@ final class Mechanisms {
         name,
         fault.description(),
         applicable.component(),
-        fault.command().replaceFirst("\\s+$", ""),
+        fault.command().stripTrailing(),
         fault.every().orElse(""),
         Duration.ofMillis(fault.use().map(FaultUse::buildUpMillis).orElse(0L)));
   }

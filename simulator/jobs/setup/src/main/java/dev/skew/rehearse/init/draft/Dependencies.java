@@ -142,6 +142,7 @@ final class Dependencies {
         own.stream()
             .filter(each -> nodesOf(each.targets()).contains(caller))
             .map(each -> each.setting().bundle())
+            .distinct()
             .filter(bundle -> isShared(bundle, caller.component))
             .collect(Collectors.toSet()); // never iterated
     for (Reference reference : own) {

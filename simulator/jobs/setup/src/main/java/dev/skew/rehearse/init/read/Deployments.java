@@ -138,8 +138,9 @@ final class Deployments {
         .noneMatch(each -> isChart(each) || documents.isCompose(each) || deploys(each))) {
       return new ArrayList<>(all);
     }
+    Set<SourceFile> kept = new HashSet<>(main); // never iterated
     all.stream()
-        .filter(each -> !main.contains(each))
+        .filter(each -> !kept.contains(each))
         .map(each -> each.path().replaceFirst(AUXILIARY.pattern() + ".*", "$1"))
         .forEach(each -> notes.omit("Tests, examples and documentation", each));
     return main;
