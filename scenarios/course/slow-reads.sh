@@ -21,4 +21,4 @@ if [ -z "$backlog" ]; then
   done
 fi
 
-while promql 'cassandra_table_livesstablecount > 32' | grep store-; do :; done
+while promql 'cassandra_table_livesstablecount > 32' | grep store-; do sleep 5; done

@@ -39,7 +39,7 @@ groups:
     labels: {severity: warn, team: infrastructure}
     annotations:
       summary: "A store node considers {{ $value }} of its peers down"
-      remedy: start and repair the node within gc grace, or wipe it before it starts
+      remedy: start and repair the node within gc grace, or else replace its data
   # Peers do not quarantine a node if keys would lose their quorum, and ByzantineNode stays silent.
   - alert: StoreNodeContradicted
     expr: |

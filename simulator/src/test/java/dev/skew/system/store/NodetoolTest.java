@@ -55,9 +55,9 @@ class NodetoolTest {
       assertThat(nodetool(desk, "statusautocompaction")).isEqualTo("not running");
       nodetool(desk, "enableautocompaction");
       assertThat(nodetool(desk, "statusautocompaction")).isEqualTo("running");
-      assertThat(nodetool(desk, "getcompactionthroughput")).endsWith(": 0.5 MiB/s");
+      assertThat(nodetool(desk, "getcompactionthroughput")).endsWith(": 0.5 MB/s");
       nodetool(desk, "setcompactionthroughput 128");
-      assertThat(nodetool(desk, "getcompactionthroughput")).endsWith(": 128 MiB/s");
+      assertThat(nodetool(desk, "getcompactionthroughput")).endsWith(": 128 MB/s");
 
       nodetool(desk, "flush; sleep 10; nodetool -h store-0 flush");
       assertThat(nodetool(desk, "tablestats")).contains("SSTable count: 2");

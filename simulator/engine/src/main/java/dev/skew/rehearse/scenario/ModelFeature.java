@@ -91,7 +91,9 @@ public enum ModelFeature {
   /** Reading, and escalating to the right team, is no harm. */
   HARMLESS_READING(Model.V4),
   /** A drill can be resolved without a node that has been removed from its ring. */
-  REMOVED_NODES(Model.V4);
+  REMOVED_NODES(Model.V4),
+  /** A store node has a file of JVM options, in which it can be set to replace itself. */
+  NODE_REPLACEMENT(Model.V4);
 
   private final Model first;
 

@@ -16,6 +16,9 @@ import java.util.List;
  * @param byzantine the defenses against Byzantine nodes
  * @param software the available releases, and how they propagate
  * @param clientFailover whether clients skip the nodes that are reported down
+ * @param like the database whose behavior it has
+ * @param clientTimestamps whether last write wins by the client's clock instead of the
+ *     coordinator's
  */
 public record StoreSettings(
     List<Keyspace> keyspaces,
@@ -28,7 +31,9 @@ public record StoreSettings(
     Byzantine byzantine,
     Software software,
     Storage storage,
-    boolean clientFailover) {
+    boolean clientFailover,
+    Like like,
+    boolean clientTimestamps) {
 
   public static final StoreSettings DEFAULT =
       new StoreSettings(
@@ -41,6 +46,26 @@ public record StoreSettings(
           Uncertainty.DEFAULT,
           Byzantine.DEFAULT,
           Software.DEFAULT);
+
+  /** The defaults of Cassandra 5.0 and of its Java driver. */
+  public static final StoreSettings CASSANDRA =
+      new StoreSettings(
+          List.of(
+              new Keyspace(
+                  "kv", Versioning.LAST_WRITE_WINS, 3, 2, 2, false, false, Merge.MANUAL, 16)),
+          DEFAULT.vnodes,
+          DEFAULT.writeTimeout,
+          DEFAULT.readTimeout,
+          new Repair(
+              true, Repair.DEFAULT.hintWindow, true, Duration.ZERO, Repair.DEFAULT.suspectAfter),
+          new CommitLog(true, CommitLog.DEFAULT.period),
+          Uncertainty.DEFAULT,
+          new Byzantine(false, 0),
+          Software.DEFAULT,
+          Storage.DEFAULT,
+          true,
+          Like.CASSANDRA,
+          true);
 
   /** The defaults of model 1, which is frozen. */
   static final StoreSettings MODEL_1 = DEFAULT.with(Storage.OFF);
@@ -95,6 +120,35 @@ public record StoreSettings(
         false);
   }
 
+  /** Like Dynamo, with the timestamps of coordinators. */
+  public StoreSettings(
+      List<Keyspace> keyspaces,
+      int vnodes,
+      Duration writeTimeout,
+      Duration readTimeout,
+      Repair repair,
+      CommitLog commitLog,
+      Uncertainty uncertainty,
+      Byzantine byzantine,
+      Software software,
+      Storage storage,
+      boolean clientFailover) {
+    this(
+        keyspaces,
+        vnodes,
+        writeTimeout,
+        readTimeout,
+        repair,
+        commitLog,
+        uncertainty,
+        byzantine,
+        software,
+        storage,
+        clientFailover,
+        Like.DYNAMO,
+        false);
+  }
+
   public StoreSettings {
     keyspaces = List.copyOf(keyspaces);
   }
@@ -111,7 +165,19 @@ public record StoreSettings(
         byzantine,
         software,
         other,
-        clientFailover);
+        clientFailover,
+        like,
+        clientTimestamps);
+  }
+
+  public boolean isLikeCassandra() {
+    return like == Like.CASSANDRA;
+  }
+
+  /** The database that a store imitates. */
+  public enum Like implements Labelled.ByName {
+    DYNAMO,
+    CASSANDRA
   }
 
   /**

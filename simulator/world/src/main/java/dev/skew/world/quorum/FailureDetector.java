@@ -162,6 +162,23 @@ final class FailureDetector {
     }
   }
 
+  /** Tells the live peers that this node stops serving. */
+  void announceShutdown() {
+    for (int place = 0; place < suspect.length; place++) {
+      if (place != context.place && !isSuspect(place)) {
+        context.send(place, new ShutdownNotice(context.stamp(), heartbeat));
+      }
+    }
+  }
+
+  /** Only a heartbeat of the peer's next process clears the suspicion. */
+  void onShutdown(int place, int lastHeartbeat) {
+    newest[place] = Math.max(newest[place], lastHeartbeat);
+    if (!suspect[place]) {
+      setSuspect(place, true);
+    }
+  }
+
   /** Records a request that a peer did not answer. */
   void onTimeout(int place) {
     if (place == context.place) {

@@ -37,6 +37,28 @@ public sealed interface RepairEvent extends StoreEvent.OfMaintenance {
     }
   }
 
+  /**
+   * A node has stopped fetching its ranges from other replicas.
+   *
+   * @param error empty if it has all of them
+   */
+  record Streamed(NodeId node, String keyspace, long rows, Reason error) implements RepairEvent {
+
+    @Override
+    public String kind() {
+      return "stream-ended";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {
+      fields
+          .put("node", node.name())
+          .put("keyspace", keyspace)
+          .put("rows", rows)
+          .putReason("reason", error);
+    }
+  }
+
   /** A repair has failed. The ranges before the failure stay repaired. */
   record Failed(NodeId node, String keyspace, Reason cause) implements RepairEvent {
 

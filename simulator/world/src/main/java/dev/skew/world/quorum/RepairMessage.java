@@ -32,8 +32,13 @@ sealed interface RepairMessage extends StoreMessage.OfRepair {
     handler.onRepair(from, this);
   }
 
-  /** The leaves of the coordinator's Merkle tree. */
-  record Validate(HybridTimestamp sentAt, long id, int keyspace, int range, List<Long> leaves)
+  /**
+   * The leaves of the coordinator's Merkle tree.
+   *
+   * @param isStream whether the coordinator only fetches rows
+   */
+  record Validate(
+      HybridTimestamp sentAt, long id, int keyspace, int range, List<Long> leaves, boolean isStream)
       implements RepairMessage {
 
     @Override

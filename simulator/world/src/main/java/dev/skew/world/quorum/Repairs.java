@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For each range, the coordinator exchanges differing rows with each other replica in turn.
  * Replicas that were visited before new rows arrived are visited once more.
+ *
+ * <p>A stream, as in {@code nodetool rebuild}, visits one live replica per range and only fetches.
  */
 final class Repairs {
 
@@ -33,11 +35,12 @@ final class Repairs {
   private final ArrayDeque<Request> queue = new ArrayDeque<>();
   private @Nullable Job job;
 
-  private record Request(int keyspace, boolean isPrimaryOnly) {}
+  private record Request(int keyspace, boolean isPrimaryOnly, boolean isStream) {}
 
   private static final class Job {
     final int keyspace;
     final int[] ranges;
+    final boolean isStream;
     final ArrayDeque<Integer> unvisited = new ArrayDeque<>();
     final List<Integer> visited = new ArrayList<>();
     int position = -1;
@@ -51,8 +54,9 @@ final class Repairs {
     long receivedRows;
     long sentRows;
 
-    Job(int keyspace, int[] ranges) {
-      this.keyspace = keyspace;
+    Job(Request request, int[] ranges) {
+      this.keyspace = request.keyspace;
+      this.isStream = request.isStream;
       this.ranges = ranges;
     }
 
@@ -102,7 +106,14 @@ final class Repairs {
 
   /** Queues a repair, unless the same one is waiting. */
   void request(int keyspace, boolean isPrimaryOnly) {
-    Request request = new Request(keyspace, isPrimaryOnly);
+    enqueue(new Request(keyspace, isPrimaryOnly, false));
+  }
+
+  void requestStream(int keyspace) {
+    enqueue(new Request(keyspace, false, true));
+  }
+
+  private void enqueue(Request request) {
     if (!queue.contains(request)) {
       queue.add(request);
     }
@@ -122,8 +133,12 @@ final class Repairs {
         IntStream.range(0, context.ring.rangeCount())
             .filter(range -> covers(request, range))
             .toArray();
-    Job next = new Job(request.keyspace, ranges);
+    Job next = new Job(request, ranges);
     job = next;
+    if (next.isStream) {
+      nextRange(next);
+      return;
+    }
     context.activity.table(next.keyspace).onRepairStarted();
     context.record(new RepairEvent.Started(context.self, name(next), ranges.length));
     for (int range : ranges) {
@@ -156,8 +171,14 @@ final class Repairs {
     if (++running.position == running.ranges.length) {
       end(
           running,
-          new RepairEvent.Completed(
-              context.self, name(running), running.receivedRows, running.sentRows));
+          running.isStream
+              ? streamed(running, Reason.NONE)
+              : new RepairEvent.Completed(
+                  context.self, name(running), running.receivedRows, running.sentRows));
+      return;
+    }
+    if (running.isStream) {
+      chooseSource(running);
       return;
     }
     running.visits = 0;
@@ -169,6 +190,19 @@ final class Repairs {
             .mapToLong(KeyedRow::sizeBytes)
             .sum();
     validate(running);
+  }
+
+  private void chooseSource(Job running) {
+    List<Integer> peers = peers(running.keyspace, running.range());
+    peers.stream()
+        .filter(peer -> !liveness.isSuspect(peer))
+        .limit(1)
+        .forEach(running.unvisited::add);
+    if (running.unvisited.isEmpty() && !peers.isEmpty()) {
+      fail(running, StoreError.REPAIR_REPLICA_DOWN.with(context.ring.at(peers.get(0))));
+    } else {
+      context.setTimer(Timers.REPAIR_VALIDATION, 0);
+    }
   }
 
   /** Reads for up to a second, so that a change of the throughput takes effect. */
@@ -197,7 +231,13 @@ final class Repairs {
     List<Long> leaves = leaves(running.keyspace, running.range());
     context.send(
         running.peer,
-        new Validate(context.stamp(), await(running), running.keyspace, running.range(), leaves));
+        new Validate(
+            context.stamp(),
+            await(running),
+            running.keyspace,
+            running.range(),
+            leaves,
+            running.isStream));
   }
 
   private long await(Job running) {
@@ -241,6 +281,10 @@ final class Repairs {
     }
     int received = antiEntropy.applyRows(running.peer, message.rows());
     running.receivedRows += received;
+    if (running.isStream) {
+      nextPeer(running);
+      return;
+    }
     // Only the first round adds visits, so that concurrent writes cannot prolong a range.
     if (running.visits < Placement.copies(context, running.keyspace)) {
       if (received > 0) {
@@ -280,7 +324,15 @@ final class Repairs {
   }
 
   private void fail(Job running, Reason reason) {
-    end(running, new RepairEvent.Failed(context.self, name(running), reason));
+    end(
+        running,
+        running.isStream
+            ? streamed(running, reason)
+            : new RepairEvent.Failed(context.self, name(running), reason));
+  }
+
+  private RepairEvent streamed(Job running, Reason error) {
+    return new RepairEvent.Streamed(context.self, name(running), running.receivedRows, error);
   }
 
   private void end(Job running, RepairEvent result) {

@@ -13,14 +13,16 @@ import java.util.List;
  * @param node the client or the node
  * @param forwardId the forwarding node's operation; 0 for a client, negative for an internal write
  * @param sinceNanos when the request arrived, in virtual time
+ * @param timestampNanos the client's timestamp for a write, or 0
  */
-record Requester(NodeId node, long forwardId, ClientRequest request, long sinceNanos) {
+record Requester(
+    NodeId node, long forwardId, ClientRequest request, long sinceNanos, long timestampNanos) {
 
   private static final long INTERNAL = -1;
 
   /** The requester of a write that the node itself initiates. */
   static Requester internal(NodeId node, ClientRequest request) {
-    return new Requester(node, INTERNAL, request, 0);
+    return new Requester(node, INTERNAL, request, 0, 0);
   }
 
   /** The real requests that the request stands for. */

@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Reason;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.meter.DecayingHistogram;
 import dev.skew.world.topology.NodeId;
@@ -76,6 +77,7 @@ public final class StoreActivity {
     private long repairsStarted;
     private long repairsEnded;
     private @Nullable RepairEvent lastRepair;
+    private Reason streamError = Reason.NONE;
 
     private Table() {}
 
@@ -137,9 +139,18 @@ public final class StoreActivity {
       return Optional.ofNullable(lastRepair);
     }
 
+    /** Why the latest stream has failed; empty if it has not. */
+    Reason streamError() {
+      return streamError;
+    }
+
     void onRepairEnded(RepairEvent result) {
-      lastRepair = result;
-      repairsEnded++;
+      if (result instanceof RepairEvent.Streamed streamed) {
+        streamError = streamed.error();
+      } else {
+        lastRepair = result;
+        repairsEnded++;
+      }
     }
   }
 }

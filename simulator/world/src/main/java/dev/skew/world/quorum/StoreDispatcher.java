@@ -39,12 +39,15 @@ record StoreDispatcher(
       return;
     }
     context.hlc.receive(context.wallNanos(), message.sentAt());
-    liveness.onMessageFrom(from);
+    if (!(message instanceof RepairMessage.Validate request && request.isStream())) {
+      liveness.onMessageFrom(from); // a node that streams may not serve yet
+    }
     message.accept(from, this);
   }
 
-  void onRequest(NodeId from, long forwardId, ClientRequest request) {
-    Requester requester = new Requester(from, forwardId, request, context.nowNanos());
+  void onRequest(NodeId from, long forwardId, ClientRequest request, long timestampNanos) {
+    Requester requester =
+        new Requester(from, forwardId, request, context.nowNanos(), timestampNanos);
     if (context.quarantineState.isQuarantined(context.place)) {
       requester.fail(
           context, Outcome.FAILED, StoreError.COORDINATOR_QUARANTINED.with(context.self));
@@ -107,7 +110,7 @@ record StoreDispatcher(
   public void onForward(int from, StoreMessage.Forward message) {
     // Other messages are idempotent, but a duplicate counter update would be applied twice.
     if (forwards.computeIfAbsent(from, unused -> new RecentIds()).isNew(message.id())) {
-      onRequest(context.ring.at(from), message.id(), message.request());
+      onRequest(context.ring.at(from), message.id(), message.request(), 0);
     }
   }
 
@@ -130,6 +133,11 @@ record StoreDispatcher(
   public void onGossip(int from, StoreMessage.Gossip message) {
     liveness.onGossip(from, message);
     quarantine.onGossip(from, message.epoch());
+  }
+
+  @Override
+  public void onShutdown(int from, ShutdownNotice message) {
+    liveness.onShutdown(from, message.heartbeat());
   }
 
   @Override

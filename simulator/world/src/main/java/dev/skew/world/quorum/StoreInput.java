@@ -12,8 +12,17 @@ public sealed interface StoreInput {
   /** A message from another node of the store. */
   record Received(NodeId from, StoreMessage message) implements StoreInput {}
 
-  /** A client request that this node coordinates. */
-  record Asked(NodeId client, ClientRequest request) implements StoreInput {}
+  /**
+   * A client request that this node coordinates.
+   *
+   * @param timestampNanos the client's timestamp for a write; 0 leaves it to the coordinator
+   */
+  record Asked(NodeId client, ClientRequest request, long timestampNanos) implements StoreInput {
+
+    public Asked(NodeId client, ClientRequest request) {
+      this(client, request, 0);
+    }
+  }
 
   /** An operator command. */
   record Ordered(StoreOrder order) implements StoreInput {}

@@ -493,4 +493,7 @@ public sealed interface StoreMessage extends WireMessage {
 
   /** A step of a repair. */
   sealed interface OfRepair extends StoreMessage permits RepairMessage {}
+
+  /** The notices that supplement gossip. */
+  sealed interface OfGossip extends StoreMessage permits ShutdownNotice {}
 }

@@ -21,6 +21,8 @@ interface StoreMessageHandler {
 
   void onGossip(int from, StoreMessage.Gossip message);
 
+  void onShutdown(int from, ShutdownNotice message);
+
   void onDecide(int from, StoreMessage.Decide message);
 
   void onTreeRoot(int from, StoreMessage.TreeRoot message);

@@ -3,6 +3,7 @@ package dev.skew.world.quorum;
 import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Reason;
 import dev.skew.world.clock.HybridTimestamp;
 import dev.skew.world.clock.NodeClock;
 import dev.skew.world.clock.TrueTime;
@@ -134,7 +135,7 @@ public final class StoreNode {
     } else if (input instanceof StoreInput.Persisted persisted) {
       log.onPersisted(persisted.token());
     } else if (input instanceof StoreInput.Asked asked) {
-      dispatcher.onRequest(asked.client(), 0, asked.request());
+      dispatcher.onRequest(asked.client(), 0, asked.request(), asked.timestampNanos());
     } else if (input instanceof StoreInput.TimerFired fired) {
       onTimer(fired.token());
     } else if (input instanceof StoreInput.AppendFailed failed) {
@@ -198,6 +199,10 @@ public final class StoreNode {
       engine.compactor().schedule();
     } else if (order instanceof StoreOrder.Repair repair) {
       keyspaces(repair.keyspace()).forEach(each -> repairs.request(each, repair.isPrimaryOnly()));
+    } else if (order instanceof StoreOrder.Rebuild) {
+      keyspaces("").forEach(repairs::requestStream);
+    } else if (order instanceof StoreOrder.AnnounceShutdown) {
+      failureDetector.announceShutdown();
     }
   }
 
@@ -284,6 +289,14 @@ public final class StoreNode {
   /** A member's newest gossiped heartbeat, or 0 for none. */
   public int heartbeatOf(NodeId member) {
     return failureDetector.heartbeatOf(context.ring.placeOf(member));
+  }
+
+  /** Why the latest {@link StoreOrder.Rebuild} has failed; empty if it has not. */
+  public Optional<Reason> streamError() {
+    return keyspaces("")
+        .mapToObj(each -> context.activity.table(each).streamError())
+        .filter(error -> !error.isEmpty())
+        .findFirst();
   }
 
   public StoreCounters counters() {

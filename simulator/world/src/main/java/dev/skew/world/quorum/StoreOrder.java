@@ -103,6 +103,30 @@ public sealed interface StoreOrder extends WireMessage {
     }
   }
 
+  /** Fetch the node's ranges from one live replica each, and send that replica nothing. */
+  record Rebuild() implements StoreOrder {
+
+    @Override
+    public String kind() {
+      return "rebuild-order";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {}
+  }
+
+  /** Make the peers mark the node as down at once. */
+  record AnnounceShutdown() implements StoreOrder {
+
+    @Override
+    public String kind() {
+      return "shutdown-order";
+    }
+
+    @Override
+    public void describe(TraceFields fields) {}
+  }
+
   /** Start or stop keeping new hints, until the process restarts. */
   record Handoff(boolean isEnabled) implements StoreOrder {
     @Override

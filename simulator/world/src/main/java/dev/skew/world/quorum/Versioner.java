@@ -43,13 +43,21 @@ final class Versioner {
     Versioning versioning = context.keyspace(write.keyspace).versioning();
     Reason problem =
         switch (versioning) {
-          case LAST_WRITE_WINS -> byTimestamp(write, wallTimestamp(write.keyspace));
+          case LAST_WRITE_WINS -> byTimestamp(write, lastWriteTimestamp(write));
           case DB_TIMESTAMP -> byTimestamp(write, write.authorityNanos);
           case HLC -> byHybridTime(write);
           case VECTOR_CLOCK -> bySiblings(write);
           case CRDT -> byMerging(write);
         };
     return problem;
+  }
+
+  /** Commit-wait needs the coordinator's bound on the time, so it ignores a client's timestamp. */
+  private long lastWriteTimestamp(WriteOperation write) {
+    long ofClient = write.requester.timestampNanos();
+    return ofClient == 0 || context.keyspace(write.keyspace).isCommitWaiting()
+        ? wallTimestamp(write.keyspace)
+        : ofClient;
   }
 
   private Reason byTimestamp(WriteOperation write, long wallNanos) {

@@ -105,6 +105,37 @@ class FullRepairTest {
     assertThat(failures(bench)).containsExactly("replica db-1 could not store the streamed rows");
   }
 
+  @Test
+  void aRebuildFetchesFromALiveReplicaAndSendsNothing() {
+    StoreBench bench = writtenOnNodeTwoOnly(0);
+    bench.order(2, new StoreOrder.Rebuild());
+    bench.runFor(5 * SECOND);
+    assertThat(KEYS)
+        .noneMatch(
+            key -> bench.store(0).row(key).isPresent() || bench.store(1).row(key).isPresent());
+
+    bench.crash(1);
+    bench.runFor(MINUTE);
+    bench.order(0, new StoreOrder.Rebuild());
+    bench.runFor(5 * SECOND);
+
+    assertThat(KEYS).allMatch(key -> bench.store(0).row(key).isPresent());
+    assertThat(bench.store(0).streamError()).isEmpty();
+    assertThat(bench.store(0).activity().table(0).repairsEnded()).isZero();
+  }
+
+  @Test
+  void aRebuildFailsWithoutALiveReplica() {
+    StoreBench bench = writtenOnNodeTwoOnly(0);
+    bench.isolate(0);
+    bench.runFor(MINUTE);
+
+    bench.order(0, new StoreOrder.Rebuild());
+
+    assertThat(bench.store(0).streamError().orElseThrow().text())
+        .matches("replica db-[12] is down.*");
+  }
+
   private static StoreBench writtenOnNodeTwoOnly(long scheduleNanos) {
     StoreBench bench =
         new StoreBench(

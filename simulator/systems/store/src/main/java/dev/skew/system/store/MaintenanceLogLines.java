@@ -59,6 +59,13 @@ final class MaintenanceLogLines {
       return "repair of %s completed: %s rows received, %s sent"
           .formatted(done.keyspace(), done.receivedRows(), done.sentRows());
     }
+    if (event instanceof RepairEvent.Streamed ended) {
+      return "streaming of "
+          + ended.keyspace()
+          + (ended.error().isEmpty()
+              ? " completed: " + ended.rows() + " rows received"
+              : " failed: " + ended.error().text());
+    }
     RepairEvent.Failed failed = (RepairEvent.Failed) event;
     return "repair of " + failed.keyspace() + " failed: " + failed.cause().text();
   }

@@ -42,16 +42,16 @@ final class NodeRemoval {
         });
   }
 
-  /** The new replicas get their rows through a repair. */
+  /** The new replicas stream their rows as in Cassandra, or else get them through a repair. */
   private static void reassign(ActiveFault<?> active) {
     StoreDeployment store = active.get(StoreDeployment.class);
     NodeId node = active.nodes().get(0);
     store.plan().ring().remove(node);
+    StoreOrder copy =
+        store.isLikeCassandra() ? new StoreOrder.Rebuild() : new StoreOrder.Repair("", false);
     store.members().stream()
         .filter(each -> !store.plan().ring().isRemoved(each))
-        .forEach(
-            each ->
-                active.get(Cluster.class).deliverLocally(each, new StoreOrder.Repair("", false)));
+        .forEach(each -> active.get(Cluster.class).deliverLocally(each, copy));
     active.answer(true, StoreReason.REMOVED.with(node));
   }
 }

@@ -25,15 +25,16 @@ record Nodetool(Hosts hosts) implements Tool {
       nodetool tablestats|tablehistograms [KEYSPACE]
       nodetool getendpoints KEYSPACE data KEY   each keyspace has the one table data
       nodetool repair [-pr] [--full] [KEYSPACE]
+      nodetool rebuild [DATACENTER]         fetch the rows of this node from the others
       nodetool flush|compact [KEYSPACE]
       nodetool statusautocompaction|enableautocompaction|disableautocompaction
       nodetool getcompactionthroughput|setcompactionthroughput [MIB_PER_SECOND]
       nodetool statushandoff|enablehandoff|disablehandoff
       nodetool gettimeout|settimeout read|write [MILLISECONDS]
       nodetool statusbinary|statusgossip
-      nodetool listsnapshots|clearsnapshot  a node has no snapshots
+      nodetool listsnapshots|clearsnapshot --all   a node has no snapshots
       nodetool drain                        flush, and stop serving until a restart
-      nodetool decommission [-f]            quarantine this node
+      nodetool decommission [-f]            leave the ring if the store is like Cassandra; otherwise quarantine this node
       nodetool removenode HOST_ID|status    give the ranges of a dead node to the others
       nodetool join                         release this node from quarantine
       nodetool listsiblings                 unresolved conflicts (not in Cassandra)
@@ -102,7 +103,6 @@ record Nodetool(Hosts hosts) implements Tool {
           "listpendinghints",
           "move",
           "pausehandoff",
-          "rebuild",
           "refresh",
           "repair_admin",
           "resumehandoff",
@@ -137,7 +137,11 @@ record Nodetool(Hosts hosts) implements Tool {
         && reach == Hosts.Reach.ANSWERS
         && port == 7199
         && machine.process() instanceof StoreServer server) {
-      return run(new NodetoolSession(hosts, machine.id(), server, args));
+      try {
+        return run(new NodetoolSession(hosts, machine.id(), server, args));
+      } catch (OptionException e) {
+        return Turn.fail(1, e.getMessage() + "\nSee 'nodetool help' or 'nodetool help <command>'.");
+      }
     }
     String cause =
         reach == null
@@ -166,8 +170,6 @@ record Nodetool(Hosts hosts) implements Tool {
                     .error(
                         UNSUPPORTED.contains(command)
                             ? command + " is not supported in the simulation; see nodetool help"
-                            : "Found unexpected parameters: ["
-                                + command
-                                + "]\nSee 'nodetool help' or 'nodetool help <command>'."));
+                            : "Found unexpected parameters: [" + command + "]"));
   }
 }

@@ -3,7 +3,6 @@ package dev.skew.system.store;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Dates;
@@ -12,7 +11,6 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.QuarantineAct;
 import dev.skew.world.fault.RunbookAct;
 import dev.skew.world.quorum.RepairEvent;
 import dev.skew.world.topology.NodeId;
@@ -35,6 +33,7 @@ record NodetoolChanges(NodetoolSession session) {
     return Optional.ofNullable(
         switch (command) {
           case "repair" -> repair();
+          case "rebuild" -> rebuild(args.operand(1));
           case "flush" -> flush();
           case "drain" ->
               change(
@@ -56,19 +55,19 @@ record NodetoolChanges(NodetoolSession session) {
               change(
                   new StorageFault.SetTimeout(
                       StorageReports.isWrite(args), Duration.ofMillis(number(2, 1, 3_599_999))));
-          case "decommission" -> quarantine(session.id(), new QuarantineAct(false, args.has("-f")));
-          case "removenode" -> remove(args.operand(1));
+          case "decommission" -> new RingChanges(this).decommission();
+          case "removenode" -> new RingChanges(this).remove(args.operand(1));
           case "assassinate" -> refuse("the node leaves the ring without a new copy of its rows");
           case "truncatehints" ->
               refuse(
                   "replicas never get the writes that they have missed, until they are repaired");
-          case "join" -> join();
+          case "join" -> new RingChanges(this).join();
           case "mergesiblings" -> merge(args);
           default -> null;
         });
   }
 
-  private static Turn noOutput() {
+  static Turn noOutput() {
     return Turn.print("");
   }
 
@@ -123,12 +122,17 @@ record NodetoolChanges(NodetoolSession session) {
   }
 
   private Turn change(StorageFault command, BooleanSupplier isBusy, Supplier<Turn> result) {
+    return change(session.id(), command, isBusy, result);
+  }
+
+  /** Records a command for a node, and waits until the work that it starts has ended. */
+  Turn change(NodeId node, StorageFault command, BooleanSupplier isBusy, Supplier<Turn> result) {
     return Acts.of(
-        chaos(command).on(session.id()),
+        chaos(command).on(node),
         outcome ->
             outcome.isDone()
                 ? await(isBusy, result, session.nowNanos() + MAX_WAIT_NANOS)
-                : Turn.fail(2, "error: " + outcome.said()));
+                : failure(outcome.said()));
   }
 
   private Turn await(BooleanSupplier isBusy, Supplier<Turn> result, long deadlineNanos) {
@@ -136,15 +140,14 @@ record NodetoolChanges(NodetoolSession session) {
         POLL,
         () -> {
           if (!session.isConnected()) {
-            return Turn.fail(2, "error: JMX connection closed; the node has stopped");
+            return failure("JMX connection closed; the node has stopped");
           }
           if (!isBusy.getAsBoolean()) {
             return result.get();
           }
           return session.nowNanos() < deadlineNanos
               ? await(isBusy, result, deadlineNanos)
-              : Turn.fail(
-                  2, "error: stopped waiting after 10 minutes; the work continues on the node");
+              : failure("stopped waiting after 10 minutes; the work continues on the node");
         });
   }
 
@@ -195,62 +198,39 @@ record NodetoolChanges(NodetoolSession session) {
     return "[" + time.replace('T', ' ').replace('.', ',').replace("Z", "") + "] " + line + "\n";
   }
 
-  private static Turn quarantine(NodeId node, QuarantineAct action) {
-    return Acts.of(chaos(action).on(node), "", "nodetool: ");
-  }
-
-  private Turn remove(String hostId) throws OptionException {
-    if (hostId.matches("status|force")) {
-      return Turn.print("RemovalStatus: No token removals in process.");
-    }
-    NodeId node =
+  private Turn rebuild(String datacenter) throws OptionException {
+    List<String> known =
         session.members().stream()
-            .filter(each -> NodetoolSession.hostId(each).equals(hostId))
-            .findFirst()
-            .orElseThrow(
-                () -> session.args().error("Host ID not found; nodetool status lists them"));
-    if (node.equals(session.id())) {
-      throw session.args().error("Cannot remove self");
-    }
-    if (!session.node().suspects().contains(node)) {
+            .map(each -> session.hosts().machine(each).region().name())
+            .distinct()
+            .toList();
+    if (!datacenter.isEmpty() && !known.contains(datacenter)) {
       throw session
           .args()
           .error(
-              "Node /"
-                  + KubeNode.address(node)
-                  + " is alive and owns this ID. Use decommission command to remove it from the ring");
+              "Provided datacenter '%s' is not a valid datacenter, available datacenters are: %s"
+                  .formatted(datacenter, String.join(",", known)));
     }
-    StoreObservation store = session.deployment().store();
-    return Acts.of(
-        chaos(new StorageFault.Remove()).on(node),
-        outcome ->
-            outcome.isDone()
-                ? await(
-                    () -> store.liveNodes().anyMatch(each -> each.status().isRepairing()),
-                    this::removalResult,
-                    session.nowNanos() + MAX_WAIT_NANOS)
-                : Turn.fail(2, "error: " + outcome.said()));
+    return change(
+        new StorageFault.Rebuild(),
+        () -> session.node().status().isRepairing(),
+        () ->
+            session
+                .node()
+                .streamError()
+                .map(cause -> failure("Error while rebuilding node: " + cause.text()))
+                .orElseGet(NodetoolChanges::noOutput));
   }
 
-  private Turn removalResult() {
-    return session.members().stream().anyMatch(session.node().suspects()::contains)
-        ? Turn.fail(
-            0,
-            "nodetool: another node is down, so not all rows were copied; run nodetool repair when it is back")
-        : noOutput();
+  /** An error of the node, as opposed to one in the arguments. */
+  static Turn failure(String message) {
+    return Turn.fail(2, "error: " + message);
   }
 
   /** The commands that lose data, and that are not simulated. */
   private Turn refuse(String consequence) {
     String command = "nodetool " + session.args().operand(0);
     return Hazard.serious(session.id().name(), "ran " + command, consequence).refuse(command);
-  }
-
-  private Turn join() throws OptionException {
-    if (!session.deployment().store().isQuarantined(session.id())) {
-      throw session.args().error("This node has already joined the ring.");
-    }
-    return quarantine(session.id(), new QuarantineAct(true, false));
   }
 
   private static Turn merge(Arguments args) throws OptionException {

@@ -9,6 +9,7 @@ import dev.skew.system.store.StorageFault.DisableCompaction;
 import dev.skew.system.store.StorageFault.Drain;
 import dev.skew.system.store.StorageFault.EnableCompaction;
 import dev.skew.system.store.StorageFault.Handoff;
+import dev.skew.system.store.StorageFault.Rebuild;
 import dev.skew.system.store.StorageFault.SetThroughput;
 import dev.skew.system.store.StorageFault.SetTimeout;
 import dev.skew.system.store.StorageFault.ThrottleCompaction;
@@ -79,6 +80,10 @@ final class OperatorFaults {
                           active,
                           new StoreOrder.SetTimeout(
                               active.fault().isWrite(), active.fault().timeout().toNanos()))),
+          command("rebuild", Rebuild.class)
+              .make("fetch the ranges of nodes from one other replica each", args -> new Rebuild())
+              .refuse(StorageFaults::requireUp)
+              .apply(active -> sendOrder(active, new StoreOrder.Rebuild())),
           command("drain", Drain.class)
               .make("flush, and stop serving until the next restart", args -> new Drain())
               .refuse(StorageFaults::requireUp)
@@ -113,6 +118,7 @@ final class OperatorFaults {
 
   private static void deleteVolume(ActiveFault<DeleteVolume> active) {
     EventQueue queue = active.get(Cluster.class).queue();
+    active.get(StoreDeployment.class).store().onDrain();
     for (NodeId node : active.nodes()) {
       active
           .get(StoreDeployment.class)

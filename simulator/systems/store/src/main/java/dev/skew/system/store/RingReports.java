@@ -41,16 +41,26 @@ record RingReports(NodetoolSession session) {
           case "netstats" -> netstats();
           case "getendpoints" -> endpoints();
           case "statusbinary", "statusgossip" ->
-              session.server().isDrained() ? "not running" : "running";
+              (command.equals("statusgossip")
+                      ? !session.server().isDrained()
+                      : session.server().isServing())
+                  ? "running"
+                  : "not running";
           case "statushandoff" ->
               "Hinted handoff is "
                   + (session.node().status().isHandoffEnabled() ? "running" : "not running");
           case "listsnapshots" -> "Snapshot Details: \nThere are no snapshots";
-          case "clearsnapshot" ->
-              "Requested clearing snapshot(s) for [all keyspaces] with [all snapshots]";
+          case "clearsnapshot" -> clearSnapshots();
           case "listsiblings" -> siblings();
           default -> null;
         });
+  }
+
+  private String clearSnapshots() throws OptionException {
+    if (!session.args().has("--all")) {
+      throw session.args().error("Specify snapshot name or --all");
+    }
+    return "Requested clearing snapshot(s) for [all keyspaces] with [all snapshots]";
   }
 
   private List<NodeId> members() {
@@ -205,7 +215,7 @@ record RingReports(NodetoolSession session) {
     return """
         ID                     : %1$s
         Gossip active          : %2$b
-        Native Transport active: %2$b
+        Native Transport active: %10$b
         Load                   : %3$s
         Uptime (seconds)       : %4$d
         Heap Memory (MB)       : %9$s / -
@@ -223,7 +233,8 @@ record RingReports(NodetoolSession session) {
             counters.get(Counter.FLUSHES_FAILED),
             counters.get(Counter.KEY_CACHE_HITS),
             counters.get(Counter.KEY_CACHE_REQUESTS),
-            String.format(Locale.ROOT, "%.2f", (double) heapBytes / (1 << 20)));
+            String.format(Locale.ROOT, "%.2f", (double) heapBytes / (1 << 20)),
+            session.server().isServing());
   }
 
   private String cluster() {
@@ -240,7 +251,10 @@ record RingReports(NodetoolSession session) {
         new StringBuilder("Cluster Information:\n\tName: store\n\nStats for all nodes:\n");
     text.append(
         "\tLive: %d\n\tLeaving: %d\n\tUnreachable: %d\n\nDatabase versions:\n"
-            .formatted(members().size() - down, session.node().quarantined().size(), down));
+            .formatted(
+                members().size() - down,
+                members().stream().filter(this::isQuarantined).count(),
+                down));
     versions.forEach((version, nodes) -> text.append("\t" + version + ": " + nodes + "\n"));
     text.append("\nKeyspaces:\n");
     for (KeyspaceSettings each : session.settings().keyspaces()) {
@@ -271,14 +285,19 @@ record RingReports(NodetoolSession session) {
     StoreCounters counters = session.node().counters();
     return "Mode: %s\n%s\nRead Repair Statistics:\nMismatch (Blocking): %d\nMismatch (Background): %d\n"
         .formatted(
-            session.server().isDrained()
-                ? "DRAINED"
-                : isQuarantined(session.id()) ? "DECOMMISSIONED" : "NORMAL",
+            mode(),
             session.node().status().isRepairing()
                 ? "Repair in progress."
                 : "Not sending any streams.",
             counters.get(Counter.READ_REPAIRS_BLOCKING),
             counters.get(Counter.READ_REPAIRS_BACKGROUND));
+  }
+
+  private String mode() {
+    if (!session.server().isServing()) {
+      return session.server().isDrained() ? "DRAINED" : "JOINING";
+    }
+    return isQuarantined(session.id()) ? "DECOMMISSIONED" : "NORMAL";
   }
 
   private String endpoints() throws OptionException {

@@ -7,7 +7,9 @@ import java.time.Duration;
 /** Faults of compaction, and the maintenance commands of {@code nodetool}. */
 sealed interface StorageFault extends Fault {
 
-  /** A setting that slows compaction down. It survives restarts. */
+  /**
+   * A setting that slows compaction down. It survives restarts, unless the store is like Cassandra.
+   */
   sealed interface Restriction extends StorageFault {}
 
   /** {@code nodetool setcompactionthroughput}; of several, the lowest applies. */
@@ -69,6 +71,9 @@ sealed interface StorageFault extends Fault {
 
   /** {@code nodetool removenode}. */
   record Remove() implements Maintenance {}
+
+  /** {@code nodetool rebuild}. */
+  record Rebuild() implements Maintenance {}
 
   /** {@code nodetool drain}. */
   record Drain() implements Maintenance {}

@@ -1,5 +1,7 @@
 package dev.skew.system.store;
 
+import dev.skew.kernel.EventQueue;
+import dev.skew.kernel.EventTarget;
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.simulation.Cluster;
@@ -166,6 +168,23 @@ final class StorageFaults {
               active.activeOn(node, ThrottleCompaction.class).stream()
                   .mapToLong(ThrottleCompaction::bytesPerSecond)
                   .min());
+      if (active.get(StoreDeployment.class).isLikeCassandra()) {
+        resetAtStart(active, node);
+      }
     }
+  }
+
+  /** Cassandra keeps the changes of nodetool only in memory. */
+  private static void resetAtStart(ActiveFault<?> active, NodeId node) {
+    StoreDeployment store = active.get(StoreDeployment.class);
+    EventQueue queue = active.get(Cluster.class).queue();
+    EventTarget reset =
+        payload -> {
+          store.resetThroughput(node);
+          active.active(Restriction.class).forEach(each -> each.release(List.of(node)));
+        };
+    store
+        .software(node)
+        .resetCompactionAtStart(() -> queue.schedule(queue.nowNanos(), reset, null));
   }
 }

@@ -48,7 +48,7 @@ record StorageReports(NodetoolSession session) {
           case "getcompactionthroughput" ->
               "Current compaction throughput: "
                   + mebibytes(status.compactionBytesPerSecond())
-                  + " MiB/s";
+                  + " MB/s"; // Cassandra's label for MiB/s
           case "gettimeout" ->
               "Current timeout for type %s: %d ms"
                   .formatted(
@@ -159,7 +159,7 @@ record StorageReports(NodetoolSession session) {
       StorageStatus.Table files = session.tables().get(keyspace);
       StoreActivity.Table work = session.node().activity().table(keyspace);
       text.append(
-          "Keyspace : %s\n\tRead Count: %d\n\tWrite Count: %d\n"
+          "Keyspace: %s\n\tRead Count: %d\n\tWrite Count: %d\n"
               .formatted(files.keyspace(), work.reads().count(), work.writes().count()));
       Stream.of(
               "Table: " + TABLE,
@@ -189,19 +189,24 @@ record StorageReports(NodetoolSession session) {
     return String.format(Locale.ROOT, "%.3f", histogram.mean(session.nowNanos()) / divisor);
   }
 
+  private static String fact(String name, Object value) {
+    return "%-32s %s\n".formatted(name, value);
+  }
+
   private String compactions(NodeStatus status) throws OptionException {
     List<StorageStatus.Table> tables = session.tables();
     StringBuilder text =
         new StringBuilder(
-            "pending tasks: "
-                + tables.stream().mapToInt(StorageStatus.Table::pendingCompactions).sum()
-                + "\n");
+            fact(
+                "pending tasks",
+                tables.stream().mapToInt(StorageStatus.Table::pendingCompactions).sum()));
     tables.stream()
         .filter(each -> each.pendingCompactions() > 0)
         .forEach(
-            each ->
-                text.append(
-                    "- %s.%s: %d\n".formatted(each.keyspace(), TABLE, each.pendingCompactions())));
+            each -> text.append(fact(each.keyspace() + " " + TABLE, each.pendingCompactions())));
+    String throughput = mebibytes(status.compactionBytesPerSecond());
+    text.append(fact("compactions completed", session.node().counters().get(Counter.COMPACTIONS)))
+        .append(fact("compaction throughput (MiB/s)", throughput.replaceFirst("^\\d+$", "$0.0")));
     status
         .compaction()
         .ifPresent(
@@ -232,7 +237,7 @@ record StorageReports(NodetoolSession session) {
               text.append(
                   "\n"
                       + table.render(7)
-                      + "Active compaction remaining time :   %dh%02dm%02ds\n"
+                      + "active compaction remaining time %dh%02dm%02ds\n"
                           .formatted(seconds / 3600, seconds / 60 % 60, seconds % 60));
             });
     return text.toString();

@@ -12,6 +12,7 @@ import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.MeterContext;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
@@ -53,6 +54,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
   private final Rollouts rollouts;
   private double timeoutFactor = 1;
   private final Map<NodeId, Long> throughputs = new HashMap<>(); // never iterated
+  private final Map<NodeId, Long> clientTimestamps = new HashMap<>(); // never iterated
   private final List<Version> versions = new ArrayList<>();
 
   StoreDeployment(StoreSystem system, Cluster cluster) {
@@ -62,6 +64,9 @@ final class StoreDeployment extends Deployment implements DeployTargets {
     deletions = new ResurrectionDetector(store, plan.settings().engine().isEnabled());
     health = new StoreHealth(store, deletions);
     rollouts = new Rollouts(cluster.queue(), this);
+    if (isLikeCassandra()) {
+      store.onDrain();
+    }
     LieWatch lies = cluster.lies();
     Trace trace = cluster.trace();
     trace.on(
@@ -88,6 +93,23 @@ final class StoreDeployment extends Deployment implements DeployTargets {
     return cluster.clocks().of(node).monotonicNanos(cluster.queue().nowNanos());
   }
 
+  boolean isLikeCassandra() {
+    return cluster.scenario().machinery().store().isLikeCassandra();
+  }
+
+  /** As in Cassandra's drivers, a client's timestamps increase even if its clock steps back. */
+  private long timestampOf(NodeId client) {
+    if (!cluster.scenario().machinery().store().clientTimestamps()) {
+      return 0;
+    }
+    long wallNanos =
+        cluster
+            .clocks()
+            .of(cluster.guests().machineOf(client))
+            .wallNanos(cluster.queue().nowNanos());
+    return clientTimestamps.merge(client, wallNanos, (last, now) -> Math.max(last + 1, now));
+  }
+
   StorePlan plan() {
     return plan;
   }
@@ -95,6 +117,10 @@ final class StoreDeployment extends Deployment implements DeployTargets {
   /** The version before the first deploy and that of each deploy; empty before the first. */
   List<Version> versions() {
     return List.copyOf(versions);
+  }
+
+  void resetThroughput(NodeId node) {
+    throughputs.remove(node);
   }
 
   /** Replaces a node's configured compaction throughput. */
@@ -120,7 +146,16 @@ final class StoreDeployment extends Deployment implements DeployTargets {
                 new Launch(
                     Revision.initial(node.version()),
                     cluster.seed().fork("beacons", id.name()).random()));
-    StoreSoftware software = new StoreSoftware(image -> cluster.newDisk(id, image), initial);
+    boolean hasOptions =
+        isLikeCassandra() || ModelFeature.NODE_REPLACEMENT.isIn(cluster.scenario().model());
+    StoreSoftware software =
+        new StoreSoftware(
+            image -> cluster.newDisk(id, image),
+            initial,
+            new StoreInstallation(
+                isLikeCassandra(),
+                hasOptions ? StoreInstallation.optionsOf(id) : null,
+                this::timestampOf));
     cluster
         .clocks()
         .onSynchronized(
@@ -280,6 +315,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
   }
 
   void wipe(NodeId node) {
+    store.onDrain();
     software(node).wipe();
   }
 

@@ -33,6 +33,7 @@ final class StoreObservation implements StoreView {
     return members;
   }
 
+  /** From now on, a running node may have closed its client port. */
   void onDrain() {
     isDrainUsed = true;
   }
@@ -42,7 +43,7 @@ final class StoreObservation implements StoreView {
     return isDrainUsed
         ? members.stream()
             .filter(
-                each -> cluster.process(each) instanceof StoreServer server && server.isDrained())
+                each -> cluster.process(each) instanceof StoreServer server && !server.isServing())
             .toList()
         : List.of();
   }

@@ -34,13 +34,13 @@ record StorePlan(StoreSettings settings, HashRing ring) {
                     scenario.readTimeout().toNanos(),
                     StoreSettings.Requests.DEFAULT.speculativeRetryNanos(),
                     StoreSettings.Requests.DEFAULT.maxSiblings()))
-            .with(repair(repair))
+            .with(repair(repair, scenario.isLikeCassandra()))
             .with(
                 new StoreSettings.Detection(
                     detection.gossipIntervalNanos(),
                     detection.fanout(),
                     repair.suspectAfter().toNanos(),
-                    detection.missedLimit()))
+                    scenario.isLikeCassandra() ? 0 : detection.missedLimit()))
             .with(
                 new StoreSettings.Storage(
                     scenario.commitLog().periodic(), scenario.commitLog().period().toNanos()))
@@ -82,7 +82,7 @@ record StorePlan(StoreSettings settings, HashRing ring) {
   }
 
   private static StoreSettings.Repair repair(
-      dev.skew.rehearse.scenario.StoreSettings.Repair repair) {
+      dev.skew.rehearse.scenario.StoreSettings.Repair repair, boolean isLikeCassandra) {
     StoreSettings.Hints hints =
         new StoreSettings.Hints(
             repair.hintedHandoff() ? repair.hintWindow().toNanos() : 0,
@@ -93,7 +93,9 @@ record StorePlan(StoreSettings settings, HashRing ring) {
             StoreSettings.Trees.DEFAULT.leaves(), repair.antiEntropy().toNanos());
     return new StoreSettings.Repair(
         repair.readRepair(),
-        repair.readRepair() ? StoreSettings.Repair.DEFAULT.backgroundReadChance() : 0,
+        repair.readRepair() && !isLikeCassandra
+            ? StoreSettings.Repair.DEFAULT.backgroundReadChance()
+            : 0,
         hints,
         trees,
         repair.gcGrace().toNanos(),

@@ -30,6 +30,9 @@ enum StoreReason implements ReasonCode {
   NO_STORAGE_ENGINE("the storage engine is off; set store.storage.enabled to true"),
   NODE_DOWN("{0} is down; start it or select other nodes"),
   NODE_RUNNING("{0} is running; stop it before you delete its data"),
+  ADDRESS_EXISTS(
+      "A node with address /{0}:7000 already exists, cancelling join. Use cassandra.replace_address if you want to replace this node."),
+  STREAM_FAILED("cannot join the ring, because streaming has failed: {0}"),
   NO_CONFLICTS("no open conflicts"),
   NO_MATCHING_CONFLICT("no open conflicts for {0}");
 

@@ -62,7 +62,14 @@ final class StoreRecoveryCheck implements RecoveryCheck {
     store
         .store()
         .drained()
-        .forEach(node -> problems.add(RecoveryProblem.measure(node + " is drained")));
+        .forEach(
+            node ->
+                problems.add(
+                    RecoveryProblem.measure(
+                        node
+                            + (store.software(node).mustStream()
+                                ? " is still joining"
+                                : " is drained"))));
     store.members().stream()
         .filter(this::isHandoffDisabled)
         .forEach(

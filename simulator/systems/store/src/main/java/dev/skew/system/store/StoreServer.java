@@ -1,6 +1,7 @@
 package dev.skew.system.store;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.KubeNode;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
@@ -27,6 +28,12 @@ final class StoreServer implements NodeProcess {
   /** The downtime of a restart into another version. */
   private static final long RESTART_NANOS = SimTime.SECOND;
 
+  /** How long Cassandra lets its peers take note of a shutdown. */
+  private static final long ANNOUNCE_NANOS = 2 * SimTime.SECOND;
+
+  /** How long a replacement listens to gossip before it streams: Cassandra's ring delay. */
+  private static final long RING_DELAY_NANOS = 30 * SimTime.SECOND;
+
   /** The memory of an idle JVM outside and inside its heap, and its open libraries and logs. */
   static final long NON_HEAP_BYTES = 128L << 20;
 
@@ -51,6 +58,14 @@ final class StoreServer implements NodeProcess {
   private long flushedLogBytes;
 
   private boolean isDrained;
+  private boolean isJoining;
+
+  /** The tokens of the process's own timers. */
+  private enum Step {
+    STREAM,
+    JOIN,
+    EXIT
+  }
 
   /**
    * @param timeoutFactor the multiplier of the configured replica timeouts
@@ -70,6 +85,16 @@ final class StoreServer implements NodeProcess {
 
   @Override
   public void onStart() {
+    if (software.isStranger()) {
+      context.panic(StoreReason.ADDRESS_EXISTS.with(KubeNode.address(context.self())).text());
+      return;
+    }
+    isJoining = software.mustStream();
+    if (isJoining) {
+      context.setTimer(RING_DELAY_NANOS, Step.STREAM);
+    } else {
+      software.onJoined();
+    }
     software.compaction().ifPresent(this::step);
     step(new StoreInput.Started());
     if (timeoutFactor != 1) {
@@ -79,10 +104,14 @@ final class StoreServer implements NodeProcess {
 
   @Override
   public void onMessage(NodeId from, Channel channel, WireMessage message) {
-    if (isDrained && !(message instanceof StoreOrder)) {
+    if (!isServing()
+        && !(message instanceof StoreOrder)
+        && !(isJoining && isNeededToJoin(message))) {
       return;
     }
-    isDrained |= message instanceof StoreOrder.Drain;
+    if (message instanceof StoreOrder.Drain) {
+      stopServing();
+    }
     if (message instanceof StoreMessage storeMessage) {
       if (channel == Channel.STORE) {
         peers.set(from.index());
@@ -92,7 +121,11 @@ final class StoreServer implements NodeProcess {
       clients.set(from.index());
       // Nodes take turns as coordinator, so it is also charged for the work of the replicas.
       context.countMessages(MESSAGES_PER_REQUEST * (request.weight().count() - 1));
-      step(new StoreInput.Asked(from, request));
+      long timestamp =
+          request.operation().isWrite()
+              ? software.installation().timestamps().applyAsLong(from)
+              : 0;
+      step(new StoreInput.Asked(from, request, timestamp));
     } else if (message instanceof StoreOrder order) {
       step(new StoreInput.Ordered(order));
     } else if (message instanceof QuarantineRequest order) {
@@ -102,15 +135,51 @@ final class StoreServer implements NodeProcess {
     }
   }
 
+  private static boolean isNeededToJoin(WireMessage message) {
+    return message instanceof StoreMessage.Encoded encoded
+        ? isNeededToJoin(encoded.message())
+        : message instanceof StoreMessage.Gossip || message instanceof StoreMessage.OfRepair;
+  }
+
+  private void stopServing() {
+    if (software.installation().isLikeCassandra()) {
+      step(new StoreInput.Ordered(new StoreOrder.AnnounceShutdown()));
+    }
+    isDrained = true;
+  }
+
   @Override
   public void onTerminate() {
-    context.exit();
+    if (software.installation().isLikeCassandra()) {
+      onMessage(context.self(), Channel.STORE, new StoreOrder.Drain());
+      context.setTimer(ANNOUNCE_NANOS, Step.EXIT);
+    } else {
+      context.exit();
+    }
   }
 
   @Override
   public void onTimer(Object token) {
     if (token instanceof Long timer) {
       step(new StoreInput.TimerFired(timer));
+    } else if (token == Step.EXIT) {
+      context.exit();
+    } else if (token instanceof Step) {
+      join(token == Step.STREAM);
+    }
+  }
+
+  private void join(boolean startsStreaming) {
+    if (startsStreaming) {
+      step(new StoreInput.Ordered(new StoreOrder.Rebuild()));
+    }
+    if (node.status().isRepairing()) {
+      context.setTimer(SimTime.SECOND, Step.JOIN);
+    } else if (node.streamError().isPresent()) {
+      context.panic(StoreReason.STREAM_FAILED.with(node.streamError().get().text()).text());
+    } else {
+      isJoining = false;
+      software.onJoined();
     }
   }
 
@@ -142,7 +211,7 @@ final class StoreServer implements NodeProcess {
 
   private void perform(StoreEffect effect) {
     if (effect instanceof StoreEffect.Send send) {
-      if (!isDrained) {
+      if (isJoining ? send.message() instanceof StoreMessage.OfRepair : !isDrained) {
         context.send(send.to(), channelOf(send.message()), send.message());
       }
     } else if (effect instanceof StoreEffect.Respond respond) {
@@ -182,6 +251,11 @@ final class StoreServer implements NodeProcess {
   /** Whether {@code nodetool drain} has ended its network traffic. */
   boolean isDrained() {
     return isDrained;
+  }
+
+  /** Whether it answers clients and peers: it has joined the ring, and is not drained. */
+  boolean isServing() {
+    return !isDrained && !isJoining;
   }
 
   int connectedClients() {

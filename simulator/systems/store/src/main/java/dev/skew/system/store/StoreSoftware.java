@@ -2,6 +2,7 @@ package dev.skew.system.store;
 
 import static dev.skew.kernel.Checks.check;
 
+import dev.skew.world.node.ConfigFile;
 import dev.skew.world.node.DiskUsage;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.ServerSoftware;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The disk and durable state of a store node, which survive restarts. */
@@ -26,6 +28,7 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
   private static final int SSTABLE_COMPONENTS = 8;
 
   private final WalDisk<Long> disk;
+  private final StoreInstallation installation;
   private StoreNode node;
   private boolean hasBooted;
   private @Nullable StoreServer server;
@@ -34,12 +37,23 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
   private long lastDurable;
   private Revision installed;
   private @Nullable Runnable onVolumeReplaced;
+  private @Nullable Runnable onCompactionReset;
+
+  /** Whether the node has lost its data, and has not joined the ring since. */
+  private boolean isEmpty;
+
+  /** Whether the platform that replaced its volume has also set it to replace itself. */
+  private boolean isOnNewVolume;
 
   /**
    * @param disk creates the disk, which reports durable records to this object
    * @param node the node with an empty disk
    */
-  public StoreSoftware(Function<WalDisk.Image<Long>, WalDisk<Long>> disk, StoreNode node) {
+  public StoreSoftware(
+      Function<WalDisk.Image<Long>, WalDisk<Long>> disk,
+      StoreNode node,
+      StoreInstallation installation) {
+    this.installation = installation;
     this.disk = disk.apply(this);
     this.node = node;
     this.installed = node.revision();
@@ -70,6 +84,12 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
       wipe();
       onVolumeReplaced.run();
       onVolumeReplaced = null;
+      isOnNewVolume = true;
+    }
+    if (onCompactionReset != null) {
+      compaction = null;
+      onCompactionReset.run();
+      onCompactionReset = null;
     }
     Version running = node.revision().version();
     if (hasBooted || !installed.equals(node.revision())) {
@@ -107,6 +127,36 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
     }
   }
 
+  /** Makes the next process start with the configured compaction. */
+  void resetCompactionAtStart(Runnable onReset) {
+    onCompactionReset = onReset;
+  }
+
+  StoreInstallation installation() {
+    return installation;
+  }
+
+  /** Whether the process has to fetch the node's rows before it serves. */
+  boolean mustStream() {
+    return isEmpty
+        && (installation.replacesItself() || (isOnNewVolume && installation.isLikeCassandra()));
+  }
+
+  /** Whether the peers know the node's address under the host ID that it has lost. */
+  boolean isStranger() {
+    return isEmpty && installation.isLikeCassandra() && !mustStream();
+  }
+
+  void onJoined() {
+    isEmpty = false;
+    isOnNewVolume = false;
+  }
+
+  @Override
+  public List<ConfigFile> configFiles() {
+    return Stream.ofNullable(installation.options()).toList();
+  }
+
   Optional<StoreInput.CompactionConfigured> compaction() {
     return Optional.ofNullable(compaction);
   }
@@ -123,6 +173,7 @@ final class StoreSoftware implements ServerSoftware, WalDisk.Image<Long> {
   /** Empties the data directory, while the process is down. */
   void wipe() {
     node.wipe();
+    isEmpty = true;
     disk.release(disk.usedBytes());
   }
 

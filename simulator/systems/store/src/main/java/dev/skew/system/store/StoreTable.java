@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.StoreSettings.CommitLog;
 import dev.skew.rehearse.scenario.StoreSettings.Keyspace;
+import dev.skew.rehearse.scenario.StoreSettings.Like;
 import dev.skew.rehearse.scenario.StoreSettings.Merge;
 import dev.skew.rehearse.scenario.StoreSettings.Repair;
 import dev.skew.rehearse.scenario.StoreSettings.Uncertainty;
@@ -159,13 +160,19 @@ final class StoreTable {
               "Maximum drift between synchronizations.")
           .makeRecord();
 
+  private static final Field<StoreSettings, Like> LIKE =
+      Field.of(
+          "like",
+          Shapes.choice(Like.values()),
+          StoreSettings::like,
+          "Database to imitate. `cassandra` changes defaults, failure detection and operations.");
   static final Field<StoreSettings, List<Keyspace>> KEYSPACES =
       Field.of(
               "keyspaces",
               Shapes.list(KEYSPACE, 1, 100),
               StoreSettings::keyspaces,
               "Keyspace definitions. The first is the default keyspace.")
-          .inheriting(values -> List.of()); // a keyspace has its own defaults
+          .inheriting(values -> defaults(values).keyspaces());
   private static final Field<StoreSettings, Integer> VNODES =
       Field.of("vnodes", Scalars.count(1, 1_024), StoreSettings::vnodes, "Ring tokens per node.");
   private static final Field<StoreSettings, Duration> WRITE_TIMEOUT =
@@ -190,21 +197,30 @@ final class StoreTable {
           StoreSettings::clientFailover,
           "Let clients skip nodes that they cannot reach once gossip reports them down, as Cassandra drivers do.");
 
+  private static final Field<StoreSettings, Boolean> CLIENT_TIMESTAMPS =
+      Field.of(
+          "clientTimestamps",
+          Scalars.BOOLEAN,
+          StoreSettings::clientTimestamps,
+          "Order last-write-wins writes by the client's clock instead of the coordinator's.");
+
   static final ObjectShape<StoreSettings> STORE =
       ObjectShape.of("store", StoreSettings.DEFAULT, "Quorum store settings.")
           .with(
+              LIKE,
               KEYSPACES,
               VNODES,
               WRITE_TIMEOUT,
               READ_TIMEOUT,
-              REPAIR_FIELD,
-              COMMIT_LOG_FIELD,
+              withDefaults(REPAIR_FIELD),
+              withDefaults(COMMIT_LOG_FIELD),
               UNCERTAINTY_FIELD,
-              ByzantineTable.BYZANTINE,
+              withDefaults(ByzantineTable.BYZANTINE),
               SoftwareTable.BEACONS,
               SoftwareTable.VERSIONS,
               StorageTable.STORAGE,
-              CLIENT_FAILOVER)
+              CLIENT_FAILOVER,
+              CLIENT_TIMESTAMPS)
           .check(StoreTable::checkIntervals, REPAIR_FIELD, StorageTable.STORAGE)
           .check(StoreTable::checkStore, KEYSPACES)
           .check(ByzantineTable::checkMasking, ByzantineTable.BYZANTINE, KEYSPACES)
@@ -212,19 +228,34 @@ final class StoreTable {
           .make(
               values ->
                   new StoreSettings(
-                      values.get(KEYSPACES),
+                      valueOf(values, KEYSPACES),
                       values.get(VNODES),
                       values.get(WRITE_TIMEOUT),
                       values.get(READ_TIMEOUT),
-                      values.get(REPAIR_FIELD),
-                      values.get(COMMIT_LOG_FIELD),
+                      valueOf(values, REPAIR_FIELD),
+                      valueOf(values, COMMIT_LOG_FIELD),
                       values.get(UNCERTAINTY_FIELD),
-                      values.get(ByzantineTable.BYZANTINE),
+                      valueOf(values, ByzantineTable.BYZANTINE),
                       SoftwareTable.software(values),
                       values.get(StorageTable.STORAGE),
-                      values.get(CLIENT_FAILOVER)));
+                      valueOf(values, CLIENT_FAILOVER),
+                      values.get(LIKE),
+                      valueOf(values, CLIENT_TIMESTAMPS)));
 
   private StoreTable() {}
+
+  private static StoreSettings defaults(Values values) {
+    return values.get(LIKE) == Like.CASSANDRA ? StoreSettings.CASSANDRA : StoreSettings.DEFAULT;
+  }
+
+  /** Makes {@code like} supply the keys that a map omits. */
+  private static <V> Field<StoreSettings, V> withDefaults(Field<StoreSettings, V> field) {
+    return field.inheriting(values -> field.get().apply(defaults(values)));
+  }
+
+  private static <V> V valueOf(Values values, Field<StoreSettings, V> field) {
+    return values.isGiven(field) ? values.get(field) : field.get().apply(defaults(values));
+  }
 
   private static Keyspace keyspace(Values values) {
     int replicas = values.get(REPLICAS);

@@ -207,7 +207,8 @@ class StoreServerTest {
         new StoreNode(
                 SELF, settings, new HashRing(members, settings), node.clock(), new Seed(1).random())
             .with(new Launch(Revision.initial(OLD), new Seed(2).random()));
-    return new StoreSoftware(image -> TestDisk.on(node.queue, image), first);
+    return new StoreSoftware(
+        image -> TestDisk.on(node.queue, image), first, StoreInstallation.PLAIN);
   }
 
   private static KeyspaceSettings keyspace(int replicationFactor) {

@@ -1,0 +1,90 @@
+package dev.skew.system.store;
+
+import static dev.skew.system.store.NodetoolChanges.failure;
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
+import dev.skew.rehearse.monitor.KubeNode;
+import dev.skew.rehearse.shell.Acts;
+import dev.skew.rehearse.shell.OptionException;
+import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.fault.QuarantineAct;
+import dev.skew.world.quorum.KeyspaceSettings;
+import dev.skew.world.topology.NodeId;
+
+/** The nodetool commands that take a node out of the ring, or put it back. */
+record RingChanges(NodetoolChanges changes) {
+
+  private NodetoolSession session() {
+    return changes.session();
+  }
+
+  Turn decommission() throws OptionException {
+    boolean isForced = session().args().has("-f");
+    if (!session().deployment().isLikeCassandra()) {
+      return quarantine(new QuarantineAct(false, isForced));
+    }
+    int nodes = session().members().size();
+    for (KeyspaceSettings keyspace : session().settings().keyspaces()) {
+      int copies = keyspace.replication().copies();
+      if (nodes <= copies && !isForced) {
+        throw session()
+            .args()
+            .error(
+                ("Unsupported operation: Not enough live nodes to maintain replication factor in keyspace %s (RF = %d, N = %d)."
+                        + " Perform a forceful decommission to ignore.")
+                    .formatted(keyspace.name(), copies, nodes));
+      }
+    }
+    return removeFromRing(session().id());
+  }
+
+  Turn join() throws OptionException {
+    if (!session().deployment().store().isQuarantined(session().id())) {
+      throw session().args().error("This node has already joined the ring.");
+    }
+    return quarantine(new QuarantineAct(true, false));
+  }
+
+  private Turn quarantine(QuarantineAct action) {
+    return Acts.of(chaos(action).on(session().id()), "", "nodetool: ");
+  }
+
+  Turn remove(String hostId) {
+    if (hostId.matches("status|force")) {
+      return Turn.print("RemovalStatus: No token removals in process.");
+    }
+    NodeId node =
+        session().members().stream()
+            .filter(each -> NodetoolSession.hostId(each).equals(hostId))
+            .findFirst()
+            .orElse(null);
+    if (node == null) {
+      return failure("Host ID not found.");
+    }
+    if (node.equals(session().id())) {
+      return failure("Cannot remove self");
+    }
+    return session().node().suspects().contains(node)
+        ? removeFromRing(node)
+        : failure(
+            "Node /%s:7000 is alive and owns this ID. Use decommission command to remove it from the ring"
+                .formatted(KubeNode.address(node)));
+  }
+
+  private Turn removeFromRing(NodeId node) {
+    StoreObservation store = session().deployment().store();
+    return changes.change(
+        node,
+        new StorageFault.Remove(),
+        () -> store.liveNodes().anyMatch(each -> each.status().isRepairing()),
+        this::removalResult);
+  }
+
+  private Turn removalResult() {
+    return session().members().stream().anyMatch(session().node().suspects()::contains)
+        ? Turn.fail(
+            0,
+            "nodetool: another node is down, so not all rows were copied; run nodetool repair when it is back")
+        : NodetoolChanges.noOutput();
+  }
+}
