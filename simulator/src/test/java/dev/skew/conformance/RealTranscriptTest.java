@@ -58,8 +58,9 @@ class RealTranscriptTest {
             each -> tests.add(dynamicTest(each.name(), () -> abort(missing.get()))));
         continue;
       }
-      for (int from = 0; from < transcripts.size(); from += LABS) {
-        int to = Math.min(from + LABS, transcripts.size());
+      int labs = Math.min(LABS, entry.getKey().maxLabs());
+      for (int from = 0; from < transcripts.size(); from += labs) {
+        int to = Math.min(from + labs, transcripts.size());
         tests.addAll(playTogether(transcripts.subList(from, to), scratch, cache));
       }
     }

@@ -58,6 +58,14 @@ record Rig(Path directory) {
     };
   }
 
+  /** How many labs of this rig two cores can run at a time. */
+  int maxLabs() throws IOException {
+    Path file = directory.resolve("labs");
+    return Files.exists(file)
+        ? Integer.parseInt(Files.readString(file).strip())
+        : Integer.MAX_VALUE;
+  }
+
   /** The public rule files that this machine does not have. */
   List<Path> missingRules() throws IOException {
     return ruleFiles().keySet().stream().filter(file -> !Files.exists(file)).toList();

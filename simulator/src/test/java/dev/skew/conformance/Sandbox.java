@@ -6,13 +6,13 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.util.List;
 
 /** The simulated side. */
 final class Sandbox implements Side {
 
+  private final StoreRequests requests = new StoreRequests();
   private final SingleUserShell desk;
 
   Sandbox(Scenario scenario, long seed, String rules) throws BadFileException {
@@ -23,12 +23,15 @@ final class Sandbox implements Side {
             WARM_UP.toNanos(),
             List.of(),
             AlertingConfig.of(file.groups()),
-            RunListener.NONE);
+            requests);
     desk.type("claim() { :; }");
   }
 
   @Override
   public ShellAnswer run(String command) {
+    if (command.startsWith(StoreRequests.COMMAND)) {
+      return requests.run(command, desk);
+    }
     desk.type(": >/tmp/stdout");
     ShellAnswer answer = desk.type("{ " + command + "\n} >/tmp/stdout");
     return new ShellAnswer(desk.type("cat /tmp/stdout").out(), answer.err(), answer.exitCode());
