@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * The real side: a bastion and one host for each server of a scenario, in namespaces that have no
- * route outside and cannot change the machine's files. The scripts are in {@code conformance/lab}.
+ * route outside and cannot change the machine's files or clock. The scripts are in {@code conformance/lab}.
  */
 final class Lab implements Side {
 
@@ -54,6 +54,9 @@ final class Lab implements Side {
     ProcessBuilder builder =
         new ProcessBuilder(
                 "setsid", // Linux shares the CPUs between sessions.
+                "setpriv", // No namespace isolates the clock.
+                "--bounding-set=-sys_time",
+                "--inh-caps=-sys_time",
                 "unshare",
                 "--net",
                 "--mount",

@@ -1,0 +1,11 @@
+name: max-change
+duration: 15m
+topology: { nodes: [{ role: mysql }] }
+clocks:
+  default:
+    ntp:
+      daemon: chrony
+      minPoll: 8s
+      maxPoll: 8s
+      servers: [{ name: ntp-a }]
+      chrony: { maxChange: { offset: 10s, start: 1, ignore: 2 } }

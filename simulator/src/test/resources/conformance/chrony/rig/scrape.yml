@@ -1,0 +1,1 @@
+# Only commands are compared.
