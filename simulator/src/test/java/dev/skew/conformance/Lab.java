@@ -18,7 +18,8 @@ import java.util.Optional;
 
 /**
  * The real side: a bastion and one host for each server of a scenario, in namespaces that have no
- * route outside and cannot change the machine's files or clock. The scripts are in {@code conformance/lab}.
+ * route outside and cannot change the machine's files or clock. The scripts are in {@code
+ * conformance/lab}.
  */
 final class Lab implements Side {
 

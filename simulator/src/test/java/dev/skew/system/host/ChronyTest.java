@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.shell.ShellAnswer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules by which chronyd corrects a clock, as its tools, log and metrics show them. */
 class ChronyTest {
@@ -86,7 +89,9 @@ class ChronyTest {
               "(?s)(maximum of 100.000 seconds \\(ignored\\).*){2}\\(exiting\\).*chronyd exiting");
       assertThat(session.skew()).isCloseTo(300, within(0.01));
       assertThat(session.value("chrony_up")).isZero();
-      assertThat(session.type("ssh mysql-0 chronyc tracking").err()).contains("506 Cannot talk");
+      assertThat(session.type("ssh mysql-0 chronyc tracking").out()).contains("506 Cannot talk");
+      assertThat(session.type("ssh mysql-0 systemctl is-active chronyd").out()).contains("failed");
+      assertThat(session.type("ssh mysql-0 systemctl reset-failed").err()).contains("start it");
 
       session.ssh("systemctl start chronyd; sleep 10");
 
@@ -104,6 +109,88 @@ class ChronyTest {
 
       assertThat(before).isLessThan(299);
       assertThat(session.skew()).isCloseTo(before, within(0.002));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, -5", "4, 0"})
+  void aStepByAnotherProgramEndsTheSlewFromModelFour(int model, double skew)
+      throws ScenarioException {
+    try (TimeSession session = new TimeSession(model, "daemon: chrony")) {
+      session.ssh("date -s '+5 minutes'; sleep 5m; ntpdate -b pool.ntp.org; sleep 1m");
+
+      assertThat(session.skew()).isCloseTo(skew, within(0.01));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, '', 17", "4, '', 1", "4, iburst, 17"})
+  void anAddedSourceNeedsIburstFromModelFour(int model, String option, int reach)
+      throws ScenarioException {
+    try (TimeSession session = new TimeSession(model, "daemon: chrony")) {
+      session.ssh("chronyc add server ntp-b " + option + "; sleep 10");
+
+      assertThat(session.ssh("chronyc sources")).containsPattern("ntp-b +2 +6 +" + reach + " ");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, ^+ ntp-c", "4, ^- ntp-c"})
+  void aFormerFalsetickerWaitsToBeCombinedFromModelFour(int model, String state)
+      throws ScenarioException {
+    try (TimeSession session = new TimeSession(model, "daemon: chrony, " + TimeSession.THREE)) {
+      session.run("chaos time source --name ntp-c --state wrong --error +30s --duration 15m");
+      session.run("sleep 35m");
+      assertThat(session.ssh("chronyc sources")).contains(state);
+
+      assertThat(session.ssh("sleep 35m; chronyc sources")).containsPattern("[+*] ntp-c");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, no sources", "4, no selectable sources"})
+  void deletingTheLastSourceIsLogged(int model, String reason) throws ScenarioException {
+    try (TimeSession session = new TimeSession(model, "daemon: chrony")) {
+      session.ssh("chronyc delete pool.ntp.org; sleep 5");
+
+      assertThat(session.log()).contains("Can't synchronise: " + reason);
+    }
+  }
+
+  @Test
+  void activityCountsASourceInItsBurst() throws ScenarioException {
+    try (TimeSession session = chrony("")) {
+      session.ssh("chronyc add server ntp-b iburst; sleep 3");
+
+      assertThat(session.ssh("chronyc -c activity")).isEqualTo("1,0,1,0,0\n");
+      assertThat(session.ssh("sleep 10; chronyc -c activity")).isEqualTo("2,0,0,0,0\n");
+    }
+  }
+
+  @Test
+  void waitsyncKeepsTryingWhileTheDaemonIsStopped() throws ScenarioException {
+    try (TimeSession session = chrony("")) {
+      session.ssh("systemctl stop chronyd");
+
+      ShellAnswer answer = session.type("ssh mysql-0 chronyc waitsync 2");
+
+      assertThat(answer.out()).isEqualTo("506 Cannot talk to daemon\n".repeat(2));
+      assertThat(answer.exitCode()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void theToolsAnswerInTheWordsOfChrony() throws ScenarioException {
+    try (TimeSession session = chrony("")) {
+      assertThat(session.ssh("chronyc sources -v"))
+          .startsWith("\n  .-- Source mode")
+          .hasLineCount(12);
+      assertThat(session.ssh("chronyc add server pool.ntp.org")).isEqualTo("200 OK\n");
+      assertThat(session.type("ssh mysql-0 chronyc add server 10.0.0.1").out())
+          .isEqualTo("511 Source already present\n");
+      assertThat(session.type("ssh mysql-0 chronyc delete").err()).contains("syntax for address");
+      assertThat(session.type("ssh mysql-0 chronyd -q").err())
+          .containsPattern("Another chronyd may already be running \\(pid=\\d+\\)");
     }
   }
 

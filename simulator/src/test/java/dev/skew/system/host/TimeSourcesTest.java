@@ -128,7 +128,7 @@ class TimeSourcesTest {
           .contains("none of the selected nodes uses");
       assertThat(session.type("chaos time add-source --name ntp-b").err()).contains("already use");
       assertThat(session.type("chaos time makestep --nodes all").err()).contains("runs ntpd");
-      assertThat(session.type("ssh mysql-0 chronyc delete ntp-c").err())
+      assertThat(session.type("ssh mysql-0 chronyc delete ntp-c").out())
           .contains("503 No such source");
       assertThat(session.type("ssh mysql-0 chronyc burst 4/4").err()).contains("not supported");
     }

@@ -5,6 +5,8 @@ import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.Trace;
 import dev.skew.rehearse.scenario.ClockSettings;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.world.clock.Chronyd;
 import dev.skew.world.clock.ClockProfile;
 import dev.skew.world.clock.LeapHandling;
@@ -80,12 +82,18 @@ public final class ClusterClocks {
   private final EventQueue queue;
   private final Trace trace;
   private final WallTime wallTime;
+  private final boolean hasChronyDetails;
   private final List<Entry> entries = new ArrayList<>();
   private final Map<NodeId, NodeClock> shared = new HashMap<>(); // never iterated
   private final TimeSources sources = new TimeSources();
   private long lastLeapNanos = -1;
 
   public ClusterClocks(EventQueue queue, Trace trace, Instant start) {
+    this(queue, trace, start, Model.DEFAULT);
+  }
+
+  public ClusterClocks(EventQueue queue, Trace trace, Instant start, Model model) {
+    this.hasChronyDetails = ModelFeature.CHRONY_DETAILS.isIn(model);
     this.queue = queue;
     this.trace = trace;
     this.wallTime =
@@ -259,7 +267,7 @@ public final class ClusterClocks {
             ClockProfile.ppbOfPpm(walk.boundPpm()));
   }
 
-  private static TimeDaemon.Setup setup(Entry entry) {
+  private TimeDaemon.Setup setup(Entry entry) {
     ClockSettings.Ntp ntp = entry.settings.ntp();
     NtpSettings polling =
         NtpSettings.of(entry.sources.configured())
@@ -267,7 +275,9 @@ public final class ClusterClocks {
             .withSelectionByDistance(ntp.strictSelection());
     boolean isChrony = ntp.daemon() == ClockSettings.Daemon.CHRONY;
     TimeProgram program =
-        isChrony ? new Chronyd(entry.clock, polling, ntp.chrony()) : new Ntpd(entry.clock, polling);
+        isChrony
+            ? new Chronyd(entry.clock, polling, ntp.chrony(), hasChronyDetails)
+            : new Ntpd(entry.clock, polling);
     return new TimeDaemon.Setup(program, entry.sources, isChrony || ntp.stoppable());
   }
 }

@@ -144,6 +144,11 @@ public final class Premises {
     return ModelFeature.AGED_HOSTS.isIn(cluster.scenario().model());
   }
 
+  /** Whether a source that is added to chronyd needs {@code iburst} for a burst. */
+  public boolean hasChronyDetails() {
+    return ModelFeature.CHRONY_DETAILS.isIn(cluster.scenario().model());
+  }
+
   /** Whether revisions name their author. */
   public boolean hasChangeAuthors() {
     return ModelFeature.CHANGE_HISTORY.isIn(cluster.scenario().model());

@@ -52,6 +52,12 @@ public enum ModelFeature {
   ESTIMATED_OUTAGES(Model.V3),
   /** Some scrape jobs keep the targets of removed servers. */
   STATIC_TARGETS(Model.V3),
+  /**
+   * chronyd ends its slew when another program steps the clock, keeps a source that was unusable or
+   * distant from being combined for a while, and bursts an added source only with {@code iburst}.
+   * It never logs "no sources".
+   */
+  CHRONY_DETAILS(Model.V4),
   /** Responders answer for lost commits only after a promotion of theirs that was not refused. */
   REFUSED_PROMOTIONS_EXCUSED(Model.V4),
   /** A drill locates a fault at the component that it names, such as the service of a DNS name. */

@@ -87,7 +87,7 @@ public final class Cluster {
     this.trace = trace;
     this.actors = actors;
     this.network = LinkProfiles.network(scenario.machinery().links(), queue, trace, seed);
-    this.clocks = new ClusterClocks(queue, trace, scenario.start());
+    this.clocks = new ClusterClocks(queue, trace, scenario.start(), scenario.model());
     this.machines = new MachineProfiles(scenario.machinery().nodes(), seed);
     this.members = scenario.topology().members();
     this.handles = new NodeHandle[members.size()];

@@ -21,6 +21,7 @@ final class ChronySelection {
   private static final double RESELECT_DISTANCE = 1e-4;
   private static final double SCORE_LIMIT = 10;
   private static final double COMBINE_LIMIT = 3;
+  private static final int DISTANT_PENALTY = 32;
 
   /** The result of one selection. */
   enum Outcome {
@@ -36,7 +37,12 @@ final class ChronySelection {
   record Estimate(
       double offset, double offsetError, double frequency, double frequencyError, double skew) {}
 
+  private final boolean hasPenalties;
   private @Nullable ChronySource selected;
+
+  ChronySelection(boolean hasPenalties) {
+    this.hasPenalties = hasPenalties;
+  }
 
   @Nullable ChronySource selected() {
     return selected;
@@ -65,16 +71,23 @@ final class ChronySelection {
       return Outcome.NO_MAJORITY;
     }
     agreeing.forEach(source -> source.state = State.NOT_COMBINED);
+    sources.stream()
+        .filter(source -> !agreeing.contains(source))
+        .forEach(source -> source.penalty = DISTANT_PENALTY);
     ChronySource best = best(agreeing, previous, updated, now);
     if (!best.equals(previous)) {
       if (!best.hasNewSample) {
         return Outcome.WAIT;
       }
       sources.forEach(source -> source.score = 1);
+      sources.forEach(source -> source.penalty = 0);
     }
     selected = best;
+    if (best.hasNewSample) {
+      agreeing.forEach(source -> source.penalty = nextPenalty(source, best, now));
+    }
     agreeing.stream()
-        .filter(source -> isCloseTo(source, best, now))
+        .filter(source -> hasPenalties ? source.penalty == 0 : isCloseTo(source, best, now))
         .forEach(source -> source.state = State.COMBINED);
     best.state = State.SELECTED;
     return best.hasNewSample ? Outcome.UPDATE : Outcome.WAIT;
@@ -170,6 +183,14 @@ final class ChronySelection {
       }
     }
     return best;
+  }
+
+  /** A source is combined only after it has been close to the best one for many clock updates. */
+  private static int nextPenalty(ChronySource source, ChronySource best, double now) {
+    if (isCloseTo(source, best, now)) {
+      return Math.max(0, source.penalty - 1);
+    }
+    return source.polls < ChronySource.REACH_BITS ? 1 : DISTANT_PENALTY;
   }
 
   private static boolean isCloseTo(ChronySource source, ChronySource best, double now) {

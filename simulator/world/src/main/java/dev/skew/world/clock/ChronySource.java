@@ -28,6 +28,9 @@ final class ChronySource {
   /** Grows while it is closer than the selected source. */
   double score = 1;
 
+  /** The number of clock updates for which it is still not combined. */
+  int penalty;
+
   boolean isAwaitingReply;
 
   /** The correction that was outstanding for the poll in flight. */
@@ -48,8 +51,16 @@ final class ChronySource {
     return (int) poll;
   }
 
+  boolean isBursting() {
+    return burstRepliesLeft > 0 && polls < REACH_BITS - 1;
+  }
+
+  void skipBurst() {
+    burstRepliesLeft = 0;
+  }
+
   double secondsToNextPoll() {
-    return burstRepliesLeft > 0 && polls < REACH_BITS - 1 ? BURST_INTERVAL : 1L << pollExponent();
+    return isBursting() ? BURST_INTERVAL : 1L << pollExponent();
   }
 
   void onMissedReply() {

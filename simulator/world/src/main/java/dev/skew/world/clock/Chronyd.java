@@ -30,7 +30,10 @@ public final class Chronyd implements TimeProgram {
   private final List<ChronySource> sources = new ArrayList<>();
   private final ChronyClock clock;
 
-  private ChronySelection selection = new ChronySelection();
+  /** Whether a jump ends the slew, and the selection has all of its rules. */
+  private final boolean hasDetails;
+
+  private ChronySelection selection;
   private boolean running;
 
   /** The error bound of the frequency. The drift file keeps it across restarts. */
@@ -54,7 +57,9 @@ public final class Chronyd implements TimeProgram {
     static final Update NONE = new Update(0, 0, 0, 0, 0, 1, 1);
   }
 
-  public Chronyd(NodeClock clock, NtpSettings ntp, ChronySettings settings) {
+  public Chronyd(NodeClock clock, NtpSettings ntp, ChronySettings settings, boolean hasDetails) {
+    this.hasDetails = hasDetails;
+    this.selection = new ChronySelection(hasDetails);
     this.ntp = ntp;
     this.settings = settings;
     this.clock = new ChronyClock(clock, settings, effects);
@@ -79,7 +84,7 @@ public final class Chronyd implements TimeProgram {
   @Override
   public List<NtpEffect> start(long nowNanos) {
     running = true;
-    selection = new ChronySelection();
+    selection = new ChronySelection(hasDetails);
     updates = 0;
     ignoredChanges = 0;
     last = Update.NONE;
@@ -143,6 +148,9 @@ public final class Chronyd implements TimeProgram {
     clock.markUnsynchronized();
     if (running && Math.abs(byNanos) > JUMP_THRESHOLD_NANOS) {
       log(ChronyMessage.JUMP_DETECTED, "", byNanos / 1e9);
+      if (hasDetails) {
+        clock.cancelSlew();
+      }
       loseReference();
       for (int index = 0; index < sources.size(); index++) {
         ChronySource source = sources.get(index);
@@ -177,6 +185,16 @@ public final class Chronyd implements TimeProgram {
       select(nowNanos, null);
     }
     return drainEffects();
+  }
+
+  /** Polls a source that has just been added as if it had no {@code iburst}. */
+  public void skipBurst(int index) {
+    sources.get(index).skipBurst();
+  }
+
+  /** The number of sources that are still in their initial burst. */
+  public int burstingSources() {
+    return (int) activeSources().stream().filter(ChronySource::isBursting).count();
   }
 
   /** {@code chronyc makestep}: steps by the remaining correction. It takes no new measurement. */
@@ -247,7 +265,9 @@ public final class Chronyd implements TimeProgram {
       log(ChronyMessage.NO_MAJORITY, "", 0);
       loseReference();
     } else if (before != null && outcome == Outcome.NO_SELECTABLE_SOURCES) {
-      log(active.isEmpty() ? ChronyMessage.NO_SOURCES : ChronyMessage.NO_SELECTABLE_SOURCES, "", 0);
+      // chronyd deselects a source before it deletes it.
+      boolean isEmpty = active.isEmpty() && !hasDetails;
+      log(isEmpty ? ChronyMessage.NO_SOURCES : ChronyMessage.NO_SELECTABLE_SOURCES, "", 0);
     }
   }
 

@@ -14,8 +14,9 @@ public sealed interface TimeAct extends Fault {
    * Starts to poll a source.
    *
    * @param isTemporary whether the configuration file is left alone, so that a restart undoes it
+   * @param skipsBurst whether chronyd polls it at the normal interval from the start
    */
-  record AddSource(String name, boolean isTemporary) implements TimeAct {}
+  record AddSource(String name, boolean isTemporary, boolean skipsBurst) implements TimeAct {}
 
   /**
    * Stops polling a source.

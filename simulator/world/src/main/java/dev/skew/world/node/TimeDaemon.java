@@ -176,6 +176,11 @@ public final class TimeDaemon {
     return isEnabled && program.isRunning();
   }
 
+  /** Whether the daemon has exited by itself. */
+  public boolean hasExited() {
+    return isEnabled && !program.isRunning();
+  }
+
   /** Whether the daemon is turned off in a way that isolates the node from all time servers. */
   public boolean isCutOff() {
     return !isEnabled && !isStoppable;

@@ -7,6 +7,7 @@ import dev.skew.rehearse.cluster.ClusterClocks;
 import dev.skew.rehearse.scenario.ClockSettings;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.host.tools.HostTools;
+import dev.skew.world.clock.Chronyd;
 import dev.skew.world.clock.NodeSources;
 import dev.skew.world.clock.TimeSources;
 import dev.skew.world.fault.FaultScope;
@@ -41,6 +42,8 @@ final class TimeSourceFaults {
       Flag.signedDuration("error", Duration.ZERO, "offset of the server, with --state wrong");
   private static final Flag<Boolean> TEMPORARY =
       Flag.toggle("temporary", "change only the running daemon; a restart undoes it");
+  private static final Flag<Boolean> NO_BURST =
+      Flag.toggle("no-burst", "chronyd takes its first samples at the poll interval");
   private static final String NODES_HELP = "target nodes (default: all, including clients)";
 
   static final FaultType<TimeSourceFault> FAIL =
@@ -64,9 +67,10 @@ final class TimeSourceFaults {
           .atOnce()
           .with(NAME, AddSource::name)
           .with(TEMPORARY, AddSource::isTemporary)
+          .with(NO_BURST, AddSource::skipsBurst)
           .make(
               "make nodes poll another NTP server",
-              args -> new AddSource(args.get(NAME), args.get(TEMPORARY)))
+              args -> new AddSource(args.get(NAME), args.get(TEMPORARY), args.get(NO_BURST)))
           .select((action, selector, choices) -> withClients(selector, choices))
           .refuse(TimeSourceFaults::refuseAdd)
           .apply(
@@ -233,8 +237,13 @@ final class TimeSourceFaults {
         sources.setConfigured(index, isUsed);
       }
       TimeDaemon daemon = clocks.daemonOf(node);
-      if (daemon != null) {
+      if (daemon != null && daemon.polls(name) != isUsed) {
         daemon.setPolled(index, isUsed);
+        if (active.fault() instanceof AddSource add
+            && add.skipsBurst()
+            && daemon.program() instanceof Chronyd chronyd) {
+          chronyd.skipBurst(index);
+        }
       }
     }
   }

@@ -12,8 +12,22 @@ import java.util.Locale;
  *
  * @param isNumeric {@code -n}: show addresses instead of names
  * @param isCsv {@code -c}: only the values, in seconds and ppm
+ * @param isVerbose {@code -v}: explain the columns of {@code sources}
  */
-record ChronyText(boolean isNumeric, boolean isCsv) {
+record ChronyText(boolean isNumeric, boolean isCsv, boolean isVerbose) {
+
+  private static final String SOURCES_LEGEND =
+      """
+
+        .-- Source mode  '^' = server, '=' = peer, '#' = local clock.
+       / .- Source state '*' = current best, '+' = combined, '-' = not combined,
+      | /             'x' = may be in error, '~' = too variable, '?' = unusable.
+      ||                                                 .- xxxx [ yyyy ] +/- zzzz
+      ||      Reachability register (octal) -.           |  xxxx = adjusted offset,
+      ||      Log2(Polling interval) --.      |          |  yyyy = measured offset,
+      ||                                \\     |          |  zzzz = estimated error.
+      ||                                 |    |           \\
+      """;
 
   private static final int NAME_WIDTH = 25;
 
@@ -88,21 +102,22 @@ record ChronyText(boolean isNumeric, boolean isCsv) {
         leap);
   }
 
-  /** Sources never go offline, and bursts are not tracked. */
-  String activity(int sources) {
+  /** Sources never go offline. */
+  String activity(int online, int bursting) {
     return String.format(
         Locale.ROOT,
         isCsv
-            ? "%d,0,0,0,0\n"
+            ? "%d,0,%d,0,0\n"
             : """
         200 OK
         %d sources online
         0 sources offline
-        0 sources doing burst (return to online)
+        %d sources doing burst (return to online)
         0 sources doing burst (return to offline)
         0 sources with unknown address
         """,
-        sources);
+        online,
+        bursting);
   }
 
   /** A line of {@code waitsync}. */
@@ -119,6 +134,7 @@ record ChronyText(boolean isNumeric, boolean isCsv) {
   String sources(List<SourceStatus> sources) {
     StringBuilder lines =
         header("MS Name/IP address         Stratum Poll Reach LastRx Last sample               ");
+    lines.insert(0, isVerbose && !isCsv ? SOURCES_LEGEND : "");
     for (SourceStatus source : sources) {
       lines.append(
           String.format(

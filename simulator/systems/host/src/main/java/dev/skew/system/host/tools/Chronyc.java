@@ -9,6 +9,7 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.world.clock.Chronyd;
 import dev.skew.world.clock.Tracking;
 import dev.skew.world.fault.TimeAct;
 import dev.skew.world.fault.TimeFault.NtpState;
@@ -37,7 +38,7 @@ record Chronyc(Node node) {
           "authdata burst clients maxpoll minpoll ntpdata offline online refresh reload reselect reset rtcdata selectdata serverstats settime shutdown"
               .split(" "));
 
-  /** Only {@code -n} and {@code -c} affect the reports. */
+  /** {@code -N} and {@code -a} have no effect. */
   static final Options OPTIONS =
       Options.gnu("chronyc").flags("-n", "-N", "-a", "-v", "-c").unsupported("-h -p -m -d -4 -6");
 
@@ -80,20 +81,26 @@ record Chronyc(Node node) {
       return Turn.fail(1, "Unrecognized command" + Suggestions.hint(verb, COMMANDS));
     }
     TimeDaemon daemon = node.timeDaemon();
-    if (daemon == null || !daemon.isRunning()) {
-      return Turn.fail(1, NO_DAEMON);
+    if (daemon == null || (!daemon.isRunning() && !verb.equals("waitsync"))) {
+      return refuse(NO_DAEMON);
     }
-    ChronyText text = new ChronyText(args.has("-n") || args.has("-c"), args.has("-c"));
+    ChronyText text =
+        new ChronyText(args.has("-n") || args.has("-c"), args.has("-c"), args.has("-v"));
     return switch (verb) {
       case "tracking" -> tracking(daemon, text.tracking(daemon.tracking(), node.dateNanos()));
       case "sources" -> report(daemon, text.sources(daemon.sourceStatus()));
       case "sourcestats" -> report(daemon, text.sourceStats(daemon.sourceStatus()));
-      case "activity" -> report(daemon, text.activity(daemon.sourceStatus().size()));
+      case "activity" -> report(daemon, activity(daemon, text));
       case "waitsync" -> waitSync(daemon, SyncCriteria.of(args, words), text, 1);
       case "makestep" -> makeStep(words, daemon);
       case "add" -> add(words, daemon);
       default -> delete(words, daemon);
     };
+  }
+
+  private static String activity(TimeDaemon daemon, ChronyText text) {
+    int bursting = daemon.program() instanceof Chronyd chronyd ? chronyd.burstingSources() : 0;
+    return text.activity(daemon.sourceStatus().size() - bursting, bursting);
   }
 
   /** As in chrony, "System time" is the pending correction, which is 0 without a reference. */
@@ -108,13 +115,10 @@ record Chronyc(Node node) {
 
   private static Turn waitSync(
       TimeDaemon daemon, SyncCriteria criteria, ChronyText text, int attempt) {
-    if (!daemon.isRunning()) {
-      return Turn.fail(1, NO_DAEMON);
-    }
     Tracking tracking = daemon.tracking();
-    boolean isMet = criteria.isMetBy(tracking);
+    boolean isMet = daemon.isRunning() && criteria.isMetBy(tracking);
     return new Turn.Output(
-        ShellAnswer.of(text.attempt(attempt, tracking)),
+        ShellAnswer.of(daemon.isRunning() ? text.attempt(attempt, tracking) : NO_DAEMON),
         () ->
             isMet || attempt == criteria.tries()
                 ? Turn.fail(isMet ? 0 : 1, "")
@@ -143,18 +147,28 @@ record Chronyc(Node node) {
     if (!isServer) {
       return unsupported("this form of add", List.of("add server NAME [iburst]"));
     }
-    return daemon.polls(words.get(2))
-        ? Turn.fail(1, "511 Source already present")
-        : runChaos(chaos(new TimeAct.AddSource(words.get(2), true)));
+    String name = words.get(2);
+    if (daemon.polls(name)) {
+      // chronyd accepts a name before it resolves it.
+      return name.matches("[\\d.]+") ? refuse("511 Source already present") : Turn.print(OK);
+    }
+    boolean skipsBurst =
+        words.size() == 3 && daemon.isChrony() && node.hosts().premises().hasChronyDetails();
+    return runChaos(chaos(new TimeAct.AddSource(name, true, skipsBurst)));
   }
 
   private Turn delete(List<String> words, TimeDaemon daemon) {
     if (words.size() != 2 || !HostTools.isHost(words.get(1))) {
-      return Turn.fail(1, "Invalid syntax for delete command");
+      return Turn.fail(1, "Invalid syntax for address");
     }
     return daemon.polls(words.get(1))
         ? runChaos(chaos(new TimeAct.RemoveSource(words.get(1), true)))
-        : Turn.fail(1, "503 No such source");
+        : refuse("503 No such source");
+  }
+
+  /** chronyc prints the status of a request on standard output. */
+  private static Turn refuse(String status) {
+    return Turn.done(ShellAnswer.of(status).withExitCode(1));
   }
 
   private Turn runChaos(ChaosLine command) {

@@ -60,7 +60,7 @@ final class DateTools {
             ssh NODE chronyc [-n] [-c] tracking|sources|sourcestats|activity
             ssh NODE chronyc waitsync [TRIES [CORRECTION [SKEW [INTERVAL]]]]
             ssh NODE sudo chronyc makestep
-            ssh NODE sudo chronyc add server NAME
+            ssh NODE sudo chronyc add server NAME iburst
             ssh NODE sudo chronyc delete NAME
             """,
               Chronyc.OPTIONS,

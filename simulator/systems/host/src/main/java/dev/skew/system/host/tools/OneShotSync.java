@@ -36,6 +36,9 @@ record OneShotSync(Node node, boolean isChrony) {
       throw args.error("not supported on a node with NTP disabled");
     }
     if (daemon.isRunning() && !isQueryOnly) {
+      if (isChrony && daemon.isChrony()) {
+        return alreadyRunning();
+      }
       throw args.error("another time daemon is running; stop it first");
     }
     String server = server(daemon, args);
@@ -62,6 +65,15 @@ record OneShotSync(Node node, boolean isChrony) {
         : Acts.of(
             HostTools.ntp(NtpState.SYNC).with("source", server).on(node.id()),
             outcome -> outcome.isDone() ? report : Turn.fail(1, outcome.said()));
+  }
+
+  private Turn alreadyRunning() {
+    Task running = Unit.named(node, "chronyd").flatMap(Unit::main).orElseThrow();
+    return Turn.fail(
+        1,
+        Text.format(
+            "%s Fatal error : Another chronyd may already be running (pid=%d), check %s",
+            Dates.format(node.dateNanos(), "%FT%TZ"), running.pid(), "/run/chrony/chronyd.pid"));
   }
 
   /** The server that the operands name, or else the only configured one. */

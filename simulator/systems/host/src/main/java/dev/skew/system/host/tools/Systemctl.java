@@ -116,8 +116,10 @@ record Systemctl(Node node, Arguments args) {
     return Turn.print(table.render(3));
   }
 
-  /** Only the server's unit can fail. */
   private Turn resetFailed(Unit unit) {
+    if (unit.isFailed() && unit.kind() == Task.Kind.TIME_DAEMON) {
+      return Turn.fail(1, "systemctl: resetting " + unit.service() + " is not supported; start it");
+    }
     return unit.isFailed() ? node.run(chaos(new UnitAct.ResetFailed())) : Turn.print("");
   }
 

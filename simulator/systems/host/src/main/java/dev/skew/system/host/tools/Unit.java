@@ -49,7 +49,11 @@ record Unit(
     TimeDaemon time = node.timeDaemon();
     if (time != null) {
       String name = time.isChrony() ? "chrony" : "ntp";
-      units.add(simple(name, Task.Kind.TIME_DAEMON, 0, task.apply(time.program().name())));
+      Optional<Task> main = task.apply(time.program().name());
+      units.add(
+          time.isChrony() && time.hasExited()
+              ? new Unit(name, Task.Kind.TIME_DAEMON, "failed", "failed", "exit-code", 0, main)
+              : simple(name, Task.Kind.TIME_DAEMON, 0, main));
     }
     for (Neighbor each : node.os().neighbors()) {
       if (!each.isInServer()) {
