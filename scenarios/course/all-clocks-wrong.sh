@@ -1,6 +1,6 @@
 # Compares the configured time server with an independent one before it steps any clock.
 skewed() { promql 'abs(node_time_seconds - timestamp(node_time_seconds)) > 0.1' | grep -o 'etcd-[0-9]'; }
-offset() { ssh $NODE ntpdate -q $1 | grep -o 'offset [-+0-9.]*' | head -1 | cut -d' ' -f2; }
+offset() { ssh $NODE "chronyd -Q 'server $1 iburst'" 2>&1 | grep -o 'wrong by [-0-9.]*' | cut -d' ' -f3; }
 repair_source() {
   claim time-source $list
   escalate network --service ntp-a --evidence "$1"
