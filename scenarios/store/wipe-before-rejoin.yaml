@@ -2,7 +2,8 @@ name: wipe-before-rejoin
 teaches: "a replica that was down for longer than gc grace is safe to start once its data is deleted"
 description: >
   A replica is wiped before it rejoins, so deleted rows stay deleted. The outage is the same as in
-  deleted-rows-return. A repair refills the empty node from the other replicas.
+  deleted-rows-return. A repair refills the empty node from the other replicas. A Cassandra node must
+  also be told to replace itself; see docs/operations/store.md.
 start: 2026-11-01T09:00:00Z
 duration: 5m
 

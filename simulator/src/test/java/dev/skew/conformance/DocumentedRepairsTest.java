@@ -31,6 +31,9 @@ class DocumentedRepairsTest {
       Pattern.compile(
           "\\$\\(.*\\)|\\$\\{?\\w+}?|[\\w/:.-]*\\d[\\w/:.-]*|= *(?! *(ON|OFF)\\b)[^ ,]+|/[\\w/.-]+");
 
+  /** Starts a line of {@code changes} that names a responder whose repair only Skew has. */
+  private static final String OWN = "own ";
+
   static Stream<String> systems() throws IOException {
     return Transcript.matching("").stream().map(Transcript::system).distinct();
   }
@@ -41,13 +44,14 @@ class DocumentedRepairsTest {
     Pattern changes = changes(system);
     String run = commands();
 
-    List<Path> untested = new ArrayList<>();
-    for (Path responder : files("scenarios/course", ".sh")) {
+    List<String> lines = lines(system);
+ List<Path> untested = new ArrayList<>(); for (Path responder : files("scenarios/course", ".sh")) {
       String script = Files.readString(responder).strip();
       Path drill = Path.of(responder.toString().replaceFirst("sh$", "yaml"));
       if (changes.matcher(script).find()
           && Files.readString(drill).contains("role: " + system)
-          && !run.contains(script)) {
+          && !lines.contains(OWN + responder.getFileName())
+ && !run.contains(script)) {
         untested.add(responder.getFileName());
       }
     }
@@ -87,9 +91,10 @@ class DocumentedRepairsTest {
 
   private static Pattern changes(String system) throws IOException {
     return Pattern.compile(
-        Files.readAllLines(Rig.ROOT.resolve(system).resolve("changes")).stream()
-            .filter(line -> !line.startsWith("#"))
-            .collect(joining("|")));
+        lines(system).stream() .filter(line -> !line.startsWith("#") && !line.startsWith(OWN)) .collect(joining("|"))); }
+
+  private static List<String> lines(String system) throws IOException {
+    return Files.readAllLines(Rig.ROOT.resolve(system).resolve("changes"));
   }
 
   /** Those of all systems, because a transcript can repair a system that its own depends on. */

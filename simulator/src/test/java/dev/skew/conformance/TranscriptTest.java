@@ -14,7 +14,7 @@ class TranscriptTest {
   /** The default profile plays a few transcripts of each system. */
   private static final String SAMPLE =
       "etcd/(leader-frozen|lost-data)|kubernetes/kubectl-|mysql/(primary-killed|re-seed)"
-          + "|postgres/(primary-killed|lock-queue)";
+          + "|postgres/(primary-killed|lock-queue)|chrony/stopped-daemon|store/hints";
 
   static List<Transcript> transcripts() throws IOException {
     return Transcript.matching(System.getProperty("transcripts", Soak.ENABLED ? "" : SAMPLE));
