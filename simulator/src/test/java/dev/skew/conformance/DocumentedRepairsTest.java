@@ -45,13 +45,14 @@ class DocumentedRepairsTest {
     String run = commands();
 
     List<String> lines = lines(system);
- List<Path> untested = new ArrayList<>(); for (Path responder : files("scenarios/course", ".sh")) {
+    List<Path> untested = new ArrayList<>();
+    for (Path responder : files("scenarios/course", ".sh")) {
       String script = Files.readString(responder).strip();
       Path drill = Path.of(responder.toString().replaceFirst("sh$", "yaml"));
       if (changes.matcher(script).find()
           && Files.readString(drill).contains("role: " + system)
           && !lines.contains(OWN + responder.getFileName())
- && !run.contains(script)) {
+          && !run.contains(script)) {
         untested.add(responder.getFileName());
       }
     }
@@ -91,7 +92,10 @@ class DocumentedRepairsTest {
 
   private static Pattern changes(String system) throws IOException {
     return Pattern.compile(
-        lines(system).stream() .filter(line -> !line.startsWith("#") && !line.startsWith(OWN)) .collect(joining("|"))); }
+        lines(system).stream()
+            .filter(line -> !line.startsWith("#") && !line.startsWith(OWN))
+            .collect(joining("|")));
+  }
 
   private static List<String> lines(String system) throws IOException {
     return Files.readAllLines(Rig.ROOT.resolve(system).resolve("changes"));

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/metrics.md lists what the reference cluster exports under faults. Run with {@code
+ * docs/reference/metrics.md lists what the reference cluster exports under faults. Run with {@code
  * -Dupdate=true} to regenerate it.
  */
 class MetricReferenceTest {
 
-  private static final Path DOCUMENT = Path.of("../docs/metrics.md");
+  private static final Path DOCUMENT = Path.of("../docs/reference/metrics.md");
 
   private static final Path CLUSTER =
       Path.of("engine/src/main/resources/dev/skew/rehearse/monitor/reference-cluster.yaml");

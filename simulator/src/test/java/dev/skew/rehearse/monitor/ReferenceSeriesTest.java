@@ -43,7 +43,7 @@ class ReferenceSeriesTest {
   void everyDocumentedMetricIsListed() throws IOException {
     List<String> documented =
         Pattern.compile("(?m)^\\| `(\\w+)` \\| (gauge|counter|untyped|histogram)")
-            .matcher(Files.readString(Path.of("../docs/metrics.md")))
+            .matcher(Files.readString(Path.of("../docs/reference/metrics.md")))
             .results()
             .map(row -> row.group(1) + (row.group(2).equals("histogram") ? "_bucket" : ""))
             .toList();

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/cli.md matches the commands' help; {@code -Dupdate=true} regenerates it. */
+/** docs/reference/cli.md matches the commands' help; {@code -Dupdate=true} regenerates it. */
 class CommandReferenceTest {
 
-  private static final Path DOCUMENT = Path.of("../docs/cli.md");
+  private static final Path DOCUMENT = Path.of("../docs/reference/cli.md");
 
   private static final String HEAD =
       """
       # Commands
 
       The `--help` output of every command. For the scenario format, see
-      [scenarios/README.md](../scenarios/README.md); for fault commands, see
+      [scenarios/README.md](../../scenarios/README.md); for fault commands, see
       [faults.md](faults.md).
 
       `--model N` selects the version of the simulation model and overrides the scenario's `model`

@@ -10,20 +10,20 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that docs/faults.md matches the grammar's help; run with {@code -Dupdate=true} to
- * regenerate it.
+ * Checks that docs/reference/faults.md matches the grammar's help; run with {@code -Dupdate=true}
+ * to regenerate it.
  */
 class FaultReferenceTest {
 
-  private static final Path DOCUMENT = Path.of("../docs/faults.md");
+  private static final Path DOCUMENT = Path.of("../docs/reference/faults.md");
 
   private static final String HEAD =
       """
       # Faults and operator actions
 
       `chaos` commands inject faults and perform operator actions. Use them in a
-      [scenario timeline](../scenarios/README.md), in the [shell](shell.md) or
-      [over HTTP](http.md). They affect only the simulation; nothing runs on your machine.
+      [scenario timeline](../../scenarios/README.md), in the [shell](../shell.md) or
+      [over HTTP](../http.md). They affect only the simulation; nothing runs on your machine.
 
       ```yaml
       timeline:

@@ -2,7 +2,6 @@ package dev.skew.system.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.StoreSettings.Versioning;
 import dev.skew.rehearse.shell.ShellAnswer;
@@ -10,6 +9,7 @@ import dev.skew.rehearse.shell.Terminal;
 import dev.skew.rehearse.simulation.TestScenarios;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rules of {@code like: cassandra}, each beside what the default store does. */
 class LikeCassandraTest {
