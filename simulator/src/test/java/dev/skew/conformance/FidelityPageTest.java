@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the results on the fidelity page match the transcripts. */
+/** Checks that the published results match the transcripts. */
 class FidelityPageTest {
 
-  private static final Path PAGE = Rig.PROJECT.resolve("docs/fidelity.md");
+  private static final Path PAGE = Rig.PROJECT.resolve("docs/reference/transcripts.md");
   private static final Pattern GENERATED =
       Pattern.compile("(?<=<!-- transcripts -->\n).*(?=<!-- end -->)", Pattern.DOTALL);
 
@@ -39,10 +39,9 @@ class FidelityPageTest {
     StringBuilder differences = new StringBuilder();
     for (Transcript transcript : transcripts) {
       table.append(
-          "| [%s](%s) | %s | %s | %s | %s |\n"
+          "| `%s` | %s | %s | %s | %s |\n"
               .formatted(
                   transcript.name(),
-                  Rig.PROJECT.resolve("docs").relativize(transcript.file()),
                   transcript.lines().get(0).replaceFirst("^# ", ""),
                   agreeing(transcript, Probe.Command.class),
                   agreeing(transcript, Probe.Series.class),
