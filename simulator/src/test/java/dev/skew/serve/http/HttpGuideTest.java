@@ -23,6 +23,7 @@ class HttpGuideTest {
 
   private static final Path REFERENCE = Path.of("../docs/http.md");
   private static final Path GUIDE = Path.of("../docs/guides/http-control.md");
+  private static final Path SETTINGS_PAGE = Path.of("../docs/reference/settings.md");
   private static final Path SETTINGS = Path.of("server/src/main/resources/reference.conf");
   private static final String TABLE =
       "| Setting | Default | Environment variable | Description |\n| --- | --- | --- | --- |\n";
@@ -94,14 +95,14 @@ class HttpGuideTest {
 
   @Test
   void everySettingIsInTheTable() throws IOException {
-    String guide = Files.readString(REFERENCE);
+    String guide = Files.readString(SETTINGS_PAGE);
     int begin = guide.contains(TABLE) ? guide.indexOf(TABLE) : guide.length();
     String written = guide.substring(0, begin) + TABLE + rows();
     if (Boolean.getBoolean("update")) {
-      Files.writeString(REFERENCE, written);
+      Files.writeString(SETTINGS_PAGE, written);
     }
 
-    assertThat(Files.readString(REFERENCE)).isEqualTo(written);
+    assertThat(Files.readString(SETTINGS_PAGE)).isEqualTo(written);
   }
 
   /** One row per key, with the comment above it; each dispatcher gets a single row. */
