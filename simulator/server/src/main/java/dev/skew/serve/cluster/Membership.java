@@ -19,6 +19,9 @@ import org.apache.pekko.cluster.typed.JoinSeedNodes;
 /**
  * Joins the servers registered in the journal, or forms a new cluster if none is alive, and then
  * writes heartbeats. Requires a dispatcher that may block on the database.
+ *
+ * <p>Unlike seed nodes, this cannot form a second cluster when the first node is slow to reach the
+ * others.
  */
 final class Membership extends AbstractBehavior<Membership.Command> {
 
