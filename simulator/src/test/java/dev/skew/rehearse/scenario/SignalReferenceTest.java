@@ -11,17 +11,24 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks docs/signals.md. Run with {@code -Dupdate=true} to regenerate its table of signals. */
+/** Checks docs/signals.md. {@code -Dupdate=true} regenerates docs/reference/signals.md. */
 class SignalReferenceTest {
 
   private static final Path DOCUMENT = Path.of("../docs/signals.md");
-  private static final String HEADING = "\n## Signals\n\n";
+  private static final Path REFERENCE = Path.of("../docs/reference/signals.md");
+  private static final String HEADER =
+      """
+      # Signals
+
+      A [binding](../signals.md#bindings) exports one of these under your own metric name.
+
+      | Signal | Type | Attributes | Description |
+      | --- | --- | --- | --- |
+      """;
 
   @Test
   void documentListsEverySignalAndPreset() throws IOException {
-    StringBuilder table =
-        new StringBuilder(
-            HEADING + "| Signal | Type | Attributes | Description |\n| --- | --- | --- | --- |\n");
+    StringBuilder table = new StringBuilder(HEADER);
     for (Signal signal : Signal.values()) {
       table.append(
           "| `%s` | %s | %s | %s |\n"
@@ -32,13 +39,12 @@ class SignalReferenceTest {
                   signal.description()));
     }
     if (Boolean.getBoolean("update")) {
-      String page = Files.readString(DOCUMENT);
-      Files.writeString(DOCUMENT, page.substring(0, page.indexOf(HEADING)) + table);
+      Files.writeString(REFERENCE, table);
     }
 
+    assertThat(Files.readString(REFERENCE)).isEqualTo(table.toString());
     assertThat(Files.readString(DOCUMENT))
-        .endsWith(table)
-        .contains(MetricPresets.NAMES.stream().map(name -> "/" + name + ".yml)").toList());
+        .contains(MetricPresets.NAMES.stream().map(name -> "| `" + name + "` |").toList());
   }
 
   @Test

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Checks the queries of docs/sql.md against their scenarios, and its list of tables; {@code
- * -Dupdate=true} regenerates that list.
+ * Checks the queries of docs/sql.md against their scenarios, and docs/reference/sql-tables.md;
+ * {@code -Dupdate=true} regenerates the latter.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SqlGuideTest {
 
   private static final Path GUIDE = Path.of("../docs/sql.md");
-  private static final String LIST_OF_TABLES = "## Tables\n";
+  private static final Path TABLES = Path.of("../docs/reference/sql-tables.md");
   private static final Pattern SCENARIO_OR_QUERY =
       Pattern.compile("in `([\\w-]+)`:|```sql\\n(.*?)```", Pattern.DOTALL);
   private static final String CONFLICTING_KEY = "carts:key-2";
@@ -151,21 +151,19 @@ class SqlGuideTest {
 
   @Test
   void theListOfTablesIsUpToDate() throws IOException, SqlQueryException {
-    String guide = Files.readString(GUIDE);
-    int end = guide.indexOf(LIST_OF_TABLES) + LIST_OF_TABLES.length();
-    String regenerated = guide.substring(0, end) + listOfTables();
+    String regenerated = "# SQL tables\n" + listOfTables();
     if (Boolean.getBoolean("update")) {
-      Files.writeString(GUIDE, regenerated);
+      Files.writeString(TABLES, regenerated);
     }
 
-    assertThat(Files.readString(GUIDE)).isEqualTo(regenerated);
+    assertThat(Files.readString(TABLES)).isEqualTo(regenerated);
   }
 
   private String listOfTables() throws SqlQueryException {
     SqlDatabase any = databases.values().iterator().next();
     StringBuilder list = new StringBuilder();
     for (List<?> table : any.execute("SHOW TABLES", List.of()).rows()) {
-      list.append("\n### %s\n\n%s\n\n".formatted(table.get(0), table.get(1)));
+      list.append("\n## %s\n\n%s\n\n".formatted(table.get(0), table.get(1)));
       list.append("| Column | Type | Description |\n| --- | --- | --- |\n");
       for (List<?> column : any.execute("DESCRIBE " + table.get(0), List.of()).rows()) {
         list.append("| `%s` | %s | %s |\n".formatted(column.get(0), column.get(1), column.get(3)));

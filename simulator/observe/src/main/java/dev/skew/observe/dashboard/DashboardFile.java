@@ -12,7 +12,27 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** The definition of a dashboard, in the format that docs/dashboards.md describes. */
+/**
+ * The definition of a built-in dashboard: a YAML resource with a title and panels.
+ *
+ * <p>Its {@code fragments}, and those of shared.yaml, are text to reuse in queries and limits:
+ * {@code ratio(a; b): $a / $b} is used as {@code $ratio(x; y)}.
+ *
+ * <p>A panel has a stable {@code id}, a {@code title} and a {@code target} in words. If it is
+ * {@code optional}, it is omitted when it has no rows. Its {@code type} is {@code table} (the
+ * default; a column per query), {@code figures} (a row per query), {@code bars} or {@code list} (a
+ * row per series), {@code heatmap} (a column per query with data), {@code matrix} (a column per
+ * value of the label in the query's title), {@code windows} (a row per series of its {@code
+ * subjects}; a query has no value until there is data for its {@code window}), {@code changes}, or
+ * one whose rows {@link CallRows} computes from queries in a fixed order.
+ *
+ * <p>A query has a {@code title} and a {@code query}. {@code formerly} is its previous text, under
+ * which stored runs keep their values.
+ *
+ * <p>Either can set {@code unit}, {@code row} and {@code limits}. {@code row} names a row by labels
+ * in braces, where {@code machine} is the instance without its port. Limits read {@code warn above
+ * 1, alert 2, page 3}, or use {@code below}, or {@code beyond} for absolute values.
+ */
 record DashboardFile(String title, List<PanelDefinition> panels) {
   private static final YamlTree.Kind KIND = new YamlTree.Kind("a dashboard", "a title and panels");
 

@@ -1,4 +1,4 @@
-# Fragments that all dashboards can use. docs/dashboards.md describes the format.
+# Fragments that all dashboards can use. DashboardFile describes the format.
 fragments:
   mustBeZero: warn above 0, page 0
   alertAboveZero: warn above 0, alert 0
