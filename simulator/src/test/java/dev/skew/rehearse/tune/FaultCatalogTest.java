@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class FaultCatalogTest {
 
-  private static final Path PAGE = Path.of("../docs/tuning.md");
+  private static final Path PAGE = Path.of("../docs/reference/planned-faults.md");
   private static final List<PlannedFault> ALL =
       Plans.ALL.stream().flatMap(each -> each.faults().stream()).toList();
 

@@ -239,7 +239,7 @@ final class BuiltInPlanner implements Planner {
     for (String fault : names) {
       if (!known.contains(fault)) {
         throw new IllegalArgumentException(
-            "unknown fault '%s'; the plan for these rules has %s; docs/tuning.md lists all faults"
+            "unknown fault '%s'; the plan for these rules has %s; docs/reference/planned-faults.md lists all faults"
                 .formatted(fault, planned.isEmpty() ? "none" : String.join(", ", planned)));
       }
     }
