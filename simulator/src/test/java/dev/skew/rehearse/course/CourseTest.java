@@ -97,14 +97,14 @@ class CourseTest {
   }
 
   @Test
-  @ResourceLock("docs/drills.md")
+  @ResourceLock("docs/reference/drills.md")
   void theGuideListsEveryDrill() throws IOException {
-    Path file = Path.of("../docs/drills.md");
+    Path file = Path.of("../docs/reference/drills.md");
     String table =
         course.drills().stream()
             .map(
                 drill ->
-                    "| %d | `%s` | %s | [%s](../scenarios/runbooks/%4$s.yml) |\n"
+                    "| %d | `%s` | %s | [%s](../../scenarios/runbooks/%4$s.yml) |\n"
                         .formatted(
                             drill.level().number(),
                             drill.name(),

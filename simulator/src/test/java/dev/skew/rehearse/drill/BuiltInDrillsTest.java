@@ -28,15 +28,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Every built-in drill earns gold with its script and fails without a response. Run with {@code
- * -Psoak -Dupdate=true} to regenerate the table in docs/drills.md.
+ * -Psoak -Dupdate=true} to regenerate the table in docs/reference/drills.md.
  */
 @Order(3)
-@ResourceLock("docs/drills.md")
+@ResourceLock("docs/reference/drills.md")
 class BuiltInDrillsTest {
 
   private static final Path SCENARIOS = Path.of("../scenarios");
   private static final Path SCRIPTS = SCENARIOS.resolve("drills");
-  private static final Path PAGE = Path.of("../docs/drills.md");
+  private static final Path PAGE = Path.of("../docs/reference/drills.md");
   private static final Pattern SEED = Pattern.compile("# Seed (\\d+):");
 
   /** Two hours are enough to diagnose a week-long scenario without faults. */
@@ -157,7 +157,7 @@ class BuiltInDrillsTest {
                 request, new DrillScript(runbook.log(), restarts.typed()), RunListener.NONE)
             .score();
     assertThat(reckless.medal()).as(name).isNotEqualTo(Medal.GOLD);
-    return "| [%s](../scenarios/%s.yaml) | %s | %d | %s | %s | %s |\n"
+    return "| [%s](../../scenarios/%s.yaml) | %s | %d | %s | %s | %s |\n"
         .formatted(
             name,
             name,

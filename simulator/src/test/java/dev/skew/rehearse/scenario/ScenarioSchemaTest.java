@@ -72,7 +72,7 @@ class ScenarioSchemaTest {
         .isEqualTo("\n" + ScenarioSchema.reference() + "\n");
   }
 
-  /** These are tested by their responders, and listed in docs/drills.md. */
+  /** These are tested by their responders, and listed in docs/reference/drills.md. */
   static boolean isCourseDrill(Path file) {
     return DIRECTORY.relativize(file).startsWith("course");
   }
