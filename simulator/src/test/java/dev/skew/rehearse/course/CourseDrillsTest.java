@@ -30,6 +30,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Plays drills with the reference responder, and each cause with bad ones: two drills, or all in
  * the soak profile. {@code -Dskew.drill=REGEX} selects drills by name.
+ *
+ * <p>To add a drill, put {@code NAME.yaml} and its responder {@code NAME.sh} in {@code
+ * scenarios/course}, list it in {@code index.txt}, and add a row to {@code CourseRunbooksTest} for
+ * each branch of its runbook.
  */
 @Order(3)
 @Execution(ExecutionMode.CONCURRENT)

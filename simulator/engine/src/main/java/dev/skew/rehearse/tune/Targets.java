@@ -33,6 +33,24 @@ import java.util.stream.Collectors;
  *   <li>{@code ROLE-majority}: more than half of the machines of a role
  *   <li>{@code system}: everything at once, as for traffic or monitoring
  * </ul>
+ *
+ * <p>The systems add these kinds, with these variables:
+ *
+ * <ul>
+ *   <li>{@code service}, {@code consumer}, {@code cache}, {@code queue}, {@code prober}: service,
+ *       object, version, work in milliseconds, and requests unless it only consumes a queue
+ *   <li>{@code site}, {@code tls} (an ingress): the same, and host
+ *   <li>{@code endpoint}, {@code job}: those of the service, and endpoint or job
+ *   <li>{@code call}, {@code pool} (an edge): those of the caller, dependency and prefix
+ *   <li>{@code callee}, {@code external}, {@code database}: service, name, host, caller, and
+ *       external for a provider
+ *   <li>{@code workload} (runs a server), {@code pods}, {@code cronjob}: workload, type, object,
+ *       namespace; if known, replicas, redundant, memory, limit, headroom, cpu, cpuLimit, quota,
+ *       used
+ * </ul>
+ *
+ * <p>A component on machines has nodes, hosts (the same with spaces), first, unit, ofRole, cores,
+ * memory and disk, and with several machines second and others. Every target has ROLE_majority.
  */
 public final class Targets {
   /** The kind, and the component, of faults that hit no component in particular. */
