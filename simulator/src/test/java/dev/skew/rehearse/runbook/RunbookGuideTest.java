@@ -1,5 +1,6 @@
 package dev.skew.rehearse.runbook;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
@@ -53,7 +54,14 @@ class RunbookGuideTest {
       lag.type("sleep 40");
       String fresh = lag.type("runbook stale-reads").out();
       assertThat(fresh).contains("[x]  2");
-      return List.of(crisis.type("runbook").out(), catchingUp, fresh);
+      String firing =
+          crisis
+              .type("runbook")
+              .out()
+              .lines()
+              .filter(line -> line.startsWith("!"))
+              .collect(joining("\n", "...\n", "\n...\n"));
+      return List.of(firing, catchingUp, fresh);
     }
   }
 
