@@ -79,12 +79,22 @@ class CommandReferenceTest {
     String overview = help("--help");
     Stream<String> listed =
         overview
-            .substring(overview.indexOf("Commands:"))
             .lines()
             .filter(line -> line.matches("  [a-z].*"))
             .map(line -> line.strip().split(" ", 2)[0]);
 
     assertThat(listed).containsExactlyInAnyOrderElementsOf(withHelp());
+  }
+
+  @Test
+  void theOverviewGroupsCommandsByJob() {
+    assertThat(help("--help"))
+        .doesNotContain("Commands:")
+        .containsPattern("Describe your system:\\R  init ")
+        .containsPattern("Validate alerts:\\R  tune .*\\R  backtest ")
+        .containsSubsequence("Train on-call engineers:", "  connect ", "Run a server:", "  serve ");
+    assertThat(help("help")).isEqualTo(help("--help"));
+    assertThat(help("run", "--help")).doesNotContain("Validate alerts:");
   }
 
   private static List<String> withHelp() {

@@ -180,6 +180,7 @@ public final class Main {
     CommandLine commandLine = new CommandLine(skew);
     commandsToLoad(arguments).forEach(name -> commandLine.addSubcommand(name, create(name)));
     addStandardOptions(commandLine);
+    SkewCommand.groupByJob(commandLine);
     commandLine.getSubcommands().values().forEach(this::addStandardOptions);
     CommandLine chaos = commandLine.getSubcommands().get("chaos");
     if (chaos != null) {

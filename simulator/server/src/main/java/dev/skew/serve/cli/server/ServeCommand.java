@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
       "Start the server for the web UI and the HTTP API.",
       "",
       "Settings are read from flags, then from --config, then from environment variables such as"
-          + " SKEW_PORT; the first one wins. The API reference is served at /docs."
+          + " SKEW_PORT; the first one wins. The manual is served at /manual/, and the API"
+          + " reference at /docs."
     })
 public final class ServeCommand extends CliCommand {
 
