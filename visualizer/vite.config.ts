@@ -20,11 +20,12 @@ export default defineConfig({
       // The server accepts only same-origin requests.
       "/api": { target: server, ws: true, changeOrigin: true, headers: { Origin: server } },
       "/docs": { target: server, changeOrigin: true },
+      "/manual": { target: server, changeOrigin: true },
       "/operations": { target: server, changeOrigin: true },
     },
   },
   test: {
-    include: ["src/**/*.test.{ts,tsx}"],
+    include: ["src/**/*.test.{ts,tsx}", "manual/*.test.mjs"],
     pool: "threads",
     isolate: false,
     // Node.js cannot load the ES modules of this package unless they are bundled.
