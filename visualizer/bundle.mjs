@@ -1,6 +1,6 @@
-// Builds the web UI for Maven: installs if the lockfile changed, bundles if a source changed, and
-// copies the result to web/ in the directory given as the argument (default: target/classes). The
-// cache is in .build, which `mvn clean` keeps.
+// Builds the web UI and the manual's site for Maven: installs if the lockfile changed, bundles if a
+// source changed, and copies the results to web/ and manual/ in the directory given as the argument
+// (default: target/classes). The cache is in .build, which `mvn clean` keeps.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -14,10 +14,16 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { withLock } from "./lock.mjs";
+import { stage } from "./manual/pages.mjs";
 
-const OUTPUT = join(process.argv[2] ?? "target/classes", "web");
+const OUTPUT = process.argv[2] ?? "target/classes";
 const CONTRACT = "../simulator/server/src/main/resources/openapi.yaml";
 const SOURCES = ["src", "index.html", "package.json", "vite.config.ts", "bundle.mjs", CONTRACT];
+const MANUAL = [
+  "manual/pages.mjs",
+  "manual/.vitepress/config.mjs",
+  "manual/.vitepress/theme/index.mjs",
+];
 
 function files(path) {
   return existsSync(path) && !path.includes(".")
@@ -50,6 +56,8 @@ function npm(...args) {
   execFileSync("npm", args, { stdio: "inherit", shell: process.platform === "win32" });
 }
 
+let part = "web UI";
+
 function bundle() {
   if (Number.parseInt(process.versions.node) < 20) {
     throw new Error(`Node.js 20 or later is required; found ${process.versions.node}`);
@@ -58,16 +66,26 @@ function bundle() {
   runIfChanged("bundle", ["package-lock.json", ...SOURCES], ".build/web", () =>
     npm("run", "build"),
   );
-  cpSync(".build/web", OUTPUT, { recursive: true });
+  cpSync(".build/web", join(OUTPUT, "web"), { recursive: true });
+
+  // It comes last, so that its failure leaves the web UI in place.
+  part = "manual";
+  const pages = stage();
+  runIfChanged("manual", ["package-lock.json", ...MANUAL, ...pages], ".build/manual", () =>
+    npm("exec", "--", "vitepress", "build", "manual"),
+  );
+  cpSync(".build/manual", join(OUTPUT, "manual"), { recursive: true });
 }
 
-rmSync(OUTPUT, { recursive: true, force: true });
+for (const directory of ["web", "manual"]) {
+  rmSync(join(OUTPUT, directory), { recursive: true, force: true });
+}
 try {
   mkdirSync(".build", { recursive: true });
   // The visualizer and simulator modules both run this script, possibly at the same time.
   await withLock(".build/lock", bundle);
 } catch (failure) {
-  console.error(`The web UI could not be built: ${failure.message}`);
-  // With SKEW_PAGE=optional, the build continues without the web UI.
+  console.error(`The ${part} could not be built: ${failure.message}`);
+  // With SKEW_PAGE=optional, the build continues without that part.
   process.exitCode = process.env.SKEW_PAGE === "optional" ? 0 : 1;
 }

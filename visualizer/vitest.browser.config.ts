@@ -3,7 +3,7 @@ import { defineConfig } from "vitest/config";
 /** Browser tests of the web UI of the running server at SKEW_SERVER. */
 export default defineConfig({
   test: {
-    include: ["test/**/*.e2e.ts"],
+    include: [process.env["SKEW_PICTURES"] ? "test/pictures.ts" : "test/**/*.e2e.ts"],
     // Timeouts only end tests that hang, so they allow for a busy machine.
     testTimeout: 300_000,
     hookTimeout: 300_000,

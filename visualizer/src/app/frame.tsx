@@ -1,5 +1,7 @@
+import { ActionIcon, Tooltip } from "@mantine/core";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
+import { absoluteUrl } from "../base/base-path";
 import { AccountMenu } from "./account-menu";
 import styles from "./frame.module.css";
 import iconUrl from "./icon.svg";
@@ -29,6 +31,7 @@ export function Frame(props: {
         {props.controls && <div className={styles.controls}>{props.controls}</div>}
         <div className={styles.tools}>
           <AccountMenu isCompact={props.controls !== undefined} />
+          {props.controls === undefined && <ManualLink />}
           <ThemeButton />
           <KeyHelpButton />
         </div>
@@ -38,5 +41,26 @@ export function Frame(props: {
         {props.children}
       </main>
     </div>
+  );
+}
+
+/** The header has no room for it in a sandbox or on a phone. */
+function ManualLink() {
+  return (
+    <Tooltip label="Manual">
+      <ActionIcon
+        component="a"
+        visibleFrom="sm"
+        href={absoluteUrl("/manual/")}
+        target="_blank"
+        variant="subtle"
+        color="gray"
+        aria-label="Manual"
+      >
+        <svg aria-hidden width={16} height={16} fill="none" stroke="currentColor">
+          <path d="M8 3.5c-2-1-4-1-6.5-1v10c2.5 0 4.5 0 6.5 1 2-1 4-1 6.5-1v-10c-2.5 0-4.5 0-6.5 1v10" />
+        </svg>
+      </ActionIcon>
+    </Tooltip>
   );
 }

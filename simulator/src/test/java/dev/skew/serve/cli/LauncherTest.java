@@ -78,6 +78,18 @@ class LauncherTest {
   }
 
   @Test
+  void aChangeOfTheManualConcernsOnlyTheServer() throws Exception {
+    start("", "serve");
+    Path site = Files.createDirectory(checkout.resolve("simulator/target/resources/manual"));
+
+    edit("docs/install.md");
+
+    assertThat(start("", "run")).doesNotContain("building");
+    assertThat(start("", "serve")).contains("building");
+    assertThat(site).exists();
+  }
+
+  @Test
   void aFailedWebUiIsBuiltAgainOnlyAfterAChangeOrOnRequest() throws Exception {
     program("mvn", "mkdir -p simulator/target/lib && : >simulator/target/skew-simulator-1.jar");
     assertThat(start("", "serve")).contains("plus the web UI", "could not be built");

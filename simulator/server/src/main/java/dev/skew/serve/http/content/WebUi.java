@@ -79,9 +79,11 @@ public final class WebUi {
       read("index.html").map(bytes -> new String(bytes, StandardCharsets.UTF_8));
 
   public List<Endpoint> all() {
-    return Stream.concat(
+    return Stream.of(
             ROUTES.stream().map(route -> Access.PUBLIC.get(route, this::document)),
-            Stream.of(Access.PUBLIC.get("/assets/{file}", this::asset)))
+            Stream.of(Access.PUBLIC.get("/assets/{file}", this::asset)),
+            Manual.endpoints().stream())
+        .flatMap(endpoints -> endpoints)
         .toList();
   }
 
@@ -127,8 +129,11 @@ public final class WebUi {
   }
 
   private static Optional<byte[]> read(String file) {
-    try (InputStream in =
-        WebUi.class.getClassLoader().getResourceAsStream(RESOURCE_DIRECTORY + file)) {
+    return resource(RESOURCE_DIRECTORY + file);
+  }
+
+  static Optional<byte[]> resource(String name) {
+    try (InputStream in = WebUi.class.getClassLoader().getResourceAsStream(name)) {
       return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,0 +1,73 @@
+// Takes the pictures of the manual from the server at SKEW_SERVER: `npm run pictures`.
+//
+// docs/k9s.svg shows a terminal instead. Start `skew connect pages-unavailable --seed 1`, type
+// `wait`, and run k9s in tmux with the variables that it printed. Then, in docs/:
+//   tmux capture-pane -e -p | python3 terminal-svg.py > k9s.svg
+import { readFileSync } from "node:fs";
+import type { Page } from "playwright-core";
+import { test, waitForView } from "./browser";
+import { callApi } from "./server";
+import { enter, focusTerminal } from "./terminal";
+
+const doc = (path: string) => readFileSync(`../docs/${path}`, "utf8");
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+async function save(page: Page, name: string, height = 800): Promise<void> {
+  await waitForView(page);
+  await page.mouse.move(0, 0);
+  await page.screenshot({
+    path: `../docs/images/${name}.png`,
+    clip: { x: 0, y: 0, width: 1440, height },
+  });
+}
+
+test("a drill", async ({ open }) => {
+  const order = { drill: "sporadic-errors", seed: 1 };
+  const { id, token } = await callApi<{ id: string; token: string }>(
+    "/api/course/attempts",
+    "",
+    order,
+  );
+  const page = await open(`/sandboxes/${id}`, { token, width: 1440 });
+  await button(page, "Skip ahead").click();
+  await button(page, "Acknowledge").first().waitFor();
+  await focusTerminal(page);
+  await enter(page, "kubectl get deployments", "UP-TO-DATE");
+  await page.getByRole("figure", { name: "Errors of ingress" }).waitFor();
+  await save(page, "drill");
+});
+
+test("a replay", async ({ open }) => {
+  const postmortem = /```text\n(.*?)\n```/s.exec(doc("guides/replay-incident.md"))?.[1] ?? "";
+  const page = await open("/incidents");
+  await page.getByLabel("Name").fill("Checkout errors");
+  await page.getByLabel("Timeline", { exact: true }).fill(postmortem);
+  await button(page, "Import").click();
+  await button(page, "Confirm all facts").click();
+  await button(page, "Reset the affected").waitFor();
+  await page.getByLabel("Cause to fit").fill("app-pool-leak");
+  await button(page, "Fit to the record").click();
+  await page
+    .getByRole("status")
+    .getByText(/recorded cause.* matches the record/)
+    .waitFor();
+  await page
+    .getByRole("img", { name: "Chart of Failed requests at the ingress" })
+    .evaluate((chart) => {
+      chart.scrollIntoView({ block: "end" });
+    });
+  await save(page, "replay");
+});
+
+test("the coverage map", async ({ open }) => {
+  const order = { rules: doc("example/rules.yml"), system: doc("example/system.yaml") };
+  const { id } = await callApi<{ id: string }>("/api/tunings", "", order);
+  const page = await open(`/rules?tuning=${id}`);
+  await page
+    .getByRole("button", { name: /^orders \(service\): \d+ gap/ })
+    .waitFor({ timeout: 280_000 });
+  await page.getByRole("heading", { name: "Coverage map" }).evaluate((heading) => {
+    heading.scrollIntoView({ block: "start" });
+  });
+  await save(page, "coverage", 552);
+});
