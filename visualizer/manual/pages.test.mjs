@@ -6,7 +6,7 @@ import { adapt, anchor, pages, ROOT, sidebar } from "./pages.mjs";
 const links = (items) => items.flatMap((item) => [item.link ?? [], links(item.items ?? [])].flat());
 
 test("every page is in the sidebar once", () => {
-  const written = readdirSync(join(ROOT, "docs"), { recursive: true })
+  const written = readdirSync(join(ROOT, "docs"), { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".md") && !/^(example[\w-]*|extending)\//.test(file))
     .map((file) => `/${file}`);
   const listed = links(sidebar());
