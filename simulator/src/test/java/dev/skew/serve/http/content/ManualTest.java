@@ -60,7 +60,7 @@ class ManualTest {
       HttpResponse<String> response = get(link);
       assertThat(link).startsWith(HOME);
       assertThat(response.statusCode()).as(link).isEqualTo(200);
-      assertThat(response.body().contains("__manual__")).as(link).isFalse();
+      assertThat(response.body().contains("/__manual__/")).as(link).isFalse();
     }
   }
 

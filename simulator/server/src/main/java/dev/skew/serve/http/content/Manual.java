@@ -52,7 +52,7 @@ final class Manual {
         : Responses.completed(
             HttpResponse.create()
                 .withStatus(StatusCodes.FOUND)
-                .addHeader(RawHeader.create("Location", call.basePath() + "/manual/")));
+                .addHeader(RawHeader.create("Location", "/manual/")));
   }
 
   private static CompletionStage<HttpResponse> send(Call call, String file) {
