@@ -107,7 +107,7 @@ public final class DrillServer {
   private StdioServerTransportProvider transport(
       McpJsonMapper json, InputStream in, OutputStream out) {
     InputStream watched =
-        new FilterInputStream(in) {
+        new FilterInputStream(PingFilter.start(in, out, MAX_MESSAGE)) {
           @Override
           public int read(byte[] bytes, int offset, int length) throws IOException {
             int count = super.read(bytes, offset, length);
