@@ -25,9 +25,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.pattern.StatusReply;
 import org.junit.jupiter.api.AfterEach;
@@ -49,22 +54,25 @@ class SandboxEntityTest {
         - { name: config, target: consensus, open: { rate: 20/s }, keys: { count: 5 }, mix: { write: 100 } }
       """;
 
-  private static final SandboxDefinition DEFINITION =
-      new SandboxDefinition(
-          "s.yaml",
-          SCENARIO,
-          5,
-          "",
-          SandboxDefinition.Omission.NONE,
-          false,
-          3,
-          new SandboxDefinition.TokenHashes("", ""),
-          Instant.EPOCH,
-          Model.DEFAULT.number(),
-          List.of(),
-          MonitoringFiles.NONE,
-          null,
-          "");
+  private static final SandboxDefinition DEFINITION = definition(SCENARIO);
+
+  private static SandboxDefinition definition(String scenario) {
+    return new SandboxDefinition(
+        "s.yaml",
+        scenario,
+        5,
+        "",
+        SandboxDefinition.Omission.NONE,
+        false,
+        3,
+        new SandboxDefinition.TokenHashes("", ""),
+        Instant.EPOCH,
+        Model.DEFAULT.number(),
+        List.of(),
+        MonitoringFiles.NONE,
+        null,
+        "");
+  }
 
   private ActorTestKit kit;
 
@@ -80,17 +88,13 @@ class SandboxEntityTest {
     kit.shutdownTestKit();
   }
 
+  private static SandboxRunFactory factory() {
+    return new SandboxRunFactory(
+        Clock.systemUTC(), List.of(), firing -> {}, over -> {}, new MemoryBudget(1 << 30, 1 << 30));
+  }
+
   private ActorRef<Command> start(String id) {
-    return kit.spawn(
-        SandboxEntity.create(
-            id,
-            new SandboxRunFactory(
-                Clock.systemUTC(),
-                List.of(),
-                firing -> {},
-                over -> {},
-                new MemoryBudget(1 << 30, 1 << 30))),
-        id + UUID.randomUUID());
+    return kit.spawn(SandboxEntity.create(id, factory()), id + UUID.randomUUID());
   }
 
   private <T> T ask(
@@ -115,6 +119,34 @@ class SandboxEntityTest {
         sandbox,
         (ActorRef<StatusReply<Pace>> replyTo) -> new SandboxProtocol.SetPace(old -> pace, replyTo));
     Poll.until(() -> query(sandbox, SandboxRun::nowNanos) >= second * SimTime.SECOND);
+  }
+
+  @Test
+  void aReopenedSandboxReportsProgressWhileItsHistoryIsComputed() {
+    CompletableFuture<Void> release = new CompletableFuture<>();
+    Executor pool =
+        kit.system().dispatchers().lookup(DispatcherSelector.fromConfig("skew.history-dispatcher"));
+    IntStream.range(0, 8).forEach(thread -> pool.execute(release::join));
+    SandboxState stored =
+        SandboxState.NONE.with(
+            new SandboxEvent.Created(
+                definition(SCENARIO + "history: 1h\n"), Pace.running(1), InheritedHistory.NONE));
+    ActorRef<SandboxRunActor.Command> run =
+        kit.spawn(factory().behavior("a", stored, kit.system().ignoreRef(), new SandboxStatus()));
+    TestProbe<StatusReply<Long>> caller = kit.createTestProbe();
+    SandboxRunActor.Query<Long> query =
+        new SandboxRunActor.Query<>(SandboxRun::nowNanos, caller.ref());
+
+    try {
+      run.tell(query);
+      run.tell(new SandboxRunActor.Waiting(query, System.nanoTime() - 15 * SimTime.SECOND));
+
+      assertThat(caller.receiveMessage(Duration.ofSeconds(60)).getError())
+          .hasMessage(
+              "the sandbox is recovering and computing its history (waiting to start); retry later");
+    } finally {
+      release.complete(null);
+    }
   }
 
   @Test

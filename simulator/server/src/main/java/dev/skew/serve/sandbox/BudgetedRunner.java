@@ -8,6 +8,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /** Runs the replays behind reports, recordings and forks within the server's memory budget. */
@@ -26,11 +27,16 @@ public record BudgetedRunner(MemoryBudget budget) implements SimulationRunner {
    */
   public Optional<Report> runWhile(
       RunRequest request, RunListener listener, BooleanSupplier condition) {
+    return runWatched(request, listener, nowNanos -> condition.getAsBoolean());
+  }
+
+  /** The same with a condition that is given the virtual time. */
+  Optional<Report> runWatched(RunRequest request, RunListener listener, LongPredicate condition) {
     try (MemoryBudget.Lease lease = budget.leaseForReplay()) {
       reserve(lease, MemoryEstimate.initialBytes(request.scenario()));
       long fixedBytes = MemoryEstimate.fixedBytes(request.scenario());
       try (Run run = Run.begin(request, listener)) {
-        while (!run.isFinished() && condition.getAsBoolean()) {
+        while (!run.isFinished() && condition.test(run.nowNanos())) {
           advance(run);
           reserve(lease, fixedBytes + run.estimatedBytes());
         }

@@ -3,12 +3,15 @@ package dev.skew.serve.sandbox;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.sandbox.SandboxRunActor.Command;
 import dev.skew.serve.sandbox.SandboxRunActor.Overdue;
 import dev.skew.serve.sandbox.SandboxRunActor.Prepared;
 import dev.skew.serve.sandbox.SandboxRunActor.Setup;
 import dev.skew.serve.sandbox.SandboxRunActor.Stop;
+import dev.skew.serve.sandbox.SandboxRunActor.Waiting;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongPredicate;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
@@ -41,6 +46,11 @@ final class HistoryPreparation {
   /** How often to send a query, for about three minutes in all. */
   static final int MAX_ATTEMPTS = 90;
 
+  /** How long after its creation a sandbox that has not run keeps its callers waiting. */
+  private static final Duration FIRST_START = MAX_WAIT.multipliedBy(MAX_ATTEMPTS - 5);
+
+  private final AtomicInteger simulations = new AtomicInteger();
+  private volatile String progress = "waiting to start";
   private final AtomicBoolean isWanted = new AtomicBoolean(true);
   private final ActorContext<Command> context;
   private final StashBuffer<Command> stash;
@@ -82,10 +92,20 @@ final class HistoryPreparation {
             .dispatchers()
             .lookup(DispatcherSelector.fromConfig("skew.history-dispatcher"));
     SimulationRunner runner =
-        (healthy, listener) ->
-            budgeted
-                .runWhile(healthy, listener, isWanted::get)
-                .orElseThrow(CancellationException::new);
+        (healthy, listener) -> {
+          int number = simulations.incrementAndGet();
+          String end = DisplayText.clock(healthy.scenario().duration().toNanos());
+          LongPredicate watcher =
+              nowNanos -> {
+                progress =
+                    "simulation %d is at %s of %s"
+                        .formatted(number, DisplayText.clock(nowNanos), end);
+                return isWanted.get();
+              };
+          return budgeted
+              .runWatched(healthy, listener, watcher)
+              .orElseThrow(CancellationException::new);
+        };
     context.pipeToSelf(
         CompletableFuture.supplyAsync(
             () -> Calibration.of(request.scenario(), request.seed(), runner), pool),
@@ -100,7 +120,7 @@ final class HistoryPreparation {
         .onMessageEquals(Overdue.OVERDUE, this::onOverdue)
         .onAnyMessage(
             command -> {
-              stash.stash(command);
+              stash.stash(Waiting.of(command));
               return Behaviors.same();
             })
         .onSignal(PostStop.class, signal -> onStop())
@@ -119,19 +139,34 @@ final class HistoryPreparation {
         SandboxRunActor.explain(context, Objects.requireNonNullElse(cause, failure)));
   }
 
+  /**
+   * The queries of a new sandbox are sent again, so that its creator needs no retries. Any other
+   * sandbox is recovering, and reports its progress as it does during the replay.
+   */
   private Behavior<Command> onOverdue() {
-    List<Command> waiting = new ArrayList<>();
-    stash.forEach(waiting::add);
+    Instant created = Objects.requireNonNull(setup.stored().plan()).created();
+    boolean isNew =
+        setup.stored().reachedNanos() == 0 && created.plus(FIRST_START).isAfter(Instant.now());
+    List<Waiting> waiting = new ArrayList<>();
+    stash.forEach(command -> waiting.add(Waiting.of(command)));
     stash.clear();
-    for (Command command : waiting) {
-      if (command instanceof SandboxRunActor.Query<?>) {
-        SandboxRunActor.reject(
-            command, new SandboxException(SandboxException.Kind.UNAVAILABLE, NOT_READY));
+    for (Waiting each : waiting) {
+      if (isNew && each.command() instanceof SandboxRunActor.Query<?>) {
+        reject(each, NOT_READY);
+      } else if (!isNew && each.replyTo() != null && each.isOverdue()) {
+        reject(
+            each,
+            "the sandbox is recovering and computing its history (" + progress + "); retry later");
       } else {
-        stash.stash(command);
+        stash.stash(each);
       }
     }
     return Behaviors.same();
+  }
+
+  private static void reject(Command command, String reason) {
+    SandboxRunActor.reject(
+        command, new SandboxException(SandboxException.Kind.UNAVAILABLE, reason));
   }
 
   private Behavior<Command> onStop() {

@@ -119,7 +119,21 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
       SandboxStatus status,
       Consumer<SandboxRun> onProgress) {}
 
-  private record Waiting(Command command, long sinceWallNanos) {}
+  /** A request that waits for recovery, which includes the {@link HistoryPreparation}. */
+  record Waiting(Command command, long sinceWallNanos) implements Command {
+    static Waiting of(Command command) {
+      return command instanceof Waiting earlier ? earlier : new Waiting(command, wallNanos());
+    }
+
+    boolean isOverdue() {
+      return wallNanos() - sinceWallNanos > MAX_WAIT_NANOS;
+    }
+
+    @Override
+    public @Nullable ActorRef<? extends StatusReply<?>> replyTo() {
+      return command.replyTo();
+    }
+  }
 
   private final TimerScheduler<Command> timers;
   private final Clock clock;
@@ -243,10 +257,11 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
   }
 
   private Behavior<Command> onCommand(Command command) {
-    if (isRecovering() && command.replyTo() != null) {
-      waiting.add(new Waiting(command, wallNanos()));
+    Waiting request = Waiting.of(command);
+    if (isRecovering() && request.replyTo() != null) {
+      waiting.add(request);
     } else {
-      handle(command);
+      handle(request.command());
     }
     return this;
   }
@@ -361,8 +376,7 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
   }
 
   private void expireWaiting() {
-    while (!waiting.isEmpty()
-        && wallNanos() - waiting.element().sinceWallNanos() > MAX_WAIT_NANOS) {
+    while (!waiting.isEmpty() && waiting.element().isOverdue()) {
       String progress =
           "the sandbox is recovering and has replayed %s of %s; retry later"
               .formatted(DisplayText.clock(run.nowNanos()), DisplayText.clock(resumeNanos));

@@ -34,6 +34,9 @@ import javax.net.ssl.SSLException;
  */
 public record RemoteSandbox(URI server, String token, String base, Consumer<String> onDivergence) {
 
+  /** The server waits 15 seconds before each refusal, so these take about three minutes. */
+  private static final int RECOVERY_RETRIES = 11;
+
   private static final ObjectMapper JSON = JsonText.mapper();
   private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
 
@@ -120,7 +123,17 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
   }
 
   private String send(HttpRequest request) {
-    return body(exchange(request));
+    HttpResponse<String> response = exchange(request);
+    for (int i = 0;
+        i < RECOVERY_RETRIES && request.method().equals("GET") && isRecovering(response);
+        i++) {
+      response = exchange(request);
+    }
+    return body(response);
+  }
+
+  private static boolean isRecovering(HttpResponse<String> response) {
+    return response.statusCode() == 503 && response.body().contains("the sandbox is recovering");
   }
 
   private String body(HttpResponse<String> response) {
