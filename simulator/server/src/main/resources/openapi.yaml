@@ -9,7 +9,8 @@ info:
     limited to the telemetry and operator actions of an on-call engineer.
 
     Numeric times are virtual seconds since the start of the run. Errors are returned as
-    `application/problem+json` (RFC 9457), with an explanation in `detail`.
+    `application/problem+json` (RFC 9457), with an explanation in `detail`. Every route that takes a
+    body answers 413 if it is too large.
 servers: [{ url: / }]
 
 tags:

@@ -5,6 +5,7 @@ import dev.skew.rehearse.drill.Remark;
 import dev.skew.serve.sandbox.ResponderActivity.Acknowledgement;
 import dev.skew.serve.sandbox.ResponderActivity.Line;
 import dev.skew.serve.sandbox.ResponderActivity.StoredSilence;
+import dev.skew.serve.training.Attempt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,8 +14,6 @@ import java.util.TreeMap;
 
 /** What one sandbox stores under the name of a person. */
 record PersonalRecords(String name, SandboxState state) {
-
-  private static final String DELETED = "deleted person";
 
   private record Action(long atNanos, String kind, String text, String by) {}
 
@@ -140,11 +139,11 @@ record PersonalRecords(String name, SandboxState state) {
   /** A score has names in its claims and hints, and in the evidence for a diagnosis. */
   private String anonymized(String score) {
     return score
-        .replace("\"who\":\"" + name + "\"", "\"who\":\"" + DELETED + "\"")
-        .replace("\"" + name + " submitted ", "\"" + DELETED + " submitted ");
+        .replace("\"who\":\"" + name + "\"", "\"who\":\"" + Attempt.DELETED + "\"")
+        .replace("\"" + name + " submitted ", "\"" + Attempt.DELETED + " submitted ");
   }
 
   private String hide(String author) {
-    return author.equals(name) ? DELETED : author;
+    return author.equals(name) ? Attempt.DELETED : author;
   }
 }

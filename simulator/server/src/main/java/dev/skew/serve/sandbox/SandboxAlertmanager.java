@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.shell.Alertmanager;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Turn;
+import dev.skew.serve.training.Attempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -88,6 +89,9 @@ public record SandboxAlertmanager(Routing routing, ResponderActivity activity, l
       matchers.add(
           new ResponderActivity.Matcher(
               words.get(i), words.get(i + 2), operator.endsWith("~"), operator.startsWith("=")));
+    }
+    if (person.isEmpty() && Attempt.isReserved(words.get(4))) {
+      throw new SandboxException(SandboxException.Kind.MALFORMED, "the author" + Attempt.RESERVED);
     }
     long untilNanos = Long.parseLong(words.get(3));
     return new SandboxProtocol.Silence(

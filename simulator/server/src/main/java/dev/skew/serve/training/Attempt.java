@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.scenario.Scenario;
 import java.security.SecureRandom;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +39,12 @@ public record Attempt(
 
   public static final String NAME_RULE =
       "1 to 40 letters, digits, spaces, dots, underscores or hyphens, or an email address";
+
+  /** Stands for every deleted person, so nobody may take it. */
+  public static final String DELETED = "deleted person";
+
+  public static final String RESERVED =
+      " must not be a spelling of \"" + DELETED + "\", which is reserved; choose another name";
 
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N} ._-]{1,40}");
   private static final Pattern EMAIL =
@@ -117,6 +124,13 @@ public record Attempt(
   /** An unpredictable seed that is short enough to type and exact in JavaScript. */
   public static long freshSeed() {
     return 1L + RANDOM.nextInt(999_999_999);
+  }
+
+  /** Whether a name reads as {@link #DELETED}, in any case and with any separators or accents. */
+  public static boolean isReserved(String name) {
+    return Normalizer.normalize(name, Normalizer.Form.NFKD)
+        .replaceAll("[^\\p{L}\\p{N}@]", "")
+        .equalsIgnoreCase(DELETED.replace(" ", ""));
   }
 
   /** Whether a name follows {@link #NAME_RULE}. */

@@ -177,12 +177,13 @@ class DraftEndpointsTest {
   @Test
   void invalidUploadsAreRefusedWithTheReason() {
     assertRefused("1 to 5000 files");
-    assertRefused("1 to 5000 files", Collections.nCopies(5001, COMPOSE).toArray(SourceText[]::new));
+    assertRefused(
+        413, "1 to 5000 files", Collections.nCopies(5001, COMPOSE).toArray(SourceText[]::new));
     assertRefused("two files have this name", COMPOSE, new SourceText("shop/./compose.yaml", ""));
     assertRefused("within the upload", new SourceText("../compose.yaml", ""));
     assertRefused("within the upload", new SourceText("/compose.yaml", ""));
     assertRefused("printable", new SourceText("a\nb", ""));
-    assertRefused("8 MiB", new SourceText("a.yaml", " ".repeat(9 << 20)));
+    assertRefused(413, "8 MiB", new SourceText("a.yaml", " ".repeat(9 << 20)));
     assertRefused("no manifests", new SourceText("notes.txt", "hello"));
     assertThat(draft(List.of("web=toaster"), COMPOSE).at("/problems/0").asText())
         .contains("'web=toaster' is invalid");
@@ -218,8 +219,12 @@ class DraftEndpointsTest {
   }
 
   private void assertRefused(String reason, SourceText... files) {
+    assertRefused(400, reason, files);
+  }
+
+  private void assertRefused(int status, String reason, SourceText... files) {
     JsonNode problem = draft(List.of(), files);
-    assertThat(problem.path("status").asInt()).isEqualTo(400);
+    assertThat(problem.path("status").asInt()).isEqualTo(status);
     assertThat(problem.toString()).contains(reason);
   }
 

@@ -32,6 +32,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
 import org.apache.pekko.stream.javadsl.JavaFlowSupport;
 import org.apache.pekko.util.ByteString;
 
@@ -147,7 +148,15 @@ public final class Forwarder implements AutoCloseable {
                         headers(request, body),
                         body.getData().toArray())
                     .thenApply(Forwarder::relay)
-                    .exceptionally(failure -> status(StatusCodes.BAD_GATEWAY, lost)));
+                    .exceptionally(failure -> status(StatusCodes.BAD_GATEWAY, lost)))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof EntityStreamSizeException tooLarge
+                    ? CompletableFuture.completedStage(
+                        status(
+                            StatusCodes.CONTENT_TOO_LARGE,
+                            "the request body exceeds " + tooLarge.limit() + " bytes; send less"))
+                    : CompletableFuture.failedStage(failure));
   }
 
   private static Map<String, String> headers(HttpRequest request, HttpEntity.Strict body) {

@@ -49,7 +49,10 @@ final class TraineeOptions {
   String name() {
     if (trainee == null) {
       String login = System.getProperty("user.name", "").replaceAll("[^\\p{L}\\p{N} ._-]", "");
-      return Attempt.isName(login) ? login.strip() : "trainee";
+      return Attempt.isName(login) && !Attempt.isReserved(login) ? login.strip() : "trainee";
+    }
+    if (Attempt.isReserved(trainee)) {
+      throw new BadInputException("--trainee" + Attempt.RESERVED);
     }
     if (!Attempt.isName(trainee)) {
       throw new BadInputException("--trainee must be " + Attempt.NAME_RULE);

@@ -52,8 +52,12 @@ final class Uploads {
   }
 
   Uploads(@Nullable List<@Nullable SourceText> given) {
-    if (given == null || given.isEmpty() || given.size() > MAX_FILES) {
-      throw HttpProblem.badRequest("files must be a list of 1 to %d files".formatted(MAX_FILES));
+    String expected = "files must be a list of 1 to %d files".formatted(MAX_FILES);
+    if (given == null || given.isEmpty()) {
+      throw HttpProblem.badRequest(expected);
+    }
+    if (given.size() > MAX_FILES) {
+      throw HttpProblem.tooLarge(expected + "; send fewer");
     }
     long characters = 0;
     for (SourceText file : given) {
@@ -66,7 +70,8 @@ final class Uploads {
       }
       characters += file.text().length();
       if (file.text().length() > YamlTree.MAX_STREAM_CHARACTERS || characters > MAX_CHARACTERS) {
-        throw invalid(file, "a file can have 8 MiB, and all files 32 MiB; send fewer or split it");
+        throw HttpProblem.tooLarge(
+            file.name() + ": a file can have 8 MiB, and all files 32 MiB; send fewer or split it");
       }
       String name =
           resolve("", file.name())

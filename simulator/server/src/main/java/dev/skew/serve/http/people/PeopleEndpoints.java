@@ -11,6 +11,7 @@ import dev.skew.serve.people.People;
 import dev.skew.serve.people.Person;
 import dev.skew.serve.people.PersonRole;
 import dev.skew.serve.people.PersonalData;
+import dev.skew.serve.training.Attempt;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;
@@ -148,7 +149,13 @@ public record PeopleEndpoints(People people, PersonalData data) {
 
   /** Only an admin may name another person. */
   private static String name(Call call) {
-    String name = Identity.name("the name", call.variable("person"));
+    String given = call.variable("person");
+    // An earlier release may have stored an account with the reserved name.
+    boolean isCleanup =
+        call.request().method().equals(HttpMethods.DELETE)
+            && Attempt.isReserved(given)
+            && Attempt.isName(given);
+    String name = isCleanup ? Attempt.normalize(given) : Identity.name("the name", given);
     call.identity().requireSelfOr(PersonRole.ADMIN, name);
     return name;
   }

@@ -11,6 +11,8 @@ import dev.skew.serve.sandbox.SandboxDefinition;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,13 +32,20 @@ public record Authenticator(HttpSettings settings, People people) {
   /** Carries a sandbox token when the bearer token identifies a person. */
   private static final String SANDBOX_TOKEN = "X-Skew-Sandbox-Token";
 
-  /** Carries the name that a proxy gave to another server of the cluster, and its signature. */
+  /** Carries the name that a proxy gave to another server, as {@code NAME:SECONDS:SIGNATURE}. */
   private static final String PEER_IDENTITY = "X-Skew-Peer-Identity";
 
   private static final String HMAC = "HmacSHA256";
 
+  /** How far a signature's time may be from this server's, because clocks differ. */
+  private static final Duration PEER_TOLERANCE = Duration.ofMinutes(5);
+
   /** A server or personal token takes precedence over the header of a proxy. */
   CompletionStage<Identity> identify(HttpRequest request) {
+    return identify(request, true);
+  }
+
+  private CompletionStage<Identity> identify(HttpRequest request, boolean isArriving) {
     String token = bearer(request).orElse("");
     if (!settings.isOpen() && AccessTokens.matches(token, AccessTokens.hash(settings.token()))) {
       return CompletableFuture.completedStage(new Identity("", PersonRole.ADMIN, Via.SERVER_TOKEN));
@@ -47,7 +56,8 @@ public record Authenticator(HttpSettings settings, People people) {
           .thenApply(found -> found.orElseThrow(() -> unauthorized(request)))
           .thenApply(person -> new Identity(person.name(), person.role(), Via.PERSONAL_TOKEN));
     }
-    Optional<String> name = nameFromPeer(request).or(() -> settings.proxy().nameIn(request));
+    Optional<String> name =
+        nameFromPeer(request, isArriving).or(() -> settings.proxy().nameIn(request));
     if (name.isPresent()) {
       return people
           .withName(name.get(), settings.proxy().signsUp())
@@ -58,9 +68,12 @@ public record Authenticator(HttpSettings settings, People people) {
         settings.isOpen() ? new Identity("", PersonRole.ADMIN, Via.NONE) : Identity.UNKNOWN);
   }
 
-  /** Fails if the sender of a lasting request has since lost the token or the role. */
+  /**
+   * Fails if the sender of a lasting request has since lost the token or the role. Such a request
+   * outlives the signature of a peer.
+   */
   CompletionStage<?> confirm(HttpRequest request, Identity original) {
-    return identify(request)
+    return identify(request, false)
         .thenAccept(
             current -> {
               if (!current.equals(original)) {
@@ -112,18 +125,28 @@ public record Authenticator(HttpSettings settings, People people) {
     return settings
         .proxy()
         .nameIn(request)
-        .map(name -> URLEncoder.encode(name, UTF_8))
-        .map(name -> bare.addHeader(RawHeader.create(PEER_IDENTITY, name + ":" + signature(name))))
+        .map(name -> URLEncoder.encode(name, UTF_8) + ":" + Instant.now().getEpochSecond())
+        .map(text -> bare.addHeader(RawHeader.create(PEER_IDENTITY, text + ":" + signature(text))))
         .orElse(bare);
   }
 
-  private Optional<String> nameFromPeer(HttpRequest request) {
-    return request
-        .getHeader(PEER_IDENTITY)
-        .map(header -> header.value().split(":", 2))
-        .filter(parts -> parts.length == 2 && !settings.isOpen())
-        .filter(parts -> AccessTokens.matches(parts[1], AccessTokens.hash(signature(parts[0]))))
-        .map(parts -> URLDecoder.decode(parts[0], UTF_8));
+  private Optional<String> nameFromPeer(HttpRequest request, boolean isArriving) {
+    String[] parts =
+        request.getHeader(PEER_IDENTITY).map(HttpHeader::value).orElse("").split(":", -1);
+    if (parts.length != 3
+        || settings.isOpen()
+        || !AccessTokens.matches(
+            parts[2], AccessTokens.hash(signature(parts[0] + ":" + parts[1])))) {
+      return Optional.empty();
+    }
+    long ageSeconds = Instant.now().getEpochSecond() - Long.parseLong(parts[1]);
+    if (isArriving && Math.abs(ageSeconds) > PEER_TOLERANCE.toSeconds()) {
+      throw new HttpProblem(
+          StatusCodes.UNAUTHORIZED,
+          "the signature of the forwarding server has expired; the clocks of all servers must agree within %d minutes"
+              .formatted(PEER_TOLERANCE.toMinutes()));
+    }
+    return Optional.of(URLDecoder.decode(parts[0], UTF_8));
   }
 
   private String signature(String text) {

@@ -19,8 +19,8 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.scaladsl.model.EntityStreamException;
 import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
 import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
-import scala.Option;
 
 /**
  * An authenticated request.
@@ -44,6 +44,8 @@ public record Call(
       Materializer materializer) {}
 
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(20);
+
+  private static final long MAX_DISCARDED_BYTES = 256L << 20;
 
   /** About 30 years, longer than any run. */
   private static final double MAX_SECONDS = 1e9;
@@ -174,25 +176,53 @@ public record Call(
         .thenApply(bytes -> new String(bytes, StandardCharsets.UTF_8));
   }
 
+  /**
+   * Reads an oversized body to its end before refusing it. An earlier response would close the
+   * connection, and most clients would report that instead of the response.
+   */
   private CompletionStage<byte[]> body(long limit) {
-    if (request.entity().getContentLengthOption().orElse(0) > limit) {
-      throw new EntityStreamSizeException(limit, Option.empty());
+    long declared = request.entity().getContentLengthOption().orElse(0);
+    if (declared > limit + MAX_DISCARDED_BYTES
+        || (declared > limit && header("Expect").isPresent())) {
+      throw tooLarge(limit);
     }
     return request
         .entity()
-        .withSizeLimit(limit)
-        .toStrict(BODY_TIMEOUT.toMillis(), limit, materializer())
-        .thenApply(strict -> strict.getData().toArray())
-        .exceptionally(
-            failure -> {
-              throw unreadable(failure);
+        .withSizeLimit(limit + MAX_DISCARDED_BYTES)
+        .getDataBytes()
+        .completionTimeout(BODY_TIMEOUT)
+        .runFold(
+            ByteString.emptyByteString(),
+            (all, part) -> Math.max(declared, all.size()) > limit ? all : all.concat(part),
+            materializer())
+        .handle(
+            (all, failure) -> {
+              if (declared > limit || (failure == null && all.size() > limit)) {
+                throw tooLarge(limit);
+              }
+              if (failure != null) {
+                throw unreadable(failure, limit);
+              }
+              return all.toArray();
             });
   }
 
-  private static RuntimeException unreadable(Throwable failure) {
+  private static HttpProblem tooLarge(long limit) {
+    return HttpProblem.tooLarge(
+            "the request body exceeds %d bytes; send less, or ask an admin to raise skew.limits.body"
+                .formatted(limit))
+        .with("limit", limit);
+  }
+
+  private static HttpProblem unreadable(Throwable failure, long limit) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof EntityStreamSizeException) {
-      return new CompletionException(cause);
+      return tooLarge(limit);
+    }
+    if (cause instanceof EntityStreamException broken
+        && broken.info().summary().matches("HTTP chunk of .* exceeds .*")) {
+      return HttpProblem.tooLarge(
+          broken.info().summary() + "; send smaller chunks, or a Content-Length");
     }
     if (cause instanceof TimeoutException) {
       return new HttpProblem(

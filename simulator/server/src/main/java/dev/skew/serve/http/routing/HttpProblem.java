@@ -30,6 +30,10 @@ public final class HttpProblem extends RuntimeException {
     return new HttpProblem(StatusCodes.BAD_REQUEST, detail);
   }
 
+  public static HttpProblem tooLarge(String detail) {
+    return new HttpProblem(StatusCodes.CONTENT_TOO_LARGE, detail);
+  }
+
   public static HttpProblem notFound(String detail) {
     return new HttpProblem(StatusCodes.NOT_FOUND, detail);
   }

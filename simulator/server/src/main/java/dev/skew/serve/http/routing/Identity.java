@@ -49,6 +49,14 @@ public record Identity(String name, @Nullable PersonRole role, Via via) {
     if (!Attempt.isName(given)) {
       throw HttpProblem.badRequest(field + " must be " + Attempt.NAME_RULE);
     }
-    return Attempt.normalize(given);
+    return unreserved(field, Attempt.normalize(given));
+  }
+
+  /** Refuses the name that stands for deleted people. */
+  public static String unreserved(String field, String name) {
+    if (Attempt.isReserved(name)) {
+      throw HttpProblem.badRequest(field + Attempt.RESERVED);
+    }
+    return name;
   }
 }

@@ -26,7 +26,6 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
 import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 import org.apache.pekko.stream.Materializer;
 import org.jspecify.annotations.Nullable;
@@ -304,12 +303,6 @@ public final class RequestRouter {
     }
     if (cause instanceof JournalUnavailableException) {
       return new HttpProblem(StatusCodes.SERVICE_UNAVAILABLE, String.valueOf(cause.getMessage()));
-    }
-    if (cause instanceof EntityStreamSizeException tooLarge) {
-      return new HttpProblem(
-              StatusCodes.CONTENT_TOO_LARGE,
-              "the request body exceeds " + tooLarge.limit() + " bytes")
-          .with("limit", tooLarge.limit());
     }
     if (cause instanceof IllegalUriException bad) {
       return HttpProblem.badRequest("invalid URL or form data: " + bad.info().summary());

@@ -100,8 +100,8 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
     MonitoringSetup setup = request.read(scenario);
     // A recording can be larger than a message between servers.
     if (JsonText.of(setup.files()).getBytes(StandardCharsets.UTF_8).length > limits.bodyBytes()) {
-      throw HttpProblem.badRequest(
-              "the rules and other monitoring files exceed skew.limits.body (%d bytes)"
+      throw HttpProblem.tooLarge(
+              "the rules and other monitoring files exceed skew.limits.body (%d bytes); send fewer, or ask an admin to raise it"
                   .formatted(limits.bodyBytes()))
           .with("limit", limits.bodyBytes());
     }

@@ -278,9 +278,11 @@ final class ShellSession {
   }
 
   private CompletionStage<ShellReply> changeSilences(Turn.Request request) {
-    return sandboxes
-        .<ResponderActivity>ask(
-            call.id(), replyTo -> SandboxAlertmanager.command(request, call.name(), replyTo))
+    return CompletableFuture.completedStage(call.name())
+        .thenCompose(
+            person ->
+                sandboxes.<ResponderActivity>ask(
+                    call.id(), replyTo -> SandboxAlertmanager.command(request, person, replyTo)))
         .thenApply(
             current -> {
               activity = current;

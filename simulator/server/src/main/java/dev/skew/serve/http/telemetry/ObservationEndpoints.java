@@ -17,6 +17,7 @@ import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.result.AlertJson;
 import dev.skew.serve.result.DashboardJson;
@@ -167,7 +168,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
     if (!call.name().isEmpty()) {
       return call.name();
     }
-    return by == null || by.isBlank() ? "anonymous" : by;
+    return by == null || by.isBlank() ? "anonymous" : Identity.unreserved("the author", by);
   }
 
   private CompletionStage<HttpResponse> silences(Call call) {
