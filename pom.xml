@@ -4,7 +4,7 @@
 
   <groupId>dev.skew</groupId>
   <artifactId>skew-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Skew</name>
   <description>A deterministic sandbox of a distributed system.</description>

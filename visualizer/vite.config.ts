@@ -14,6 +14,8 @@ export default defineConfig({
     emptyOutDir: true,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 1500,
+    // The source of the third-party notices and the SBOM in the archive.
+    license: { fileName: "licenses.json" },
   },
   server: {
     proxy: {

@@ -4,6 +4,7 @@
   <formats>
     <format>tar.gz</format>
   </formats>
+  <!-- Fixed modes keep the archive independent of the umask. -->
   <files>
     <file>
       <source>src/dist/bin/skew</source>
@@ -13,46 +14,86 @@
     <file>
       <source>src/dist/libexec/launch.sh</source>
       <outputDirectory>libexec</outputDirectory>
+      <fileMode>0644</fileMode>
     </file>
     <file>
       <source>${project.build.directory}/${project.build.finalName}.jar</source>
       <outputDirectory>libexec</outputDirectory>
       <destName>skew.jar</destName>
+      <fileMode>0644</fileMode>
     </file>
   </files>
   <dependencySets>
     <dependencySet>
       <outputDirectory>libexec/lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </dependencySet>
   </dependencySets>
   <fileSets>
     <fileSet>
+      <directory>${project.build.directory}</directory>
+      <outputDirectory/>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+      <includes>
+        <include>THIRD-PARTY-NOTICES.txt</include>
+        <include>sbom.cdx.json</include>
+      </includes>
+    </fileSet>
+    <fileSet>
+      <directory>../docs</directory>
+      <outputDirectory>docs</outputDirectory>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+      <includes>
+        <include>**/*.sh</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>${project.build.directory}/grafana</directory>
       <outputDirectory>visualizer/grafana/dashboards</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>src/dist/deploy</directory>
       <outputDirectory>deploy</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>..</directory>
       <outputDirectory/>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
       <includes>
         <include>README.md</include>
         <include>ARCHITECTURE.md</include>
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>LICENSE</include>
+        <include>SECURITY.md</include>
+        <include>action.yml</include>
+        <include>.pre-commit-hooks.yaml</include>
         <include>simulator/api.txt</include>
         <include>docs/**</include>
         <include>scenarios/**</include>
         <include>benchmarks/README.md</include>
         <include>benchmarks/plots/**</include>
+        <include>benchmarks/memory/**</include>
+        <include>simulator/*/README.md</include>
+        <include>simulator/*/*/README.md</include>
+        <include>simulator/src/test/resources/system-names.txt</include>
+        <include>simulator/jobs/incidents/src/main/resources/**/draft/vocabulary.txt</include>
+        <include>visualizer/README.md</include>
         <include>visualizer/grafana/**</include>
       </includes>
       <excludes>
+        <exclude>docs/**/*.sh</exclude>
         <exclude>docs/extending/target/**</exclude>
+        <exclude>simulator/**/target/**</exclude>
         <exclude>scenarios/pom.xml</exclude>
         <exclude>scenarios/src/**</exclude>
         <exclude>scenarios/target/**</exclude>

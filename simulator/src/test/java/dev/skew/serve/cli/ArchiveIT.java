@@ -2,12 +2,14 @@ package dev.skew.serve.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.oracle.RealTools;
 import dev.skew.rehearse.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,6 +45,42 @@ class ArchiveIT {
     assertThat(installation.home().resolve("visualizer/grafana/dashboards/slo.json"))
         .hasSameBinaryContentAs(Path.of("target/grafana/slo.json"));
     assertThat(installation.home().resolve("scenarios/src")).doesNotExist();
+  }
+
+  @Test
+  void everyLinkAndImageHasItsTarget() throws IOException {
+    assertThat(DeadLinks.in(installation.home())).isEmpty();
+  }
+
+  @Test
+  void theLinkCheckFindsMissingTargetsOutsideCode() throws IOException {
+    Files.writeString(
+        directory.resolve("a.md"),
+        "[a](a.md#x) [b](b.md) ![c](c.png) <img src=d.png> [e](..) `[f](f)` [g](https://g.example)");
+
+    assertThat(DeadLinks.in(directory))
+        .containsExactly("a.md: b.md", "a.md: c.png", "a.md: d.png", "a.md: ..");
+  }
+
+  @Test
+  void theNoticesAndTheSbomCoverEveryLibrary() throws IOException {
+    Path home = installation.home();
+    String notices = Files.readString(home.resolve("THIRD-PARTY-NOTICES.txt"));
+    JsonNode sbom = JsonText.parse(Files.readString(home.resolve("sbom.cdx.json")));
+    List<String> purls = sbom.findValuesAsText("purl");
+
+    try (var jars = Files.list(home.resolve("libexec/lib"))) {
+      for (Path jar : jars.toList()) {
+        String name = String.valueOf(jar.getFileName()).replaceFirst("(-native)?\\.jar", "");
+        assertThat(purls).as(name).anyMatch(purl -> purl.replace('@', '-').contains("/" + name));
+        assertThat(name.startsWith("skew-") || notices.contains(":" + name)).as(name).isTrue();
+      }
+    }
+    assertThat(notices).contains("The Go Authors", "Standard text of Apache-2.0");
+    if (Files.exists(Path.of("target/resources/web/index.html"))) {
+      assertThat(purls).anyMatch(purl -> purl.startsWith("pkg:npm/%40xterm/xterm@"));
+      assertThat(notices).contains("@xterm/xterm@", "The xterm.js authors");
+    }
   }
 
   @Test
@@ -102,6 +140,7 @@ class ArchiveIT {
         done
         curl -fsS -d '{"scenario": "plain-cluster"}' "$url/api/sandboxes"
         curl -fsS "$url/api/scenarios"
+        curl -fsS "$url/api/version"
         export SKEW_PORT=${url##*:}
         bash health
         kill $!
@@ -111,6 +150,7 @@ class ArchiveIT {
 
     assertThat(installation.bash(directory, script))
         .contains("\"id\":", "incidents/github-2018")
+        .containsPattern("\"version\":\"\\d[^\"]+\",\"commit\":\"\\w+\",\"model\":4")
         .contains("exit code " + deployed("skew.service", "SuccessExitStatus=(.*)") + ".");
   }
 

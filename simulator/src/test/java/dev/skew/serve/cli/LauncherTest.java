@@ -35,7 +35,8 @@ class LauncherTest {
     Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
     program("java", "echo started");
     program("javac", "exit 0");
-    Files.copy(Path.of("pom.xml"), checkout.resolve("simulator/pom.xml"));
+    String pom = Files.readString(Path.of("pom.xml"));
+    write("simulator/pom.xml", pom.replaceFirst("<version>[^<]*", "<version>1"));
     Files.createDirectory(checkout.resolve("visualizer"));
     program("node", "exit 0");
     program(
@@ -156,6 +157,15 @@ class LauncherTest {
 
     assertThat(upstream).exists();
     assertThat(downstream).doesNotExist();
+  }
+
+  @Test
+  void aJarOfAnotherVersionIsNeverStarted() throws Exception {
+    program("java", "echo \"$@\"");
+    write("simulator/target/lib/skew-kernel-2.jar", "");
+    edit("simulator/target/skew-simulator-2.jar");
+
+    assertThat(start()).contains("building").endsWith("skew-simulator-1.jar --version\n");
   }
 
   @Test
