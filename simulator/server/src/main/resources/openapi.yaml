@@ -3285,6 +3285,25 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
 
+  /api/version:
+    get:
+      tags: [Server]
+      operationId: getVersion
+      summary: Identify the server's build
+      security: [{ server: [] }, { trainee: [] }]
+      responses:
+        "200":
+          description: What `skew --version` prints.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [version, commit, model]
+                properties:
+                  version: { type: string, examples: [1.0.0] }
+                  commit: { type: string, description: "Abbreviated Git commit, or `unknown` for a build without Git." }
+                  model: { type: integer, description: Default model version. }
+        "401": { $ref: "#/components/responses/Unauthorized" }
   /healthz:
     get:
       tags: [Server]

@@ -41,8 +41,10 @@ class MainTest {
 
   @Test
   void printsItsVersion() {
-    assertThat(terminal.type("--version").out()).isEqualTo("skew 1.2.3\n");
-    assertThat(terminal.type("run", "--version").out()).isEqualTo("skew 1.2.3\n");
+    String line = terminal.type("--version").out();
+
+    assertThat(line).matches("skew 1\\.2\\.3 \\(commit ([0-9a-f]{8}|unknown), model 4\\)\n");
+    assertThat(terminal.type("run", "--version").out()).isEqualTo(line);
   }
 
   @Test

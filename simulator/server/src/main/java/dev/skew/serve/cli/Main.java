@@ -47,6 +47,7 @@ import dev.skew.serve.cli.server.ChaosCommand;
 import dev.skew.serve.cli.server.PeopleCommand;
 import dev.skew.serve.cli.server.RestoreCommand;
 import dev.skew.serve.cli.server.ServeCommand;
+import dev.skew.serve.result.BuildInfo;
 import dev.skew.serve.result.DisplayText;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -219,7 +220,7 @@ public final class Main {
 
   /** Adds the help and version options. */
   private void addStandardOptions(CommandLine commandLine) {
-    IVersionProvider version = () -> new String[] {"skew " + services.version()};
+    IVersionProvider version = () -> new String[] {BuildInfo.of(services.version()).line()};
     commandLine.getCommandSpec().mixinStandardHelpOptions(true).versionProvider(version);
   }
 

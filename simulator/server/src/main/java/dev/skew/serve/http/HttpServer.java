@@ -126,7 +126,7 @@ public final class HttpServer {
     this.attempts = new Attempts(archiver, limits);
     this.endpoints =
         Stream.of(
-                serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(),
+                serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(version),
                 documents(blocking),
                 new PeopleEndpoints(personal.people(), personal).all(),
                 new ScenarioEndpoints(scenarios).all(),

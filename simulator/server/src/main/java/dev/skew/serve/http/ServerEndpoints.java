@@ -13,6 +13,7 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.journal.JournalProbe;
+import dev.skew.serve.result.BuildInfo;
 import dev.skew.serve.sandbox.Sandboxes;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
-/** Endpoints for the server's liveness, readiness, metrics and OpenAPI document. */
+/** Endpoints for the server's version, liveness, readiness, metrics and OpenAPI document. */
 record ServerEndpoints(
     Sandboxes sandboxes,
     int maxSandboxes,
@@ -37,14 +38,24 @@ record ServerEndpoints(
   private static final Exporter UNKNOWN = sink -> {};
   private static final int LIST_TIMEOUT_SECONDS = 3;
 
-  List<Endpoint> all() {
+  List<Endpoint> all(String version) {
+    BuildInfo build = BuildInfo.of(version);
     return List.of(
         Access.PUBLIC.get("/healthz", call -> text("alive\n")),
         Access.PUBLIC.get("/readyz", this::ready),
+        Access.PERSON.get("/api/version", call -> version(build)),
         Access.PERSON.get("/metrics", this::metrics),
         Access.PUBLIC.get(
             "/openapi.json",
             call -> Responses.text("application/json", OpenApi.get().json(call.basePath()))));
+  }
+
+  private static CompletionStage<HttpResponse> version(BuildInfo build) {
+    return Responses.json(
+        json ->
+            json.put("version", build.version())
+                .put("commit", build.commit())
+                .put("model", build.model()));
   }
 
   /** Ready means that the journal accepts writes and the list of sandboxes is available. */
