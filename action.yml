@@ -1,0 +1,58 @@
+name: Skew
+description: Check alert rules, or evaluate them against simulated faults. Needs Java 17 or later.
+inputs:
+  command:
+    description: check or tune.
+    default: check
+  arguments:
+    description: Files and options, one per line, without quotes. They are not read by a shell.
+    default: ""
+  archive:
+    description: URL or path of a Skew archive. Without it, skew must be on the PATH.
+    default: ""
+  sha256:
+    description: SHA-256 checksum of the archive. Required for a URL.
+    default: ""
+  working-directory:
+    description: Directory in which Skew runs, and to which paths are relative.
+    default: .
+runs:
+  using: composite
+  steps:
+    - name: Run Skew
+      shell: bash
+      working-directory: ${{ inputs.working-directory }}
+      # Inputs reach the script only as variables, so that they stay text.
+      env:
+        INPUT_COMMAND: ${{ inputs.command }}
+        INPUT_ARGUMENTS: ${{ inputs.arguments }}
+        INPUT_ARCHIVE: ${{ inputs.archive }}
+        INPUT_SHA256: ${{ inputs.sha256 }}
+      run: |
+        fail() { echo "skew: $1" >&2; exit 2; }
+        [[ $INPUT_COMMAND == check || $INPUT_COMMAND == tune ]] || fail "command must be check or tune"
+
+        if [[ -n $INPUT_ARCHIVE ]]; then
+          home=$(mktemp -d "$RUNNER_TEMP/skew.XXXXXX")
+          archive=$INPUT_ARCHIVE
+          if [[ $archive == *://* ]]; then
+            [[ -n $INPUT_SHA256 ]] || fail "sha256 is required if archive is a URL"
+            curl -fsSL --globoff --retry 3 -o "$home/archive" --url "$archive"
+            archive=$home/archive
+          fi
+          if [[ -n $INPUT_SHA256 ]]; then
+            actual=$(sha256sum <"$archive" 2>/dev/null || shasum -a 256 <"$archive")
+            [[ ${actual%% *} == "$INPUT_SHA256" ]] || fail "the archive's checksum is ${actual%% *}, which differs from sha256"
+          fi
+          tar -xzf - -C "$home" --strip-components 1 <"$archive"
+          PATH=$home/bin:$PATH
+          echo "$home/bin" >>"$GITHUB_PATH"
+        fi
+        command -v skew >/dev/null || fail "no skew on PATH; set archive"
+
+        set -- "$INPUT_COMMAND"
+        while IFS= read -r argument; do
+          [[ -z $argument ]] || set -- "$@" "$argument"
+        done <<<"$INPUT_ARGUMENTS"
+        # A startup cache does not pay off for one command.
+        SKEW_CACHE=${SKEW_CACHE:-off} skew "$@"
