@@ -47,6 +47,7 @@ final class Notices {
     Notices notices = new Notices();
     for (JsonNode component : sbom.get("components")) {
       if (!component.path("group").asText().equals("dev.skew")) {
+        correctLicense(component);
         notices.addJar(component);
       }
     }
@@ -57,6 +58,14 @@ final class Notices {
     sbom.findValues("license").forEach(license -> ((ObjectNode) license).remove("text"));
     JSON.writerWithDefaultPrettyPrinter().writeValue(new File("target/sbom.cdx.json"), sbom);
     Files.writeString(Path.of("target/THIRD-PARTY-NOTICES.txt"), notices.text());
+  }
+
+  /** These POMs say only "BSD", which the plugin takes for the variant with four clauses. */
+  private static void correctLicense(JsonNode component) {
+    if (component.path("group").asText().matches("org\\.jline|com\\.thoughtworks\\.paranamer")) {
+      ObjectNode choice = ((ObjectNode) component).putArray("licenses").addObject();
+      choice.putObject("license").put("id", "BSD-3-Clause");
+    }
   }
 
   private void addJar(JsonNode component) throws IOException {
