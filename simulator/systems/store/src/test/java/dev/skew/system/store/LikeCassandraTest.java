@@ -81,7 +81,9 @@ class LikeCassandraTest {
   void aReplacementServesOnlyOnceItHasItsRows(String like, boolean getsNewVolume) {
     try (Terminal shell = terminal(3, like)) {
       shell.type(
-          (getsNewVolume ? "kubectl delete pvc/data-store-2 pod/store-2;" : WIPE + REPLACE + START)
+          (getsNewVolume
+                  ? "chaos store delete-volume --nodes store-2; ssh store-2 sudo systemctl restart store;"
+                  : WIPE + REPLACE + START)
               + "sleep 25");
       assertThat(stateOfNodeTwo(shell)).isEqualTo("DN");
       assertThat(shell.text("nodetool -h store-2 netstats")).startsWith("Mode: JOINING");
