@@ -183,6 +183,12 @@
         <version>${scala.version}</version>
       </dependency>
       <dependency>
+        <!-- Without a version here, the archive and the class path resolve different ones. -->
+        <groupId>org.scala-lang</groupId>
+        <artifactId>scala-reflect</artifactId>
+        <version>${scala.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>

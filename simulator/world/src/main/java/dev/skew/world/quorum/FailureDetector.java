@@ -166,7 +166,7 @@ final class FailureDetector {
   void announceShutdown() {
     for (int place = 0; place < suspect.length; place++) {
       if (place != context.place && !isSuspect(place)) {
-        context.send(place, new ShutdownNotice(context.stamp(), heartbeat));
+        context.send(place, new ShutdownAnnouncement(context.stamp(), heartbeat));
       }
     }
   }

@@ -136,7 +136,7 @@ record StoreDispatcher(
   }
 
   @Override
-  public void onShutdown(int from, ShutdownNotice message) {
+  public void onShutdown(int from, ShutdownAnnouncement message) {
     liveness.onShutdown(from, message.heartbeat());
   }
 

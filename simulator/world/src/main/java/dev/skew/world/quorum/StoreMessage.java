@@ -495,5 +495,5 @@ public sealed interface StoreMessage extends WireMessage {
   sealed interface OfRepair extends StoreMessage permits RepairMessage {}
 
   /** The notices that supplement gossip. */
-  sealed interface OfGossip extends StoreMessage permits ShutdownNotice {}
+  sealed interface OfGossip extends StoreMessage permits ShutdownAnnouncement {}
 }

@@ -21,7 +21,7 @@ interface StoreMessageHandler {
 
   void onGossip(int from, StoreMessage.Gossip message);
 
-  void onShutdown(int from, ShutdownNotice message);
+  void onShutdown(int from, ShutdownAnnouncement message);
 
   void onDecide(int from, StoreMessage.Decide message);
 

@@ -7,7 +7,8 @@ import dev.skew.world.clock.HybridTimestamp;
  *
  * @param heartbeat its last one, which gossip can still deliver afterward
  */
-record ShutdownNotice(HybridTimestamp sentAt, int heartbeat) implements StoreMessage.OfGossip {
+record ShutdownAnnouncement(HybridTimestamp sentAt, int heartbeat)
+    implements StoreMessage.OfGossip {
 
   @Override
   public String kind() {
