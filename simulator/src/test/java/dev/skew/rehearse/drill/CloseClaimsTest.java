@@ -70,6 +70,16 @@ class CloseClaimsTest {
         .endsWith("the complete diagnosis was \"claim long-transaction postgres-0\"");
   }
 
+  @Test
+  void aClaimNamesTheNodesOfAGroupInAFrozenModel() throws Exception {
+    String fault = "postgres idle-transaction";
+
+    assertThat(new ClaimReader(scenario(3, fault)).read("ann", 0, "slow-query postgres").line())
+        .isEqualTo("claim slow-query postgres-0,postgres-1");
+    assertThat(new ClaimReader(scenario(4, fault)).read("ann", 0, "slow-query postgres").line())
+        .isEqualTo("claim slow-query postgres");
+  }
+
   private static Scenario scenario(int model, String fault) throws Exception {
     return ScenarioReader.read(
         "drill.yaml",

@@ -109,7 +109,7 @@ class StatusUpdateTest {
   }
 
   @Test
-  void aTraineeGetsNoLintNotes(@TempDir Path directory) {
+  void aTraineeGetsNoLintNotesButKeepsTheReleasedFields(@TempDir Path directory) {
     String text =
         "groups: [{name: own, rules: [{alert: Typo, expr: upp == 0}]},"
             + " {name: old, type: graphite, rules: [{alert: Legacy, expr: 'sumSeries(a.*)'}]}]";
@@ -124,7 +124,7 @@ class StatusUpdateTest {
       assertThat(server.get(rules).findValues("infos")).isEmpty();
       assertThat(server.send("GET", sandbox + "/alerts", "", trainer).body())
           .contains("skippedRules");
-      assertThat(server.get(sandbox + "/alerts").has("skippedRules")).isFalse();
+      assertThat(server.get(sandbox + "/alerts").has("skippedRules")).isTrue();
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.drill.Components.Component;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.world.fault.spi.FaultClass;
@@ -138,8 +139,13 @@ public final class ClaimReader {
     if (faultClass != null && !needsSpecificCause) {
       faultClass = faultClass.general().orElse(faultClass);
     }
+    boolean keepsNames = ModelFeature.CLOSE_CLAIMS.isIn(scenario.model());
     return new Claim(
-        who, atNanos, faultClass, List.copyOf(nodes), List.copyOf(new TreeSet<>(named)));
+        who,
+        atNanos,
+        faultClass,
+        List.copyOf(nodes),
+        List.copyOf(keepsNames ? new TreeSet<>(named) : nodes));
   }
 
   /** Confirms a claim, and says if its class can be a symptom. It does not depend on the faults. */

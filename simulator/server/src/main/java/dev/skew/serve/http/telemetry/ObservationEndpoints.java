@@ -122,9 +122,7 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
                                 page.alerts().stream()
                                     .map(each -> each.labels().toString())
                                     .toList()));
-                if (!call.isTrainee()) {
-                  run.setup().notes().with(run.monitoring().historyWarnings()).writeTo(json);
-                }
+                run.setup().notes().with(run.monitoring().historyWarnings()).writeTo(json);
                 writeAcknowledgements(json, activity);
                 silences(json, activity);
               });
