@@ -122,7 +122,11 @@ public record ObservationEndpoints(Sandboxes sandboxes, Duration queryTimeout, S
                                 page.alerts().stream()
                                     .map(each -> each.labels().toString())
                                     .toList()));
-                run.setup().notes().with(run.monitoring().historyWarnings()).writeTo(json);
+                run.setup()
+                    .notes()
+                    // Warnings about history name workloads and symptoms of the scenario.
+                    .with(call.mayKnowCause(run) ? run.monitoring().historyWarnings() : List.of())
+                    .writeTo(json);
                 writeAcknowledgements(json, activity);
                 silences(json, activity);
               });
