@@ -112,13 +112,13 @@ final class OperatorFaults {
   }
 
   private static void drain(ActiveFault<Drain> active) {
-    active.get(StoreDeployment.class).store().onDrain();
+    active.get(StoreDeployment.class).store().expectClosedPorts();
     sendOrder(active, new StoreOrder.Drain());
   }
 
   private static void deleteVolume(ActiveFault<DeleteVolume> active) {
     EventQueue queue = active.get(Cluster.class).queue();
-    active.get(StoreDeployment.class).store().onDrain();
+    active.get(StoreDeployment.class).store().expectClosedPorts();
     for (NodeId node : active.nodes()) {
       active
           .get(StoreDeployment.class)

@@ -9,7 +9,9 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.QuarantineAct;
 import dev.skew.world.quorum.KeyspaceSettings;
+import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.topology.NodeId;
+import java.util.stream.Stream;
 
 /** The nodetool commands that take a node out of the ring, or put it back. */
 record RingChanges(NodetoolChanges changes) {
@@ -80,11 +82,25 @@ record RingChanges(NodetoolChanges changes) {
         this::removalResult);
   }
 
+  /** A node that is down gets no rows, and one that is up can lose its source. */
   private Turn removalResult() {
-    return session().members().stream().anyMatch(session().node().suspects()::contains)
-        ? Turn.fail(
-            0,
-            "nodetool: another node is down, so not all rows were copied; run nodetool repair when it is back")
-        : NodetoolChanges.noOutput();
+    StoreObservation store = session().deployment().store();
+    for (NodeId member : session().members()) {
+      StoreNode node = store.node(member);
+      if (node == null || session().node().suspects().contains(member)) {
+        return incomplete(member.name() + " is down", " when it is back");
+      }
+    }
+    return session().members().stream()
+        .flatMap(member -> Stream.ofNullable(store.node(member)))
+        .flatMap(node -> node.streamError().stream())
+        .findFirst()
+        .map(cause -> incomplete(cause.text(), ""))
+        .orElseGet(NodetoolChanges::noOutput);
+  }
+
+  private static Turn incomplete(String cause, String when) {
+    return Turn.fail(
+        0, "nodetool: %s, so replicas may lack rows; run nodetool repair%s".formatted(cause, when));
   }
 }

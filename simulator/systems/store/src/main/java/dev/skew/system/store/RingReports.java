@@ -40,12 +40,8 @@ record RingReports(NodetoolSession session) {
           case "gossipinfo" -> gossip();
           case "netstats" -> netstats();
           case "getendpoints" -> endpoints();
-          case "statusbinary", "statusgossip" ->
-              (command.equals("statusgossip")
-                      ? !session.server().isDrained()
-                      : session.server().isServing())
-                  ? "running"
-                  : "not running";
+          case "statusbinary" -> session.server().isServing() ? "running" : "not running";
+          case "statusgossip" -> session.server().isDrained() ? "not running" : "running";
           case "statushandoff" ->
               "Hinted handoff is "
                   + (session.node().status().isHandoffEnabled() ? "running" : "not running");

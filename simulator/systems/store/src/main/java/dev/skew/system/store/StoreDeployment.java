@@ -65,7 +65,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
     health = new StoreHealth(store, deletions);
     rollouts = new Rollouts(cluster.queue(), this);
     if (isLikeCassandra()) {
-      store.onDrain();
+      store.expectClosedPorts();
     }
     LieWatch lies = cluster.lies();
     Trace trace = cluster.trace();
@@ -315,7 +315,7 @@ final class StoreDeployment extends Deployment implements DeployTargets {
   }
 
   void wipe(NodeId node) {
-    store.onDrain();
+    store.expectClosedPorts();
     software(node).wipe();
   }
 

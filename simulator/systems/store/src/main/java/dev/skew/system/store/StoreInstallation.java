@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 record StoreInstallation(
     boolean isLikeCassandra, @Nullable ConfigFile options, ToLongFunction<NodeId> timestamps) {
 
-  static final StoreInstallation PLAIN = new StoreInstallation(false, null, client -> 0);
-
   private static final String OPTIONS_PATH = "/etc/cassandra/jvm-server.options";
   private static final String REPLACE = "-Dcassandra.replace_address_first_boot=";
 

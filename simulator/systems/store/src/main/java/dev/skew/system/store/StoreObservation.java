@@ -21,7 +21,7 @@ final class StoreObservation implements StoreView {
   private final List<NodeId> members;
   private final Cluster cluster;
   private final StorePlan plan;
-  private boolean isDrainUsed;
+  private boolean mayHaveClosedPorts;
 
   StoreObservation(List<NodeId> members, Cluster cluster, StorePlan plan) {
     this.members = List.copyOf(members);
@@ -33,14 +33,14 @@ final class StoreObservation implements StoreView {
     return members;
   }
 
-  /** From now on, a running node may have closed its client port. */
-  void onDrain() {
-    isDrainUsed = true;
+  /** From now on, a running node may refuse clients, because it is drained or joining. */
+  void expectClosedPorts() {
+    mayHaveClosedPorts = true;
   }
 
   /** The nodes that have closed their client port; called for each request. */
   List<NodeId> drained() {
-    return isDrainUsed
+    return mayHaveClosedPorts
         ? members.stream()
             .filter(
                 each -> cluster.process(each) instanceof StoreServer server && !server.isServing())

@@ -7,6 +7,7 @@ import dev.skew.rehearse.scenario.StoreSettings.Versioning;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Terminal;
 import dev.skew.rehearse.simulation.TestScenarios;
+import dev.skew.world.topology.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,6 +142,25 @@ class LikeCassandraTest {
       assertThat(shell.text("nodetool -h store-0 repair --full"))
           .contains("0 rows received, 0 sent");
       assertThat(shell.text("nodetool -h store-2 decommission")).contains("(RF = 3, N = 3)");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "chaos node crash --nodes store-3; sleep 30 | store-3 is down, so replicas may lack rows; run nodetool repair when it is back",
+        "for n in 1 2; do ssh store-3 sudo iptables -A INPUT -s store-$n -j DROP; done | did not respond, so replicas may lack rows; run nodetool repair"
+      })
+  void aRemovalSaysWhyItCouldNotCopyAllRows(String fault, String message) {
+    try (Terminal shell = terminal(5, "cassandra")) {
+      shell.type("ssh store-4 sudo systemctl stop store; sleep 5;" + fault);
+
+      assertThat(
+              shell.text(
+                  "nodetool -h store-0 removenode "
+                      + NodetoolSession.hostId(new NodeId(4, "store-4"))))
+          .contains(message);
     }
   }
 

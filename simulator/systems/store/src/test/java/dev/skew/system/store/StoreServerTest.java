@@ -208,7 +208,9 @@ class StoreServerTest {
                 SELF, settings, new HashRing(members, settings), node.clock(), new Seed(1).random())
             .with(new Launch(Revision.initial(OLD), new Seed(2).random()));
     return new StoreSoftware(
-        image -> TestDisk.on(node.queue, image), first, StoreInstallation.PLAIN);
+        image -> TestDisk.on(node.queue, image),
+        first,
+        new StoreInstallation(false, null, client -> 0));
   }
 
   private static KeyspaceSettings keyspace(int replicationFactor) {
