@@ -156,7 +156,10 @@ final class HistoryPreparation {
       } else if (!isNew && each.replyTo() != null && each.isOverdue()) {
         reject(
             each,
-            "the sandbox is recovering and computing its history (" + progress + "); retry later");
+            SandboxException.RECOVERING
+                + " and computing its history ("
+                + progress
+                + "); retry later");
       } else {
         stash.stash(each);
       }

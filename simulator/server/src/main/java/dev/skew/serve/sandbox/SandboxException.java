@@ -13,6 +13,11 @@ public final class SandboxException extends RuntimeException implements PeerMess
 
   private static final long serialVersionUID = 1;
 
+  /**
+   * Starts the message during a recovery. The command line retries on it, so it must not change.
+   */
+  public static final String RECOVERING = "the sandbox is recovering";
+
   public enum Kind {
     /** The sandbox does not exist. */
     UNKNOWN,

@@ -378,8 +378,11 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
   private void expireWaiting() {
     while (!waiting.isEmpty() && waiting.element().isOverdue()) {
       String progress =
-          "the sandbox is recovering and has replayed %s of %s; retry later"
-              .formatted(DisplayText.clock(run.nowNanos()), DisplayText.clock(resumeNanos));
+          "%s and has replayed %s of %s; retry later"
+              .formatted(
+                  SandboxException.RECOVERING,
+                  DisplayText.clock(run.nowNanos()),
+                  DisplayText.clock(resumeNanos));
       reject(waiting.remove().command(), new SandboxException(Kind.UNAVAILABLE, progress));
     }
   }

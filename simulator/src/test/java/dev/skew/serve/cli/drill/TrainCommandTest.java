@@ -128,6 +128,7 @@ class TrainCommandTest {
     assertThat(train("", "member-dwn").err()).contains("unknown drill", "member-down");
     assertThat(train("", "member-down", "--surprise").err()).contains("only one of");
     assertThat(train("", "--trainee", "a/b").err()).contains("--trainee must be");
+    assertThat(train("", "--trainee", "Deleted Person").err()).contains("reserved");
 
     Files.createDirectory(progress());
     Terminal.Answer rejected = train("");

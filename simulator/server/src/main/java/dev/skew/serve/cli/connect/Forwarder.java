@@ -59,6 +59,7 @@ public final class Forwarder implements AutoCloseable {
   private static final Pattern REQUEST_HEADERS =
       Pattern.compile("accept|user-agent|impersonate-.+");
   private static final List<String> RESPONSE_HEADERS = List.of("Warning", "Retry-After", "Allow");
+  private static final long MAX_BODY_BYTES = 8 << 20;
   private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(1);
 
@@ -139,7 +140,8 @@ public final class Forwarder implements AutoCloseable {
     String lost = "skew connect cannot reach " + sandbox.server();
     return request
         .entity()
-        .toStrict(BODY_TIMEOUT.toMillis(), system)
+        .withSizeLimit(MAX_BODY_BYTES)
+        .toStrict(BODY_TIMEOUT.toMillis(), Long.MAX_VALUE, system)
         .thenCompose(
             body ->
                 sandbox.stream(

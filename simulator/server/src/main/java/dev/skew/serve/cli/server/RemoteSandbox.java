@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.sandbox.SandboxException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -133,7 +134,7 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
   }
 
   private static boolean isRecovering(HttpResponse<String> response) {
-    return response.statusCode() == 503 && response.body().contains("the sandbox is recovering");
+    return response.statusCode() == 503 && response.body().contains(SandboxException.RECOVERING);
   }
 
   private String body(HttpResponse<String> response) {

@@ -226,6 +226,14 @@ class ForwarderTest {
   }
 
   @Test
+  void anOversizedBodyIsRefused() throws IOException {
+    String url = forwarder.clusterUrl() + "/api";
+    try (Peer client = request("POST", url, authorization, "Content-Length: 99999999", "", "{")) {
+      assertThat(client.readUntil("")).anyMatch(line -> line.startsWith("HTTP/1.1 413"));
+    }
+  }
+
+  @Test
   void anEarlierKubeconfigRefusesALaterListener() throws Exception {
     SSLContext earlier = trusting(LoopbackCertificate.create());
     int port = URI.create(forwarder.clusterUrl()).getPort();
