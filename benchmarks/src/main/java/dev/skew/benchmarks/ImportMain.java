@@ -46,12 +46,14 @@ public final class ImportMain {
   }
 
   /** Run from the root of the checkout. The optional argument is another launcher. */
-  public static void main(String[] arguments) throws IOException, InterruptedException {
+  public static void main(String[] arguments) throws Exception {
     Path directory = Files.createDirectories(Path.of("benchmarks/target/import"));
-    new ImportMain(arguments.length == 0 ? "./skew" : arguments[0], directory).run();
+    Rounds.publish(
+        "import",
+        new ImportMain(arguments.length == 0 ? "./skew" : arguments[0], directory)::measure);
   }
 
-  private void run() throws IOException, InterruptedException {
+  private Table measure() throws IOException, InterruptedException {
     Table table = new Table();
     String draft = directory.resolve("draft.yaml").toString();
     for (Format format : FORMATS) {
@@ -65,7 +67,7 @@ public final class ImportMain {
     }
     table.putText("1 GiB file", "refusal", "%.1f s", seconds(large, BAD_INPUT));
     Files.delete(large);
-    table.publish("import");
+    return table;
   }
 
   private void compare(Table table, String row, Format format, String... options)

@@ -44,17 +44,17 @@ public final class MemoryMain {
   private record Sample(long liveBytes, long estimatedBytes) {}
 
   /** Runs the part {@code retention} or {@code memory}, from the root of the checkout. */
-  public static void main(String[] arguments) throws IOException, ScenarioException {
+  public static void main(String[] arguments) throws Exception {
     // Static data that the first sandbox initializes is shared by all later ones.
     measure(builtIn("truth-crisis"), MemoryMain::builtInRules, 15, 120);
     if (List.of(arguments).contains("retention")) {
-      new MemoryMain().retention();
+      Rounds.publish("retention", () -> new MemoryMain().retention());
     } else {
-      new MemoryMain().estimates();
+      Rounds.publish("memory", () -> new MemoryMain().estimates());
     }
   }
 
-  private void retention() throws IOException, ScenarioException {
+  private Table retention() throws IOException, ScenarioException {
     List<Sample> samples =
         measure(benchmarkScenario("busy-day"), MemoryMain::builtInRules, 30 * 60, 5 * 3600);
     double growth = (double) samples.get(1).liveBytes() / samples.get(0).liveBytes();
@@ -63,13 +63,14 @@ public final class MemoryMain {
     table.putText("busy-day", "growth", "%.2fx", growth);
     table.putText(
         "busy-day", "estimate at 5 h", "%.1f MB", samples.get(1).estimatedBytes() / MEGABYTE);
-    table.publish("retention");
+
     if (growth > MAX_GROWTH) {
       throw new IllegalStateException("the live heap grew by a factor of " + growth);
     }
+    return table;
   }
 
-  private void estimates() throws IOException, ScenarioException {
+  private Table estimates() throws IOException, ScenarioException {
     Course course = Course.standard();
     // Initializes the static data of applications.
     measure(course.find("slow-pages").orElseThrow().scenario(), MemoryMain::builtInRules, 15, 60);
@@ -90,7 +91,7 @@ public final class MemoryMain {
     add(benchmarkScenario("high-rate"), 16);
     List<RuleGroup> churn = parse("churn", CHURNING_RULE);
     add("quiet-week, rule with series churn", builtIn("quiet-week"), () -> churn, 1_800);
-    table.publish("memory");
+    return table;
   }
 
   private void add(Scenario scenario, int seconds) {

@@ -18,8 +18,12 @@ public final class PageMain {
    *
    * @param arguments the minutes for which to watch the page's memory (default: 10)
    */
-  public static void main(String[] arguments) throws IOException, InterruptedException {
-    String minutes = arguments.length > 0 ? arguments[0] : MINUTES;
+  public static void main(String[] arguments) throws Exception {
+    Rounds.publish("page", () -> measure(arguments.length > 0 ? arguments[0] : MINUTES));
+  }
+
+  /** Without Chromium, the script prints only a note, and the table is empty. */
+  private static Table measure(String minutes) throws IOException, InterruptedException {
     ProcessBuilder browser =
         new ProcessBuilder("node", "visualizer/test/speed.mjs", minutes)
             .redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -30,9 +34,7 @@ public final class PageMain {
       if (process.waitFor() != 0) {
         throw new IOException("the browser benchmark did not complete");
       }
-      if (!table.cells().isEmpty()) { // without Chromium, the script prints only a note
-        table.publish("page");
-      }
+      return table;
     }
   }
 

@@ -36,7 +36,11 @@ public final class ServerMain {
   private ServerMain() {}
 
   /** Run from the root of the checkout. */
-  public static void main(String[] arguments) throws IOException, InterruptedException {
+  public static void main(String[] arguments) throws Exception {
+    Rounds.publish("server", ServerMain::measure);
+  }
+
+  private static Table measure() throws IOException, InterruptedException {
     ServerMain main = new ServerMain();
     main.measureStartup();
     try (BenchmarkServer server = BenchmarkServer.start("-Xmx2g")) {
@@ -48,7 +52,7 @@ public final class ServerMain {
     try (BenchmarkServer server = BenchmarkServer.start("-Xmx512m")) {
       main.measureUnderObservers(server);
     }
-    main.table.publish("server");
+    return main.table;
   }
 
   private void measureStartup() throws IOException, InterruptedException {

@@ -54,11 +54,6 @@ final class Table {
   }
 
   /** Prints the table and saves it for the report; paths are relative to the checkout. */
-  void publish(String name) throws IOException {
-    publish(name, 1);
-  }
-
-  /** The same for medians across rounds. */
   void publish(String name, int rounds) throws IOException {
     System.out.println("\n" + markdown());
     save(RESULTS, name, rounds);
@@ -133,7 +128,7 @@ final class Table {
         .collect(Collectors.joining());
   }
 
-  private String text(String row, String column) {
+  String text(String row, String column) {
     return cells.stream()
         .filter(cell -> cell.row().equals(row) && cell.column().equals(column))
         .map(Cell::text)

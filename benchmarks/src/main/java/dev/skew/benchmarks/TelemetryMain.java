@@ -37,18 +37,22 @@ public final class TelemetryMain {
   private TelemetryMain() {}
 
   /** Runs the benchmark, skipping the comparison if Prometheus is not installed. */
-  public static void main(String[] arguments) throws IOException, InterruptedException {
+  public static void main(String[] arguments) throws Exception {
     scrape(HOUR_NANOS);
-    Table table = new Table();
-    add(table, "3 min", scrape(3 * SimTime.MINUTE));
-    add(table, "1 h", scrape(HOUR_NANOS));
-    add(table, "24 h", scrape(24 * HOUR_NANOS));
-    table.publish("samples");
+    Rounds.publish("samples", TelemetryMain::samples);
     if (PrometheusServer.isInstalled()) {
       compare().publish("queries", ROUNDS);
     } else {
       System.err.println("Skipped the queries: prometheus and promtool are not on PATH.");
     }
+  }
+
+  private static Table samples() {
+    Table table = new Table();
+    add(table, "3 min", scrape(3 * SimTime.MINUTE));
+    add(table, "1 h", scrape(HOUR_NANOS));
+    add(table, "24 h", scrape(24 * HOUR_NANOS));
+    return table;
   }
 
   /** The final size of a store, and the CPU time of all scrapes. */

@@ -31,10 +31,14 @@ public final class TraineesMain {
   private TraineesMain() {}
 
   /** Takes the minutes and the number of trainees. Run from the root of the checkout. */
-  public static void main(String[] arguments)
-      throws IOException, InterruptedException, ExecutionException {
+  public static void main(String[] arguments) throws Exception {
     int minutes = arguments.length > 0 ? Integer.parseInt(arguments[0]) : MINUTES;
     int count = arguments.length > 1 ? Integer.parseInt(arguments[1]) : TRAINEES;
+    Rounds.publish("trainees", () -> measure(minutes, count));
+  }
+
+  private static Table measure(int minutes, int count)
+      throws IOException, InterruptedException, ExecutionException {
     List<CourseDrill> drills = Course.standard().drills(Level.of(1));
     try (BenchmarkServer server = BenchmarkServer.start("-Xmx2g", UUID.randomUUID().toString())) {
       List<ApiClient> people = new ArrayList<>();
@@ -49,10 +53,11 @@ public final class TraineesMain {
       Table table = summarize(results, column);
       table.putText("server CPU, mean", column, "%.2f cores", cores);
       table.putText("live heap at the end", column, "%,.0f MB", server.liveHeapBytes() / 1e6);
-      table.publish("trainees");
+
       if (worst(results, Result::lostSeconds) > MAX_LOST_SECONDS) {
-        throw new IllegalStateException("a drill fell behind real time");
+        throw new IllegalStateException("a drill fell behind real time:\n" + table.markdown());
       }
+      return table;
     }
   }
 

@@ -33,17 +33,21 @@ public final class WatchingMain {
   private WatchingMain() {}
 
   /** Run from the root of the checkout. */
-  public static void main(String[] arguments) throws IOException, ScenarioException {
+  public static void main(String[] arguments) throws Exception {
     RunRequest crisis = builtIn("truth-crisis", OptionalLong.empty());
-    Table sizes = new Table();
-    addSize(sizes, "truth-crisis, 8 min", crisis);
-    addSize(sizes, "retry-storm, 110 s", builtIn("retry-storm", OptionalLong.empty()));
-    addSize(sizes, "quiet-week, first day", builtIn("quiet-week", OptionalLong.of(DAY_NANOS)));
-    sizes.publish("watched");
+    Rounds.publish("watched", () -> sizes(crisis));
     Table costs = new Table();
     addCost(costs, "truth-crisis, 8 min", crisis);
     addCost(costs, "5 Raft nodes, idle, 1 h", RunRequest.of(ClusterRun.RAFT_IDLE.scenario(), SEED));
     costs.publish("watching", ROUNDS);
+  }
+
+  private static Table sizes(RunRequest crisis) throws IOException, ScenarioException {
+    Table sizes = new Table();
+    addSize(sizes, "truth-crisis, 8 min", crisis);
+    addSize(sizes, "retry-storm, 110 s", builtIn("retry-storm", OptionalLong.empty()));
+    addSize(sizes, "quiet-week, first day", builtIn("quiet-week", OptionalLong.of(DAY_NANOS)));
+    return sizes;
   }
 
   private static RunRequest builtIn(String name, OptionalLong end)
