@@ -115,8 +115,9 @@ public record ActionItems(
     if (!names.isEmpty()) {
       long failed = Tally.of(run.impact(), 0).failed() - tally.failed();
       paged +=
-          " (already before the first fault, %d requests failed and %s began to page)"
-              .formatted(failed, String.join(", ", names));
+          " (already before the first fault, %s%s began to page)"
+              .formatted(
+                  failed == 0 ? "" : failed + " requests failed and ", String.join(", ", names));
     }
     Tally base = before == null ? null : before.requests;
     String verdict = base == null ? "" : tally.verdict(base);

@@ -10,6 +10,7 @@ import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.incident.metrics.RecordedMetrics;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -79,6 +80,28 @@ class SimulatedApplicationTest {
     Finding surge = fitted(incident("workload --factor 4"), 6);
     assertThat(surge.command()).startsWith("chaos workload");
     assertThat(surge.size()).isCloseTo(4, withinPercentage(15));
+  }
+
+  @Test
+  void aRecordingOfSixSamplesIsExplainedOnlyByARunWithItsFault() {
+    String csv =
+        "time,orders errors,payments errors\n"
+            + IntStream.range(0, 6)
+                .mapToObj(
+                    i ->
+                        "%d,0%%,%d%%\n"
+                            .formatted(Sheets.START + 60L * i, i == 3 || i == 4 ? 30 : 0))
+                .collect(Collectors.joining());
+    Analysis analysis = Analysis.of(Sheets.read(csv));
+
+    Fit with =
+        Fitter.fit(analysis, found -> SimulatedIncident.draft(analysis, found).scenario(), 1, 4);
+    Fit without =
+        Fitter.fit(
+            analysis, found -> SimulatedIncident.draft(analysis, List.of()).scenario(), 1, 1);
+
+    assertThat(with.unexplained()).isEmpty();
+    assertThat(without.unexplained()).anyMatch(each -> each.contains("do not show the errors"));
   }
 
   @Test

@@ -105,7 +105,8 @@ final class MetricsText {
     if (varying.size() > MAX_SERIES) {
       line("  %d more series vary; --format json lists all", varying.size() - MAX_SERIES);
     }
-    line("  %d series are steady in both", fit.series().size() - varying.size());
+    int steady = fit.series().size() - varying.size();
+    line("  %d series %s steady in both", steady, steady == 1 ? "is" : "are");
   }
 
   private void list(String heading, List<String> items) {

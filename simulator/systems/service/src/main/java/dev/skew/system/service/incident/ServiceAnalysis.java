@@ -338,17 +338,31 @@ final class ServiceAnalysis implements RecordedApplication {
         continue;
       }
       double rank = recorded.quantity().rank();
-      Curve curve = simulated.getOrDefault(recorded.name(), recorded.with(Curve.EMPTY)).curve();
-      curve = rank > 0 ? raw.percentile(counters, recorded.service(), rank) : curve;
+      Curve curve =
+          rank > 0
+              ? raw.percentile(counters, recorded.service(), rank)
+              : simulated.getOrDefault(recorded.name(), recorded.with(Curve.EMPTY)).curve();
       signals.add(signal(recorded, curve));
-      // The normal level can lie outside the run.
-      Curve outside = recorded.curve().without(time -> time >= from && time <= to);
-      Curve whole = Curve.merge(List.of(outside, curve), Math::max);
       replayed
-          .flatMap(change -> change.findIn(whole))
+          .flatMap(change -> change.findIn(withNormalEdges(curve, change)))
           .flatMap(translator::of)
           .ifPresent(observed::add);
     }
     return new Simulated(signals, observed);
+  }
+
+  /**
+   * Extends a simulated series with the recorded samples around it. The normal level can lie
+   * outside the run, or in its first and last window, for which the run has no rate.
+   */
+  private Curve withNormalEdges(Curve simulated, Change change) {
+    if (simulated.size() == 0) {
+      return simulated;
+    }
+    long from = Math.max(period.firstMillis(), Math.min(simulated.time(0), change.when().first()));
+    long last = Math.max(simulated.time(simulated.size() - 1), change.when().last());
+    long to = Math.min(period.lastMillis(), last);
+    Curve edges = change.series().curve().without(time -> time >= from && time <= to);
+    return Curve.merge(List.of(edges, simulated), Math::max);
   }
 }
