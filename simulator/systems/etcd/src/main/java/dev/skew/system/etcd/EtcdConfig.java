@@ -53,6 +53,11 @@ final class EtcdConfig {
 
   private final ConfigFile file;
 
+  /** A drill reads the settings every second, so the text is parsed only after a change. */
+  private String parsedText = "";
+
+  private Map<String, String> parsed = Map.of();
+
   EtcdConfig(NodeId node, List<NodeId> voters, ConsensusSettings settings) {
     name = node.name();
     scheme = settings.scheme();
@@ -142,7 +147,11 @@ final class EtcdConfig {
   }
 
   private String get(String key, String fallback) {
-    return values(file.text()).getOrDefault(key, fallback);
+    if (!parsedText.equals(file.text())) {
+      parsedText = file.text();
+      parsed = values(parsedText);
+    }
+    return parsed.getOrDefault(key, fallback);
   }
 
   private void set(String key, String value) {
