@@ -31,14 +31,22 @@ soakTest(
     const { paths } = await callApi<{ paths: Record<string, object> }>("/openapi.json");
     const methods = Object.values(paths).flatMap((path) => Object.keys(path));
     const page = await open("/docs");
+    const group = (name: string) => page.locator(`.opblock-tag[data-tag="${name}"]`);
 
+    await group("Sandboxes").click();
     await page.getByText("List scenarios", { exact: true }).click();
 
     await page.getByText("Token: server").waitFor();
     await page.getByText("The name and metadata of each scenario.").waitFor();
-    expect(await page.locator(".opblock").count()).toBe(
-      methods.filter((method) => method !== "parameters").length,
-    );
+    await group("Sandboxes").click();
+    let listed = 0;
+    for (const each of await page.locator(".opblock-tag-section").all()) {
+      await each.locator(".opblock-tag").click();
+      await each.locator(".opblock").first().waitFor();
+      listed += await each.locator(".opblock").count();
+      await each.locator(".opblock-tag").click();
+    }
+    expect(listed).toBe(methods.filter((method) => method !== "parameters").length);
   },
 );
 

@@ -218,6 +218,7 @@ nginxTest(
     await page.locator("nav").getByText("Clocks").click();
     await page.waitForURL(`${server}/operations/clocks`);
     await page.goto(`${server}/docs`);
+    await page.locator('.opblock-tag[data-tag="People"]').click();
     await page.getByText("Identify the caller").click();
     await click(page, "Try it out");
     await click(page, "Execute");

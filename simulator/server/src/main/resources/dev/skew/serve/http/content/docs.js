@@ -12,4 +12,5 @@ for (const operation of Object.values(spec.paths).flatMap(Object.values).filter(
   operation.description = `${operation.description ?? ""}\n\n**Token:** ${tokens}`;
 }
 
-SwaggerUIBundle({ spec, dom_id: "#reference", deepLinking: true, validatorUrl: null });
+// The groups start closed. Of 150 rows or more, Swagger UI renders only those on screen, which a browser cannot search.
+SwaggerUIBundle({ spec, dom_id: "#reference", deepLinking: true, docExpansion: "none", validatorUrl: null });
