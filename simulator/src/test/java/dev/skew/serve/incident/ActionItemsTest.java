@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.DOUBLE;
 
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.incident.ImpactChange.Tally;
 import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.scenario.Scenario;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,6 +119,54 @@ class ActionItemsTest {
 
     assertThat(all.get(0).summary()).contains("New paged");
     assertThat(all.get(1).verdict()).isEqualTo("no effect");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "severity=critical, pages-sooner",
+    "team=shop, pages-sooner",
+    "team=other, not-tested"
+  })
+  void aNewAlertGetsTheLabelsThatTheRoutingPages(String matcher, String effect) throws Exception {
+    ActionItems own = withRule(MACHINES, "alert: Down, labels: { team: shop }, expr: up == 0");
+    Routing routing =
+        Routing.read(
+            "alertmanager.yml",
+            """
+            route: { receiver: chat, routes: [{ receiver: pager, matchers: ['%s'] }] }
+            receivers: [{ name: chat }, { name: pager, pagerduty_configs: [{ routing_key: a }] }]
+            """
+                .formatted(matcher));
+    var alerting =
+        new AlertingConfig(own.alerting().rules(), List.of(), Optional.of(routing), Set.of());
+    var replay =
+        new ActionItems(MACHINES, own.request(), alerting, Optional.empty(), false, it -> it);
+
+    var all = replay.compare(List.of("alert app_build_info{version=\"v2.2.0\"}"), new Simulation());
+
+    assertThat(all.get(1).effect()).as(all.get(1).summary()).isEqualTo(effect);
+  }
+
+  @Test
+  void aLockTimeoutEndsALockQueue() {
+    String scenario =
+        """
+        name: migration
+        duration: 2m
+        topology: { nodes: [{ role: service, service: web }, { role: postgres }, { role: client }] }
+        services:
+          graph: [{ name: web }]
+          edges: [{ from: web, to: postgres, timeout: 2s }]
+        workloads: [{ name: users, target: services, start: 10s, open: { rate: 4/s } }]
+        timeline: [{ at: 30s, fault: chaos postgres lock-queue }]
+        """;
+
+    List<Outcome> all = compare(scenario, "postgres lock_timeout=5s", "postgres lock_time=5s");
+
+    assertThat(all.get(1).verdict()).matches("reduces by 9\\d%");
+    assertThat(all.get(2).summary()).contains("lock_timeout");
+    assertThat(compare(MACHINES, "postgres lock_timeout=5s").get(1).summary())
+        .contains("no PostgreSQL");
   }
 
   @Test

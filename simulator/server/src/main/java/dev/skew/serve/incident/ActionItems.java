@@ -41,7 +41,7 @@ public record ActionItems(
 
   private static final String ALERT = "ActionItem";
   private static final String RULE =
-      "groups: [{name: %s, interval: 15s, rules: [{alert: %1$s, expr: %s, for: %s, labels: {severity: page}}]}]";
+      "groups: [{name: %s, interval: 15s, rules: [{alert: %1$s, expr: %s, for: %s, labels: %s}]}]";
   private static final String CONDITION =
       "metric: %s, comparator: at-least, value: 1, edge: any, %s";
 
@@ -187,8 +187,11 @@ public record ActionItems(
             "the larger phases are replayed as symptoms; set the phases to none");
         source.putAll(item.applyTo(source, base.machinery().services()));
         if (!alert.isEmpty()) {
-          String rule =
-              RULE.formatted(name(item.text(), items), YamlText.json(alert.get(0)), alert.get(1));
+          String name = name(item.text(), items);
+          var labels = PresumedPages.pagingLabels(name, alerting, base);
+          refuseIf(labels.isEmpty(), "the routing pages for none of your alerts' labels");
+          String expression = YamlText.json(alert.get(0));
+          String rule = RULE.formatted(name, expression, alert.get(1), YamlText.json(labels.get()));
           RuleFile file = RuleFile.read("alert", rule, base.monitoring().dialect());
           refuseIf(!file.skipped().isEmpty(), String.join("; ", file.messages()));
           groups.addAll(file.groups());

@@ -72,6 +72,14 @@
     - timeline: [{ where: *change, fault: "${old} --canary 1" }]
     - refusal: the incident has no bad release or setting that reaches all of ${service}
 
+- form: postgres PARAMETER=VALUE
+  pattern: 'postgres [a-z_]+=[\w.]+'
+  suggestion: postgres lock_timeout=5s
+  edits: |
+    - topology: { nodes: [{ where: { role: postgres } }] }
+      postgres: { parameters: { ${service}: "${value}" } }
+    - refusal: the scenario has no PostgreSQL
+
 - form: alert EXPRESSION [for DURATION]
   pattern: 'alert .+'
   suggestion: alert probe_success == 0 for 1m

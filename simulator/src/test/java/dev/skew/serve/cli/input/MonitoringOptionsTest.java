@@ -78,6 +78,14 @@ class MonitoringOptionsTest {
   }
 
   @Test
+  void aReplayWarnsOfRulesThatItCannotTest() {
+    Answer result = skew("import @i.jsonl --scenario @s.yaml --rules @r.yml");
+
+    assertThat(result.err()).contains("MemberGone was not tested");
+    assertThat(skew("import @i.jsonl --scenario @s.yaml" + ALL).err()).doesNotContain("not tested");
+  }
+
+  @Test
   void theDebriefCountsCustomAlertsAsSignals() throws IOException {
     skew("drill @s.yaml --report @d.md" + ALL);
 

@@ -19,6 +19,7 @@ import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
@@ -32,6 +33,7 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.AlertWarnings;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
@@ -266,9 +268,15 @@ public final class ImportCommand extends CliCommand {
     List<Outcome> outcomes = output.testsItems() ? test(request, alerting, recorded) : List.of();
     ImpactRecorder recorder =
         new ImpactRecorder(recorded, Draft.routineEntries(request.scenario()));
+    AlertWarnings warnings =
+        new AlertWarnings(
+            monitoring, alerting, new RuleErrors(monitoring), !options.rulePaths().isEmpty());
     RunListener listener =
-        new Listeners(List.of(input.withComparison(request, monitoring), recorder));
+        new Listeners(List.of(input.withComparison(request, monitoring), recorder, warnings));
     Report report = RunSelection.simulate(request, listener, services, console);
+    if (options.customizesAlerting(input)) {
+      warnings.print(console, report.virtualNanos());
+    }
     // A built-in scenario compresses time, so its times cannot agree with the record.
     Optional<ReplayCheck> check =
         record

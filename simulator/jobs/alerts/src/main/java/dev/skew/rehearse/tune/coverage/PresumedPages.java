@@ -1,11 +1,13 @@
 package dev.skew.rehearse.tune.coverage;
 
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The alerts that a coverage map counts as pages although the routing does not. If a team gives no
@@ -80,6 +83,22 @@ public final class PresumedPages {
     } catch (BadFileException e) {
       throw new AssertionError(e);
     }
+  }
+
+  /**
+   * Labels with which a new alert pages: a usual severity, or else those of one of the team's
+   * alerts. Empty if the routing pages for none of these.
+   */
+  public static Optional<Map<String, String>> pagingLabels(
+      String alert, AlertingConfig alerting, Scenario scenario) {
+    Routing routing = routed(alerting, scenario).routingFor(scenario);
+    return Stream.concat(
+            Stream.of("page", "critical").map(severity -> Labels.of("severity", severity)),
+            alerting.alerts().stream().map(SelectorCoverage::staticLabels))
+        .map(labels -> labels.with(AlertTransition.ALERT_NAME, alert))
+        .filter(labels -> PagingPolicy.whyNotPaging(routing, labels).isEmpty())
+        .map(labels -> labels.without(List.of(AlertTransition.ALERT_NAME)).toMap())
+        .findFirst();
   }
 
   /** Names the alerts that do not page, as they may have their severity in another label. */
