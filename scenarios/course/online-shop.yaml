@@ -35,8 +35,8 @@ services:
         - { name: GET /cart, share: 25%, calls: [auth, cart] }
         - { name: POST /checkout, share: 25%, calls: [auth, orders] }
     - { name: auth, runtime: go, tokens: {}, endpoints: [{ name: GET /session }] }
-    # It is sized for the misses of a warm cache.
-    - { name: catalog, runtime: go, concurrency: 2, queue: 100, endpoints: [{ name: GET /items, work: 140ms, calls: [postgres] }] }
+    # It is sized for the misses of a warm cache, and still serves requests whose callers have given up.
+    - { name: catalog, runtime: go, cancelsWaits: false, concurrency: 2, queue: 100, endpoints: [{ name: GET /items, work: 140ms, calls: [postgres] }] }
     - { name: cart, tokens: {}, endpoints: [{ name: GET /carts, calls: [postgres] }] }
     - name: orders
       tokens: {}
