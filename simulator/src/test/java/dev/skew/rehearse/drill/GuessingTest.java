@@ -2,13 +2,20 @@ package dev.skew.rehearse.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.Responder;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,38 +31,55 @@ class GuessingTest {
   /** These scripts make their claims with their first five commands. */
   private static final Duration CLAIMING = Responder.HUMAN_PACE.multipliedBy(5);
 
+  /** No script acts before the page, so all are paged at the same time. */
+  private static final Map<String, Long> PAGED_NANOS = new ConcurrentHashMap<>();
+
   @Tag("soak")
   @ParameterizedTest
   @ValueSource(strings = {"best-guess.sh", "no-diagnosis.sh"})
-  void aScriptThatDiagnosesNothingWinsGoldInAtMostATenthOfItsPlays(String file) {
-    Responder responder = responder(file);
+  void aScriptForEveryAlertWinsGoldInAtMostATenthOfItsPlays(String file) {
     List<RunRequest> plays = plays(System.getProperty("skew.drill", ".*"));
     assertThat(plays).as("plays that skew.drill selects").isNotEmpty();
 
-    List<String> won =
-        plays.parallelStream()
-            .filter(each -> mayWin(responder, each))
-            .filter(each -> responder.play(each).drill().score().medal() == Medal.GOLD)
-            .map(each -> each.scenario().name() + " " + each.seed())
-            .toList();
+    List<Win> wins = wins(file, plays);
 
-    System.out.printf("%s: gold in %d of %d plays: %s%n", file, won.size(), plays.size(), won);
-    assertThat(won).hasSizeLessThanOrEqualTo(allowedWins());
+    assertThat(wins)
+        .filteredOn(win -> win.medal() == Medal.GOLD)
+        .hasSizeLessThanOrEqualTo(allowedWins());
+    assertThat(wins).filteredOn(Win::isInShop).hasSizeLessThanOrEqualTo(shopPlays().size() / 10);
   }
 
   @Tag("soak")
   @ParameterizedTest
-  @ValueSource(strings = {"blind-reapply.sh", "undo-latest.sh", "best-guess.sh", "no-diagnosis.sh"})
-  void aScriptThatDiagnosesNothingWinsGoldOrSilverInAtMostATenthOfTheShopsPlays(String file) {
-    List<RunRequest> shop =
-        plays(".*").stream()
-            .filter(
-                each ->
-                    each.scenario().drill().orElseThrow().briefing().contains("shop.example.com"))
-            .toList();
+  @ValueSource(strings = {"blind-reapply.sh", "undo-latest.sh"})
+  void aScriptForTheShopWinsGoldOrSilverInAtMostATenthOfItsPlays(String file) {
+    List<RunRequest> shop = shopPlays();
     assertThat(shop).isNotEmpty();
 
-    assertThat(goldOrSilver(file, shop)).hasSizeLessThanOrEqualTo(shop.size() / 10);
+    assertThat(wins(file, shop)).hasSizeLessThanOrEqualTo(shop.size() / 10);
+  }
+
+  /** A gold medal, or a silver one in the shop. */
+  private record Win(String play, Medal medal, boolean isInShop) {}
+
+  private static List<Win> wins(String file, List<RunRequest> plays) {
+    Responder responder = responder(file);
+    List<Win> wins = plays.parallelStream().flatMap(play -> win(responder, play).stream()).toList();
+    System.out.printf("%s won %d of %d plays: %s%n", file, wins.size(), plays.size(), wins);
+    return wins;
+  }
+
+  /** The first seed of a shop drill is always played to its end, which checks the shortcut. */
+  private static Optional<Win> win(Responder responder, RunRequest play) {
+    Medal least = isInShop(play) ? Medal.SILVER : Medal.GOLD;
+    boolean mayWin = mayWin(responder, play, least);
+    if (!mayWin && !(isInShop(play) && play.seed() == 1)) {
+      return Optional.empty();
+    }
+    Medal medal = responder.play(play).drill().score().medal();
+    boolean hasWon = medal.compareTo(least) <= 0;
+    assertThat(mayWin || !hasWon).as("the claims in %s allow its medal", name(play)).isTrue();
+    return hasWon ? Optional.of(new Win(name(play), medal, isInShop(play))) : Optional.empty();
   }
 
   /** A wrong claim is final, so these plays end early. */
@@ -69,15 +93,19 @@ class GuessingTest {
         .flatMap(
             drill ->
                 List.of(RunRequest.of(drill.scenario(), 11), RunRequest.of(drill.scenario(), 12)))
-        .noneMatch(play -> mayWin(responder, play));
+        .noneMatch(play -> mayWin(responder, play, Medal.GOLD));
   }
 
-  private static List<String> goldOrSilver(String file, List<RunRequest> plays) {
-    Responder responder = responder(file);
-    return plays.parallelStream()
-        .filter(each -> responder.play(each).drill().score().medal().compareTo(Medal.SILVER) <= 0)
-        .map(each -> each.scenario().name() + " " + each.seed())
-        .toList();
+  private static List<RunRequest> shopPlays() {
+    return plays(".*").stream().filter(GuessingTest::isInShop).toList();
+  }
+
+  private static boolean isInShop(RunRequest play) {
+    return play.scenario().drill().orElseThrow().briefing().contains("shop.example.com");
+  }
+
+  private static String name(RunRequest play) {
+    return play.scenario().name() + " " + play.seed();
   }
 
   private static Responder responder(String file) {
@@ -105,26 +133,40 @@ class GuessingTest {
         .toList();
   }
 
-  /** A wrong or missing diagnosis is final, so most plays need not run to their end. */
-  private static boolean mayWin(Responder responder, RunRequest request) {
-    long untilNanos = request.scenario().duration().plus(CLAIMING).toNanos();
+  /**
+   * Most plays need not run to their end: gold needs a diagnosis and no wrong claim, and silver a
+   * correct claim.
+   */
+  private static boolean mayWin(Responder responder, RunRequest play, Medal least) {
+    long untilNanos = pagedNanos(play) + CLAIMING.toNanos() + SimTime.SECOND;
     PlayedDrill early =
         responder
             .play(
                 new RunRequest(
-                    request.scenario(), request.seed(), List.of(), OptionalLong.of(untilNanos)))
+                    play.scenario(), play.seed(), List.of(), OptionalLong.of(untilNanos)))
             .drill();
     List<HiddenFault> faults = early.monitor().faults();
     List<Claim> claims = early.log().claims();
-    boolean hasClaimed =
-        early
-            .monitor()
-            .callout()
-            .filter(each -> each.atNanos() + CLAIMING.toNanos() <= untilNanos)
-            .isPresent();
-    return claims.stream()
-            .allMatch(claim -> faults.stream().anyMatch(fault -> fault.isDetectedBy(claim, faults)))
-        && (!hasClaimed
-            || claims.stream().anyMatch(claim -> faults.get(0).isDiagnosedBy(claim, faults)));
+    Predicate<Claim> isCorrect =
+        claim -> faults.stream().anyMatch(fault -> fault.isDetectedBy(claim, faults));
+    return least == Medal.GOLD
+        ? claims.stream().allMatch(isCorrect)
+            && claims.stream().anyMatch(claim -> faults.get(0).isDiagnosedBy(claim, faults))
+        : claims.stream().anyMatch(isCorrect);
+  }
+
+  private static long pagedNanos(RunRequest play) {
+    Long known = PAGED_NANOS.get(name(play));
+    if (known != null) {
+      return known;
+    }
+    AlertingConfig alerting = AlertingConfig.of(play.scenario().builtInRules());
+    try (DrillSession session = new DrillSession(play, alerting, RunListener.NONE)) {
+      assertThat(Responder.awaitPage(session, play.scenario(), alerting))
+          .as(name(play))
+          .isPresent();
+      PAGED_NANOS.put(name(play), session.nowNanos());
+      return session.nowNanos();
+    }
   }
 }
