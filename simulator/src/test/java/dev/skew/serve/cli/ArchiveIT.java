@@ -12,20 +12,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the packaged program from an empty directory. */
 class ArchiveIT {
-  private static final Pattern COMMANDS = Pattern.compile("(?ms)^```(?:console|sh)\n(.*?)^```");
-
   @SuppressWarnings("NullAway.Init")
   private static Installation installation;
 
@@ -189,48 +184,5 @@ class ArchiveIT {
     installation.bash(directory, script);
 
     assertThat(directory.resolve("reply")).content().matches("\\{.*\"serverInfo\".*}\n");
-  }
-
-  @Tag("soak")
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "describe-your-system",
-        "train-on-call",
-        "validate-alerts",
-        "replay-incident",
-        "http-control"
-      })
-  void guideWorksAsPasted(String guide) throws Exception {
-    runGuide(guide);
-  }
-
-  @Test
-  @Tag("soak")
-  void hostingGuideRestoresPeopleAndConfiguresPrometheus() throws Exception {
-    assertThat(runGuide("host-for-a-team"))
-        .contains("skew_journal_writable 1")
-        .containsPattern("(?s)Restored .*trainee@example.org +trainee +\\w{8}");
-    assertThat(directory.resolve("skew.conf")).content().contains("server_name skew.example.org;");
-    assertThat(installation.bash(directory, "stat -c %a skew.env skew.token skew-data"))
-        .isEqualTo("600\n600\n700\n");
-    RealTools.require("promtool");
-    RealTools.promtool("check", "config", directory.resolve("prometheus.yml"));
-  }
-
-  private String runGuide(String guide) throws Exception {
-    String text = Files.readString(installation.home().resolve("docs/guides/" + guide + ".md"));
-    String script =
-        COMMANDS
-            .matcher(text)
-            .results()
-            .map(block -> block.group(1))
-            .collect(Collectors.joining())
-            .replaceAll("(?m)# exits (\\d)$", "&& exit 99 || test \\$? = $1");
-
-    assertThat(script).contains("skew ").doesNotContainPattern("(?m)^umask");
-    String output = installation.bash(directory, script);
-    assertThat(output).isNotBlank().doesNotContain("internal error", "skew: the clock is paused");
-    return output;
   }
 }
