@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.oracle.RealTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
@@ -71,6 +73,38 @@ class ActionAndHooksIT {
         .contains("rules.yml: ok");
     assertThat(installation.bash(directory, hooks.at("/1/entry").asText() + " rules.yml --dry-run"))
         .contains("etcd");
+  }
+
+  @Test
+  @Tag("soak")
+  void preCommitStopsACommitWithABrokenRule() throws Exception {
+    RealTools.require("pre-commit", "git");
+    Files.writeString(directory.resolve("good"), RULES);
+    Files.writeString(
+        directory.resolve("bad"), RULES.replace("etcd_server_has_leader == 0", "avg(up) < 80"));
+    String page = Files.readString(installation.home().resolve("docs/ci.md"));
+    Files.writeString(
+        directory.resolve("config"),
+        page.replaceFirst("(?s).*```yaml\n(repos:.*?)```.*", "$1")
+            .replaceFirst("https://\\S+", directory.resolve("hooks").toString()));
+    String script =
+        """
+        export HOME=$PWD PRE_COMMIT_HOME=$PWD/cache GIT_CONFIG_GLOBAL=$PWD/gitconfig
+        git config --global user.name test; git config --global user.email test@example.org
+        git init -q hooks; cp '%s' hooks
+        (cd hooks; git add -A; git commit -qm hooks; git tag "v$(skew --version | cut -d ' ' -f 2)")
+        git init -q project; cd project; cp ../config .pre-commit-config.yaml
+        pre-commit install -t pre-commit -t pre-push
+        cp ../good rules.yml; git add -A; git commit -m good
+        cp ../bad rules.yml; git commit -am bad || echo refused
+        git checkout -q HEAD rules.yml; pre-commit run --hook-stage push skew-tune --all-files --verbose || true
+        """;
+
+    assertThat(
+            installation.bash(
+                directory, script.formatted(installation.home().resolve(".pre-commit-hooks.yaml"))))
+        .containsPattern(
+            "(?s)skew check\\.+Passed.*skew check\\.+Failed.*always.*\nrefused\n.*skew tune\\.+.*recall>=0.95");
   }
 
   /** Runs the action's only step as a runner does, and appends its exit code to its output. */
