@@ -62,6 +62,8 @@ export function pages() {
   return Object.values(SECTIONS).flatMap((entries) => entries.split(" ").flatMap(pagesOf));
 }
 
+const KNOWN = new Set(pages());
+
 export function sidebar() {
   const item = (page) => ({
     text: (/^# (.*)/m.exec(read(page))?.[1] ?? page).replaceAll("`", "").replaceAll("<", "&lt;"),
@@ -98,7 +100,6 @@ export function anchor(heading) {
  * @param {(file: string, copy: string) => void} include is told of each further file that is needed
  */
 export function adapt(page, markdown, include) {
-  const known = new Set(pages());
   const from = posix.dirname(sitePath(page));
   const relative = (path) => `./${posix.relative(from, path)}`;
   return markdown.replace(SYNTAX, (all, _fence, _code, comment, image, text, target) => {
@@ -111,7 +112,7 @@ export function adapt(page, markdown, include) {
     const [path, hash] = target.split(/(?=#)/);
     const linked = posix.join(posix.dirname(page), path);
     const file = isFile(linked) ? linked : posix.join(linked, "README.md");
-    if (known.has(file)) {
+    if (KNOWN.has(file)) {
       return `[${text}](${relative(sitePath(file))}${hash ?? ""})`;
     }
     if (image && isFile(file)) {

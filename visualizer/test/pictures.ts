@@ -1,8 +1,4 @@
 // Takes the pictures of the manual from the server at SKEW_SERVER: `npm run pictures`.
-//
-// docs/k9s.svg shows a terminal instead. Start `skew connect pages-unavailable --seed 1`, type
-// `wait`, and run k9s in tmux with the variables that it printed. Then, in docs/:
-//   tmux capture-pane -e -p | python3 terminal-svg.py > k9s.svg
 import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { test, waitForView } from "./browser";
