@@ -19,7 +19,8 @@ export const STAGE = join(ROOT, "visualizer/.build/pages");
 /** Pages relative to docs/. A folder stands for its pages: `a/*` in line, and `a/` collapsed. */
 const SECTIONS = {
   Start: "index install concepts running faults",
-  Guides: "guides/* own-tools",
+  Guides:
+    "guides/describe-your-system guides/validate-alerts guides/train-on-call own-tools guides/replay-incident guides/score-automation guides/http-control guides/host-for-a-team",
   "Your system": "services machines init adoption signals profiles criteria",
   Alerts: "tuning coverage alerts routing backtest search promql ci checks/ verdicts/",
   Training:
