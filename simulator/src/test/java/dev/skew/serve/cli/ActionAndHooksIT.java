@@ -97,7 +97,7 @@ class ActionAndHooksIT {
         pre-commit install -t pre-commit -t pre-push
         cp ../good rules.yml; git add -A; git commit -m good
         cp ../bad rules.yml; git commit -am bad || echo refused
-        git checkout -q HEAD rules.yml; pre-commit run --hook-stage push skew-tune --all-files --verbose || true
+        git checkout -q HEAD rules.yml; pre-commit run --hook-stage pre-push skew-tune --all-files --verbose || true
         """;
 
     assertThat(
