@@ -84,7 +84,7 @@ class ManualIT {
   @Test
   @ResourceLock(DEFAULT_PORT)
   void theHttpGuideWorksAsPasted() throws Exception {
-    assertThat(paste("guides/http-control.md")).doesNotContain("skew: the clock is paused");
+    paste("guides/http-control.md");
   }
 
   @Test
@@ -111,7 +111,7 @@ class ManualIT {
 
     String output = installation.bash(directory, script);
 
-    assertThat(output).isNotBlank().doesNotContain("internal error");
+    assertThat(output).isNotBlank().doesNotContain("internal error", "skew: the clock is paused");
     for (MatchResult block : blocks) {
       if (block.group(2) != null) {
         // Three dots stand for what the page leaves out.
