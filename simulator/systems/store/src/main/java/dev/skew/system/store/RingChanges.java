@@ -9,7 +9,6 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.QuarantineAct;
 import dev.skew.world.quorum.KeyspaceSettings;
-import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.topology.NodeId;
 import java.util.stream.Stream;
 
@@ -86,8 +85,7 @@ record RingChanges(NodetoolChanges changes) {
   private Turn removalResult() {
     StoreObservation store = session().deployment().store();
     for (NodeId member : session().members()) {
-      StoreNode node = store.node(member);
-      if (node == null || session().node().suspects().contains(member)) {
+      if (session().node().suspects().contains(member)) {
         return incomplete(member.name() + " is down", " when it is back");
       }
     }
