@@ -82,7 +82,7 @@ class CourseDebriefTest {
     assertThat(ReviewText.timeline(review))
         .extracting(Review.Event::words)
         .contains(
-            "roll out a version, which may have defects: service orders, version v9.0.0, fail 70%",
+            "roll out a version: service orders, version v9.0.0, fail 70%",
             "kubectl rollout undo deploy/orders",
             "escalate application --service orders -e errors");
     assertThat(ReviewJson.of(review)).contains("chaos service release --service orders");

@@ -117,7 +117,7 @@ final class RolloutFaults {
       List.of(
           change("release", Release.class, verb -> verb.with(VERSION, Release::version))
               .make(
-                  "roll out a version, which may have defects",
+                  "roll out a version",
                   args ->
                       new Release(
                           args.get(SERVICE), args.get(VERSION), Flaws.read(args), args.get(CANARY)))
