@@ -1,11 +1,15 @@
 package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.TraceListener;
+import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Checkpoint;
+import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -32,6 +36,7 @@ final class BranchRecorder implements RunListener {
   private final List<Checkpoint> checkpoints = new ArrayList<>();
   private Consumer<Checkpoint> progress = checkpoint -> {};
   private TraceListener trace = (atNanos, event) -> {};
+  private List<Onlooker> onlookers = List.of();
   private int events;
   private @Nullable Branch branch;
 
@@ -53,13 +58,19 @@ final class BranchRecorder implements RunListener {
   void run(SimulationRunner runner, TraceListener listener) {
     trace = listener;
     progress = progressFactory.get();
-    Report report =
-        runner.run(
-            request,
-            monitoring == null ? this : new Listeners(List.of(this, monitoring, alerting)));
-    AlertHistory alerts =
-        monitoring == null ? AlertHistory.NONE : monitoring.alerts(alerting, report.virtualNanos());
-    branch = new Branch(report, alerts);
+    if (monitoring == null) {
+      branch = new Branch(runner.run(request, this), AlertHistory.NONE, Optional.empty());
+      return;
+    }
+    RuleErrors errors = new RuleErrors(monitoring);
+    onlookers = List.of(errors);
+    Report report = runner.run(request, new Listeners(List.of(monitoring, alerting, this)));
+    long endNanos = report.virtualNanos();
+    branch =
+        new Branch(
+            report,
+            monitoring.alerts(alerting, endNanos),
+            Optional.of(new AlertAudit(monitoring, alerting, errors, endNanos)));
   }
 
   Branch branch() {
@@ -68,6 +79,11 @@ final class BranchRecorder implements RunListener {
 
   List<Checkpoint> checkpoints() {
     return checkpoints;
+  }
+
+  @Override
+  public List<Onlooker> onlookers(Cluster cluster) {
+    return onlookers;
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.Divergence;
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.monitor.AlertSummary;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Checkpoint;
@@ -44,6 +45,14 @@ public record RunComparison(
   /** Alerts that fired in one branch only, or at another time. */
   public List<EventDifference> alerts() {
     return EventDifference.between(fired(base.alerts()), fired(forked.alerts()));
+  }
+
+  /** Why neither branch tested a rule, so that equal alerts prove nothing; empty if one did. */
+  public Optional<String> untested(Rule rule) {
+    return base.audit()
+        .flatMap(audit -> audit.untested(rule))
+        .flatMap(any -> forked.audit())
+        .flatMap(audit -> audit.untested(rule));
   }
 
   /** Notifications that were sent in one branch only, or at another time. */

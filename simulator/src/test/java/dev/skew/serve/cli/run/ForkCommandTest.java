@@ -10,6 +10,7 @@ import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.serve.cli.console.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +55,37 @@ class ForkCommandTest {
     assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
     assertThat(result.err()).contains("did you mean crash?");
     assertThat(result.out()).isEmpty();
+  }
+
+  @Test
+  void aRuleThatNeitherRunTestsIsNamed() throws IOException {
+    String text =
+        """
+        groups:
+          - name: g
+            interval: 1s
+            rules:
+              - { alert: Down, expr: up == 0 }
+              - { alert: Gone, expr: 'up{job="billing"} == 0' }
+        """;
+    String rules = Files.writeString(scenario.resolveSibling("rules.yml"), text).toString();
+
+    Answer result =
+        new Terminal(new Simulation())
+            .type(
+                "fork",
+                "--scenario",
+                "plain-cluster",
+                "--at",
+                "20s",
+                "--rules",
+                rules,
+                "--with",
+                "chaos node crash --nodes etcd-1");
+
+    assertThat(result.err())
+        .contains("Gone was not tested: up{job=\"billing\"} matches no series")
+        .doesNotContain("Down");
   }
 
   private Answer fork(String... options) {

@@ -14,7 +14,9 @@ import dev.skew.serve.cli.console.Console;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Warns of untested rules and undelivered pages, whether or not an expectation names them. */
 public record AlertWarnings(
@@ -30,7 +32,8 @@ public record AlertWarnings(
 
   public void print(Console console, long endNanos) {
     AlertAudit audit = new AlertAudit(monitoring, config, errors, endNanos);
-    Set<String> warnings = new LinkedHashSet<>(hasUserRules ? ruleWarnings(audit) : List.of());
+    Set<String> warnings =
+        new LinkedHashSet<>(hasUserRules ? untested(config, audit::untested) : List.of());
     audit.deliveries().stream()
         .filter(AlertDelivery::isBlocked)
         .forEach(each -> warnings.add(each.message()));
@@ -38,13 +41,15 @@ public record AlertWarnings(
     warnings.forEach(console::warn);
   }
 
-  private List<String> ruleWarnings(AlertAudit audit) {
+  /** One warning for each of the first alerts that have a reason why they were not tested. */
+  public static List<String> untested(
+      AlertingConfig config, Function<Rule, Optional<String>> reasons) {
     if (config.alerts().isEmpty()) {
       return List.of("--rules has no alerting rules");
     }
     Set<String> all = new LinkedHashSet<>();
     for (Rule.Alerting rule : config.alerts()) {
-      audit.untested(rule).ifPresent(reason -> all.add(rule.name() + " was not tested: " + reason));
+      reasons.apply(rule).ifPresent(reason -> all.add(rule.name() + " was not tested: " + reason));
     }
     List<String> shown = new ArrayList<>(all.stream().limit(MAX_RULES_SHOWN).toList());
     if (all.size() > shown.size()) {

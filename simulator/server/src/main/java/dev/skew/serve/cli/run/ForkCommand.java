@@ -16,6 +16,7 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.AlertWarnings;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
@@ -87,6 +88,9 @@ public final class ForkCommand extends CliCommand {
     AlertingConfig alerting =
         options.alertingIf(alerts, input, console).orElse(AlertingConfig.of(List.of()));
     RunComparison comparison = compare(input, alerting);
+    if (!options.rulePaths().isEmpty()) {
+      AlertWarnings.untested(alerting, comparison::untested).forEach(console::warn);
+    }
     boolean diverged = input.reportDivergence(services, console) || remote.hasDiverged();
     if (format.isJson()) {
       console.printJson(json -> RunJson.comparison(json, comparison));
