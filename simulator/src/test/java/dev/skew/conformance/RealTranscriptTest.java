@@ -11,6 +11,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,8 @@ class RealTranscriptTest {
     Path cache = Files.createDirectory(scratch.resolve("cache"));
     Map<Rig, List<Transcript>> byRig =
         Transcript.selected().stream()
+            // A batch lasts as long as its longest transcript.
+            .sorted(Comparator.comparingInt(Transcript::sleepSeconds).reversed())
             .collect(groupingBy(Transcript::rig, LinkedHashMap::new, toList()));
 
     List<DynamicTest> tests = new ArrayList<>();

@@ -21,6 +21,8 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
 
   static final Path LOGS = Path.of("target/conformance");
 
+  private static final Pattern SLEEP = Pattern.compile("\\bsleep (\\d+)");
+
   /**
    * Returns the transcripts whose name matches the regular expression {@code -Dtranscripts}; by
    * default all.
@@ -58,6 +60,14 @@ record Transcript(Path file, List<String> lines, Path scenarioFile, List<Step> s
 
   Rig rig() {
     return new Rig(file.resolveSibling("rig"));
+  }
+
+  /** The sum of its {@code sleep} commands, which take most of the time of a real run. */
+  int sleepSeconds() {
+    return steps.stream()
+        .flatMap(step -> SLEEP.matcher(step.probe().command()).results())
+        .mapToInt(sleep -> Integer.parseInt(sleep.group(1)))
+        .sum();
   }
 
   Scenario scenario() throws IOException, ScenarioException {

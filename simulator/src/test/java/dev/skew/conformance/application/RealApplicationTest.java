@@ -1,11 +1,11 @@
 package dev.skew.conformance.application;
 
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,11 @@ import org.opentest4j.TestAbortedException;
 @Isolated // Other work would cause latency alerts.
 class RealApplicationTest {
 
-  private static final int LABS = Integer.getInteger("labs", 12);
+  private static final int LABS = Integer.getInteger("labs", 13);
   private static final boolean UPDATE = Boolean.getBoolean("update");
 
   private final ExecutorService startPool = Executors.newFixedThreadPool(2);
-  private final ExecutorService runPool = Executors.newFixedThreadPool(LABS);
+  private final ExecutorService runPool = Executors.newCachedThreadPool();
   private final Map<Stack, Map<String, Outcome>> outcomes = new LinkedHashMap<>();
   private final List<DynamicTest> tests = new ArrayList<>();
 
@@ -46,16 +46,20 @@ class RealApplicationTest {
         report(stack.toString(), missing);
       }
     }
-    // Each batch mixes the stacks. A JVM without free heap uses a whole core, so that comes last.
-    trials.sort(
-        Comparator.comparing((Trial each) -> each.fault().name().equals("memory-leak"))
-            .thenComparing(each -> each.fault().name()));
-    for (int from = 0; from < trials.size(); from += LABS) {
-      runTogether(trials.subList(from, Math.min(from + LABS, trials.size())));
+    // Each batch mixes the stacks, and the trials of a fault are apart, so that the load is even.
+    int batches = (trials.size() + LABS - 1) / LABS;
+    for (List<Trial> batch :
+        trials.stream().collect(groupingBy(each -> position(each) % batches)).values()) {
+      runTogether(batch);
     }
     outcomes.forEach(
         (stack, real) -> tests.add(dynamicTest(stack.toString(), () -> check(stack, real))));
     return tests;
+  }
+
+  private static int position(Trial trial) {
+    List<String> faults = Fault.selected(trial.stack(), "").stream().map(Fault::name).toList();
+    return trial.stack().ordinal() + faults.indexOf(trial.fault().name());
   }
 
   /** Starting a lab would cause latency alerts in others, so all start before any is monitored. */
