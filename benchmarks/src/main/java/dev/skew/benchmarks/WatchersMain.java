@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 public final class WatchersMain {
 
   private static final int CLIENTS = 10;
-  private static final int ROUNDS = 3;
+  private static final int ROUNDS = Statistics.rounds(3);
   private static final int SECONDS = 30;
   private static final double MAX_LOST_SECONDS = 0.5;
 
