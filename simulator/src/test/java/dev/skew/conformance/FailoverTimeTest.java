@@ -27,16 +27,19 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Compares the time for which PostgreSQL accepts no writes after its primary is killed. The soak
  * test repeats the real trials; {@code -Dupdate=true} records them.
  */
-@Isolated // Other work would slow the real trials down.
+@Order(1)
+@ResourceLock(Soak.LABS)
+@Tag(Soak.LONG)
 class FailoverTimeTest {
 
   private static final Path RECORDED = Rig.ROOT.resolve("postgres/failover-seconds");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.testkit.Soak;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,17 +23,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Checks that the real programs produce the recorded facts of every transcript; {@code
  * -Dupdate=true} records them again.
  */
 @Tag("soak")
-@Isolated // Other work would cause latency alerts.
+@Order(1)
+@ResourceLock(Soak.LABS)
+@Tag(Soak.LONG)
 class RealTranscriptTest {
 
   /** A lab mostly waits, so many fit on two cores. */

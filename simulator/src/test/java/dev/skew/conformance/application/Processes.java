@@ -58,8 +58,10 @@ final class Processes {
 
   void start(String name) throws IOException, InterruptedException {
     String script = Stack.ROOT.resolve("start").toString();
+    // Linux shares the CPUs between sessions, so other tests cannot starve the program.
     ProcessBuilder builder =
-        new ProcessBuilder("setpriv", "--pdeathsig", "KILL", script, name.replaceFirst("-\\d$", ""))
+        new ProcessBuilder(
+                "setsid", "setpriv", "--pdeathsig", "KILL", script, name.replaceFirst("-\\d$", ""))
             .directory(stack.directory().toFile())
             .redirectErrorStream(true)
             .redirectOutput(Redirect.appendTo(log(name).toFile()));

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,14 +18,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.opentest4j.TestAbortedException;
 
 /** Compares Skew with new runs of the real applications; {@code -Dupdate=true} records them. */
 @Tag("soak")
-@Isolated // Other work would cause latency alerts.
+@Order(1)
+@ResourceLock(Soak.LABS)
+@Tag(Soak.LONG)
 class RealApplicationTest {
 
   private static final int LABS = Integer.getInteger("labs", 13);

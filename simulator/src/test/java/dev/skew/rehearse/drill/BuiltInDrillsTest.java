@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.testkit.Soak;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Order(3)
 @ResourceLock("docs/reference/drills.md")
+@Tag(Soak.LONG)
 class BuiltInDrillsTest {
 
   private static final Path SCENARIOS = Path.of("../scenarios");

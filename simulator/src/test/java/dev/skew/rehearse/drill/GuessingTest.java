@@ -9,6 +9,7 @@ import dev.skew.rehearse.course.Responder;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.testkit.Soak;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A script with a fixed list of commands for each alert must rarely win gold. {@code
  * -Dskew.seeds=N} sets the number of seeds, and {@code -Dskew.drill=REGEX} selects drills.
  */
+@Tag(Soak.LONG)
 class GuessingTest {
 
   /** These scripts make their claims with their first five commands. */

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.testkit.Soak;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * For each mechanism, a partial repair leaves a drill unresolved and the full repair resolves it.
  */
+@Tag(Soak.LONG)
 class ResolutionTest {
 
   private static final Map<String, String> CLUSTERS =

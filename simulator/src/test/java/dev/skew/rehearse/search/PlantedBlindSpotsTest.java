@@ -7,6 +7,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dskew.planted=2000} searches all, with that limit on runs.
  */
 @Tag("soak") // SearchCommandTest finds one of these by default
+@Tag(Soak.LONG)
 class PlantedBlindSpotsTest {
 
   private static final Path SCENARIOS = Path.of("../scenarios");

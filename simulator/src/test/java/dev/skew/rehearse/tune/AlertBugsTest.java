@@ -12,6 +12,7 @@ import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
 import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.testkit.Soak;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.TestFactory;
  * need a change.
  */
 @Order(2)
+@Tag(Soak.LONG)
 class AlertBugsTest {
 
   /** Leaves only the events of the catalogs. */

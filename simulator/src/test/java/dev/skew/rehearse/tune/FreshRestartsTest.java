@@ -16,6 +16,7 @@ import dev.skew.rehearse.tune.advice.Tuning.Addition;
 import dev.skew.rehearse.tune.advice.Tuning.Seeds;
 import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.testkit.Soak;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Checks recommendations against rolling restarts that tuning has not seen. */
 @Tag("soak")
 @Order(3)
+@Tag(Soak.LONG)
 class FreshRestartsTest {
 
   private static final String SCENARIO =

@@ -28,11 +28,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The routine events of hosts and services fire the rules that they should, and no others. */
+@Tag(Soak.LONG)
 class PlannedEventsTest {
 
   private static final Map<String, String> TERMS =

@@ -12,6 +12,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.testkit.Soak;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each planned fault is accepted, and moves what it is aimed at. */
+@Tag(Soak.LONG)
 class PlannedFaultsTest {
 
   private static final Pattern STATUS = Pattern.compile("(all|some)?-[0-9]{3}$");

@@ -14,14 +14,17 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.testkit.Soak;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Soak.LONG)
 class RoutineRunsTest {
 
   private static final String MIXED =

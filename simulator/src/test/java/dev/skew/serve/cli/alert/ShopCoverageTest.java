@@ -10,6 +10,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.rehearse.tune.rule.Severity;
 import dev.skew.serve.cli.TuneFixture;
+import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * traffic, unless {@code -Dskew.rate=20} is set.
  */
 @Tag("soak")
+@Tag(Soak.LONG)
 class ShopCoverageTest {
   private static final String TUNE = " --system shop.yaml --routine off";
 
