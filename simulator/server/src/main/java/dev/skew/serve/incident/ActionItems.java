@@ -176,6 +176,7 @@ public record ActionItems(
     Map<Object, Object> source = DrillScenarios.load(text);
     source.put("model", base.model().number());
     var groups = new ArrayList<>(alerting.rules());
+    var routing = PresumedPages.routed(alerting, base).routing();
     var shares = recorded.stream().flatMap(each -> each.phases().values().stream());
     long sizes = shares.filter(share -> share > 0).distinct().count();
     try {
@@ -188,7 +189,7 @@ public record ActionItems(
         source.putAll(item.applyTo(source, base.machinery().services()));
         if (!alert.isEmpty()) {
           String name = name(item.text(), items);
-          var labels = PresumedPages.pagingLabels(name, alerting, base);
+          var labels = PresumedPages.pagingLabels(name, alerting, routing.orElseThrow());
           refuseIf(labels.isEmpty(), "the routing pages for none of your alerts' labels");
           String expression = YamlText.json(alert.get(0));
           String rule = RULE.formatted(name, expression, alert.get(1), YamlText.json(labels.get()));
@@ -204,7 +205,6 @@ public record ActionItems(
         refuseIf(!TimelineChange.isResponse(added, List.of()), "it is not an operator action");
         refuseIf(faultNanos() < 30e9, "a command needs 30 s before the first fault to settle");
       }
-      var routing = PresumedPages.routed(alerting, base).routing();
       var rules = new AlertingConfig(groups, alerting.skipped(), routing, alerting.ignored());
       return new Variant(
           source, read.withMonitoring(base.monitoring()).withHistory(base.history()), rules);

@@ -90,8 +90,7 @@ public final class PresumedPages {
    * alerts. Empty if the routing pages for none of these.
    */
   public static Optional<Map<String, String>> pagingLabels(
-      String alert, AlertingConfig alerting, Scenario scenario) {
-    Routing routing = routed(alerting, scenario).routingFor(scenario);
+      String alert, AlertingConfig alerting, Routing routing) {
     return Stream.concat(
             Stream.of("page", "critical").map(severity -> Labels.of("severity", severity)),
             alerting.alerts().stream().map(SelectorCoverage::staticLabels))
