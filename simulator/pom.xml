@@ -506,6 +506,8 @@
                 </goals>
                 <configuration>
                   <groups>long</groups>
+                  <!-- Without JaCoCo, which slows simulations by a tenth. -->
+                  <argLine>${jit.argLine} ${heap.argLine}</argLine>
                   <systemPropertyVariables>
                     <!-- Each of the three classes with labs holds a thread while it waits for its turn. -->
                     <junit.jupiter.execution.parallel.config.fixed.parallelism>5</junit.jupiter.execution.parallel.config.fixed.parallelism>
