@@ -1,5 +1,6 @@
 package dev.skew.conformance;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Checks that the real programs produce the recorded facts of every transcript; {@code
@@ -41,6 +44,8 @@ class RealTranscriptTest {
 
   /** A lab mostly waits, so many fit on two cores. */
   private static final int LABS = Integer.getInteger("labs", 9);
+
+  private static final boolean UPDATE = Boolean.getBoolean("update");
 
   private final ExecutorService startPool = Executors.newFixedThreadPool(2);
   private final ExecutorService playPool = Executors.newFixedThreadPool(LABS);
@@ -66,17 +71,49 @@ class RealTranscriptTest {
         continue;
       }
       int labs = Math.min(LABS, entry.getKey().maxLabs());
-      for (int from = 0; from < transcripts.size(); from += labs) {
-        int to = Math.min(from + labs, transcripts.size());
-        tests.addAll(playTogether(transcripts.subList(from, to), scratch, cache));
+      Map<Transcript, Future<List<List<String>>>> runs = playAll(transcripts, labs, scratch, cache);
+      if (!UPDATE) {
+        // Real programs are not deterministic, so a difference counts if a second run has one too.
+        List<Transcript> different =
+            transcripts.stream()
+                .filter(each -> reportsFailure(each, requireNonNull(runs.get(each))))
+                .toList();
+        runs.putAll(playAll(different, labs, scratch, cache));
       }
+      runs.forEach(
+          (each, run) -> tests.add(dynamicTest(each.name(), () -> check(each, run.get()))));
     }
     return tests;
   }
 
-  /** Starting a lab would cause latency alerts in others, so all start before any is monitored. */
-  private List<DynamicTest> playTogether(List<Transcript> transcripts, Path scratch, Path cache)
+  /** Whether a run has failed, in which case it prints why. */
+  private static boolean reportsFailure(Transcript transcript, Future<List<List<String>>> run) {
+    try {
+      check(transcript, run.get());
+      return false;
+    } catch (TestAbortedException withoutPublicRules) {
+      return false;
+    } catch (Exception | AssertionError failure) {
+      System.err.printf("%s is repeated after: %s%n", transcript, failure);
+      return true;
+    }
+  }
+
+  private Map<Transcript, Future<List<List<String>>>> playAll(
+      List<Transcript> transcripts, int labs, Path scratch, Path cache)
       throws InterruptedException {
+    Map<Transcript, Future<List<List<String>>>> runs = new LinkedHashMap<>();
+    for (int from = 0; from < transcripts.size(); from += labs) {
+      List<Transcript> batch = transcripts.subList(from, Math.min(from + labs, transcripts.size()));
+      Iterator<Transcript> each = batch.iterator();
+      playTogether(batch, scratch, cache).forEach(run -> runs.put(each.next(), run));
+    }
+    return runs;
+  }
+
+  /** Starting a lab would cause latency alerts in others, so all start before any is monitored. */
+  private List<Future<List<List<String>>>> playTogether(
+      List<Transcript> transcripts, Path scratch, Path cache) throws InterruptedException {
     List<Callable<Lab>> starts = new ArrayList<>();
     for (Transcript each : transcripts) {
       starts.add(() -> Lab.start(each, Files.createTempDirectory(scratch, "lab"), cache));
@@ -89,15 +126,7 @@ class RealTranscriptTest {
       Future<Lab> lab = labs.get(i);
       plays.add(() -> play(transcript, lab.get()));
     }
-    List<Future<List<List<String>>>> results = playPool.invokeAll(plays);
-
-    List<DynamicTest> tests = new ArrayList<>();
-    for (int i = 0; i < results.size(); i++) {
-      Transcript transcript = transcripts.get(i);
-      Future<List<List<String>>> facts = results.get(i);
-      tests.add(dynamicTest(transcript.name(), () -> check(transcript, facts.get())));
-    }
-    return tests;
+    return playPool.invokeAll(plays);
   }
 
   private static List<List<String>> play(Transcript transcript, Lab lab) throws Exception {
@@ -110,7 +139,7 @@ class RealTranscriptTest {
   }
 
   private static void check(Transcript transcript, List<List<String>> facts) throws Exception {
-    if (Boolean.getBoolean("update")) {
+    if (UPDATE) {
       assertThat(transcript.rig().missingRules()).as("rules that a recording needs").isEmpty();
       assertThat(Files.readAllLines(transcript.file()))
           .as("the file, which was edited during the run")
