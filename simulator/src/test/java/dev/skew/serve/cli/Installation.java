@@ -11,6 +11,10 @@ import java.util.Objects;
 /** The archive that Maven built, unpacked outside the checkout and put on PATH. */
 record Installation(Path home, Path bin) {
 
+  /** Shows the logs of servers after a failure, and ends background jobs. */
+  private static final String ON_EXIT =
+      "trap 'test $? = 0 || tail -v ./*.log 2>/dev/null || true; kill $(jobs -p) 2>/dev/null || true; wait' EXIT\n";
+
   /** The path contains a space, and the launcher is reached through a symbolic link. */
   static Installation unpackInto(Path directory) throws Exception {
     String archive =
@@ -30,8 +34,7 @@ record Installation(Path home, Path bin) {
   String bash(Path directory, String script) throws Exception {
     Path output = Files.createTempFile(bin, "output", ".txt");
     ProcessBuilder builder =
-        new ProcessBuilder(
-                "bash", "-ec", "trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT\n" + script)
+        new ProcessBuilder("bash", "-ec", ON_EXIT + script)
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());

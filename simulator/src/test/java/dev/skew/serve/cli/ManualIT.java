@@ -57,8 +57,8 @@ class ManualIT {
   @BeforeAll
   static void unpack(@TempDir Path target) throws Exception {
     installation = Installation.unpackInto(target);
-    // Otherwise each of the first pages would create the startup cache.
-    installation.bash(target, "skew list");
+    // Otherwise each of the first pages would create the startup caches.
+    installation.bash(target, "skew list; skew serve --version");
   }
 
   static List<String> pages() throws IOException {
