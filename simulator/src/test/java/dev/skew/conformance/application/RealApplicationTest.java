@@ -63,7 +63,7 @@ class RealApplicationTest {
 
   private static int position(Trial trial) {
     List<String> faults = Fault.selected(trial.stack(), "").stream().map(Fault::name).toList();
-    return trial.stack().ordinal() + faults.indexOf(trial.fault().name());
+    return Stack.selected().indexOf(trial.stack()) + faults.indexOf(trial.fault().name());
   }
 
   /** Starting a lab would cause latency alerts in others, so all start before any is monitored. */
