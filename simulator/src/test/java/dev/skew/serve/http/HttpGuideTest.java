@@ -16,17 +16,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The requests in docs/http.md work, and every setting is explained; run with {@code -Dupdate=true}
- * to regenerate the table of settings.
+ * The requests in the HTTP guide and docs/http.md work, and every setting is explained; run with
+ * {@code -Dupdate=true} to regenerate the table of settings.
  */
 class HttpGuideTest {
 
   private static final Path REFERENCE = Path.of("../docs/http.md");
+  private static final Path GUIDE = Path.of("../docs/guides/http-control.md");
   private static final Path SETTINGS_PAGE = Path.of("../docs/reference/settings.md");
   private static final Path SETTINGS = Path.of("server/src/main/resources/reference.conf");
   private static final String TABLE =
       "| Setting | Default | Environment variable | Description |\n| --- | --- | --- | --- |\n";
   private static final Pattern SHELL = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);
+
+  private static final Pattern OUTPUT = Pattern.compile("```text\\n(.*?)```", Pattern.DOTALL);
 
   /** Fails on HTTP errors, and skips promtool if it is not installed. */
   private static final String PRELUDE =
@@ -41,10 +44,22 @@ class HttpGuideTest {
   void codeBlocksRunInOrder(@TempDir Path directory) throws IOException, InterruptedException {
     try (RunningServer server = new RunningServer(directory.resolve("data"), "")) {
       run(REFERENCE, server, directory);
+      String output = run(GUIDE, server, directory);
+
+      // The skew commands, such as replay, are not part of the script.
+      List<String> samples =
+          OUTPUT
+              .matcher(Files.readString(GUIDE))
+              .results()
+              .map(block -> block.group(1))
+              .filter(sample -> !sample.startsWith("replay "))
+              .toList();
+      assertThat(samples).isNotEmpty();
+      assertThat(output).containsSubsequence(samples);
     }
   }
 
-  private static void run(Path document, RunningServer server, Path directory)
+  private static String run(Path document, RunningServer server, Path directory)
       throws IOException, InterruptedException {
     String script = script(Files.readString(document));
     assertThat(script).contains("curl ");
@@ -64,6 +79,7 @@ class HttpGuideTest {
     // A pipeline hides the exit code of curl. Error 22 is an HTTP status of 400 or above.
     assertThat(output).doesNotContain("curl: (22)");
     assertThat(output).doesNotContain("skew: the clock is paused");
+    return output;
   }
 
   /** Omits the skew commands and the handling of the server process: one is running already. */
