@@ -88,6 +88,9 @@ record RingChanges(NodetoolChanges changes) {
       if (session().node().suspects().contains(member)) {
         return incomplete(member.name() + " is down", " when it is back");
       }
+      if (store.node(member) == null) {
+        return incomplete(member.name() + " did not confirm the removal", " when it is back");
+      }
     }
     return session().members().stream()
         .flatMap(member -> Stream.ofNullable(store.node(member)))

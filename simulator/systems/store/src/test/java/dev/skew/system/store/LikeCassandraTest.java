@@ -150,6 +150,7 @@ class LikeCassandraTest {
       delimiter = '|',
       value = {
         "chaos node crash --nodes store-3; sleep 30 | store-3 is down, so replicas may lack rows; run nodetool repair when it is back",
+        "chaos node crash --nodes store-3 | so replicas may lack rows; run nodetool repair when it is back",
         "for n in 1 2; do ssh store-3 sudo iptables -A INPUT -s store-$n -j DROP; done | did not respond, so replicas may lack rows; run nodetool repair"
       })
   void aRemovalSaysWhyItCouldNotCopyAllRows(String fault, String message) {
