@@ -132,7 +132,7 @@ final class RolloutFaults {
                   "configure",
                   Configure.class,
                   verb -> verb.with(SET, each -> each.variable() + "=" + each.value()))
-              .make("roll out a variable, which may cause defects", RolloutFaults::readConfigure)
+              .make("roll out a variable", RolloutFaults::readConfigure)
               .validate(RolloutFaults::validate)
               .locatedAt(Configure::service)
               .apply(RolloutFaults::configure)
