@@ -33,8 +33,8 @@ class SearchGuideTest {
   }
 
   private static int run(Path scenario, String command) {
-    String[] words =
-        command.replace("skew ", "").replace("packet-loss.yaml", scenario.toString()).split(" ");
+    String arguments = command.replaceAll("^skew | +#.*", "");
+    String[] words = arguments.replace("packet-loss.yaml", scenario.toString()).split(" ");
 
     return new Terminal(new Simulation()).type(words).exitCode();
   }
