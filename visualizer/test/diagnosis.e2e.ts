@@ -28,7 +28,13 @@ test("a trainee names a provider, and tells users", async ({ open }) => {
   await expect.poll(() => page.getByRole("listbox").getByRole("option").count()).toBe(8);
   await screenshot(page, "diagnosis-provider");
   await choose(page, "What is wrong", "failing-service");
+  // The form is ready for the next diagnosis before the history has reloaded.
+  let release = () => undefined as unknown;
+  const held = new Promise<void>((resolve) => (release = resolve));
+  await page.route("**/drill", (route) => held.then(() => route.continue()));
   await submit.click();
+  await page.getByPlaceholder("1. Which component?").waitFor();
+  release();
   await history.getByText("failing-service smtp").waitFor();
   expect(await history.count()).toBe(1);
 

@@ -8,16 +8,20 @@ import { useSandbox } from "./sandbox";
  * Posts to the sandbox, then invalidates its queries.
  *
  * @param path the path parameters other than the sandbox ID
+ * @param onAccepted runs when the server answers. The callbacks of `mutate` wait for every query
+ *   to reload, so a form that they clear would lose what was typed in the meantime.
  */
 export function usePost<Path extends keyof paths>(
   route: Path,
   path: Readonly<Record<string, string>> = {},
+  onAccepted?: () => void,
 ): UseMutationResult<ApiResponse<Path, "post">, Problem, ApiRequest<Path>> {
   const { id, details } = useSandbox();
   const queries = useQueryClient();
   return useMutation({
     mutationFn: (body: ApiRequest<Path>) =>
       callApi(route, { ...details, path: { ...details.path, ...path }, body }, "post"),
+    onSuccess: () => onAccepted?.(),
     onSettled: () => queries.invalidateQueries({ queryKey: [id] }),
   });
 }

@@ -65,7 +65,10 @@ function DiagnosisForm(props: { who: Who; choices: Choices }) {
   const [names, setNames] = useState<string[]>([]);
   const [picked, setPicked] = useState<string | null>(null);
   const [isIncomplete, setIncomplete] = useState(false);
-  const claim = usePost("/api/sandboxes/{id}/drill/claim");
+  const claim = usePost("/api/sandboxes/{id}/drill/claim", {}, () => {
+    setNames([]);
+    setPicked(null);
+  });
   const hint = usePost("/api/sandboxes/{id}/drill/hint");
   const classes = classesOf(props.choices, names);
   const faultClass = picked !== null && classes.has(picked) ? picked : null;
@@ -75,15 +78,7 @@ function DiagnosisForm(props: { who: Who; choices: Choices }) {
   const submit = () => {
     setIncomplete(!words);
     if (words) {
-      claim.mutate(
-        { ...props.who, claim: words },
-        {
-          onSuccess: () => {
-            setNames([]);
-            setPicked(null);
-          },
-        },
-      );
+      claim.mutate({ ...props.who, claim: words });
     }
   };
   const problem =

@@ -9,20 +9,15 @@ const MAX_LENGTH = 500;
 
 export function StatusUpdateForm(props: { who: { who?: string } }) {
   const [text, setText] = useState("");
-  const post = usePost("/api/sandboxes/{id}/drill/status-update");
+  const post = usePost("/api/sandboxes/{id}/drill/status-update", {}, () => {
+    setText("");
+  });
   return (
     <form
       className={styles.form}
       onSubmit={(event) => {
         event.preventDefault();
-        post.mutate(
-          { ...props.who, text },
-          {
-            onSuccess: () => {
-              setText("");
-            },
-          },
-        );
+        post.mutate({ ...props.who, text });
       }}
     >
       <Textarea
