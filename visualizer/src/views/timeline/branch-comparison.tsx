@@ -44,6 +44,7 @@ export function BranchComparison(props: { comparison: Comparison }) {
         )}
       </p>
       <Alerts comparison={comparison} />
+      <UntestedAlerts comparison={comparison} />
       <table className={styles.table}>
         <thead>
           <tr>
@@ -124,6 +125,24 @@ function Alerts(props: { comparison: Comparison }) {
         </section>
       ))}
     </div>
+  );
+}
+
+function UntestedAlerts(props: { comparison: Comparison }) {
+  const { untested = [] } = props.comparison;
+  const lines = [...new Set(untested.map(({ alert, reason }) => `${alert}: ${reason}`))];
+  if (lines.length === 0) {
+    return null;
+  }
+  return (
+    <details>
+      <summary>Neither run tested {plural(lines.length, "alert")}</summary>
+      <ul>
+        {lines.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

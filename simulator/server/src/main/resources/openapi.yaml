@@ -5085,6 +5085,15 @@ components:
         timeline: { type: array, items: { $ref: "#/components/schemas/Difference" } }
         alerts: { type: array, items: { $ref: "#/components/schemas/Difference" } }
         notifications: { type: array, items: { $ref: "#/components/schemas/Difference" } }
+        untested:
+          type: array
+          description: Alerts that neither run tested, so that their silence proves nothing.
+          items:
+            type: object
+            required: [alert, reason]
+            properties:
+              alert: { type: string }
+              reason: { type: string }
         base: { $ref: "#/components/schemas/Report" }
         forked: { $ref: "#/components/schemas/Report" }
     Traced:

@@ -66,6 +66,11 @@ public final class AlertAudit {
                 monitoring.alerts(routing, nowNanos), routing, monitoring.millisAt(nowNanos));
   }
 
+  /** The alerting rules that the run evaluated, in file order. */
+  public List<Rule.Alerting> alerts() {
+    return config.alerts();
+  }
+
   /** Why the absence of alerts from a rule proves nothing; empty if the rule was tested. */
   public Optional<String> untested(Rule rule) {
     return missingData(rule).or(() -> failure(rule, 0, nowNanos));

@@ -44,6 +44,11 @@ public final class ComparisonJson {
     json.putObjects("timeline", comparison.timeline(), ComparisonJson::difference)
         .putObjects("alerts", comparison.alerts(), ComparisonJson::difference)
         .putObjects("notifications", comparison.notifications(), ComparisonJson::difference);
+    json.putObjects(
+        "untested",
+        comparison.untestedAlerts(),
+        (out, rule) ->
+            out.put("alert", rule.name()).put("reason", comparison.untested(rule).orElseThrow()));
   }
 
   /** The unit of a measure, as the web UI names it. */

@@ -55,6 +55,14 @@ public record RunComparison(
         .flatMap(audit -> audit.untested(rule));
   }
 
+  /** The alerts for which {@link #untested} has a reason. */
+  public List<Rule.Alerting> untestedAlerts() {
+    return base.audit().stream()
+        .flatMap(audit -> audit.alerts().stream())
+        .filter(rule -> untested(rule).isPresent())
+        .toList();
+  }
+
   /** Notifications that were sent in one branch only, or at another time. */
   public List<EventDifference> notifications() {
     return EventDifference.between(sent(base.alerts()), sent(forked.alerts()));

@@ -80,12 +80,16 @@ class ForkCommandTest {
                 "20s",
                 "--rules",
                 rules,
+                "--format",
+                "json",
                 "--with",
                 "chaos node crash --nodes etcd-1");
 
     assertThat(result.err())
         .contains("Gone was not tested: up{job=\"billing\"} matches no series")
         .doesNotContain("Down");
+    JsonNode untested = new ObjectMapper().readTree(result.out()).get("untested");
+    assertThat(untested.findValuesAsText("alert")).containsExactly("Gone");
   }
 
   private Answer fork(String... options) {
