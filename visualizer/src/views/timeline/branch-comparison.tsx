@@ -137,7 +137,7 @@ function UntestedAlerts(props: { comparison: Comparison }) {
   return (
     <details>
       <summary>Neither run tested {plural(lines.length, "alert")}</summary>
-      <ul>
+      <ul className={styles.untested}>
         {lines.map((line) => (
           <li key={line}>{line}</li>
         ))}
