@@ -72,6 +72,9 @@ public final class RulesMain {
   private static double seconds(String command, List<String> files)
       throws IOException, InterruptedException {
     List<String> line = new ArrayList<>(List.of("./skew", command));
+    if (command.equals("tune")) {
+      line.add("--no-cache"); // or later rounds would reuse the runs of the first
+    }
     line.addAll(files);
     long startNanos = System.nanoTime();
     Process process =
