@@ -9,8 +9,10 @@ import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.world.fault.QuarantineAct;
 import dev.skew.world.quorum.KeyspaceSettings;
+import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.topology.NodeId;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The nodetool commands that take a node out of the ring, or put it back. */
 record RingChanges(NodetoolChanges changes) {
@@ -84,16 +86,18 @@ record RingChanges(NodetoolChanges changes) {
   /** A node that is down gets no rows, and one that is up can lose its source. */
   private Turn removalResult() {
     StoreObservation store = session().deployment().store();
+    List<StoreNode> nodes = new ArrayList<>();
     for (NodeId member : session().members()) {
       if (session().node().suspects().contains(member)) {
         return incomplete(member.name() + " is down", " when it is back");
       }
-      if (store.node(member) == null) {
+      StoreNode node = store.node(member);
+      if (node == null) {
         return incomplete(member.name() + " did not confirm the removal", " when it is back");
       }
+      nodes.add(node);
     }
-    return session().members().stream()
-        .flatMap(member -> Stream.ofNullable(store.node(member)))
+    return nodes.stream()
         .flatMap(node -> node.streamError().stream())
         .findFirst()
         .map(cause -> incomplete(cause.text(), ""))

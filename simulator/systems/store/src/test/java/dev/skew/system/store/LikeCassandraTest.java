@@ -150,7 +150,7 @@ class LikeCassandraTest {
       delimiter = '|',
       value = {
         "chaos node crash --nodes store-3; sleep 30 | store-3 is down, so replicas may lack rows; run nodetool repair when it is back",
-        "chaos node crash --nodes store-3 | so replicas may lack rows; run nodetool repair when it is back",
+        "chaos node crash --nodes store-3 | store-3 is down, so replicas may lack rows; run nodetool repair when it is back",
         "for n in 1 2; do ssh store-3 sudo iptables -A INPUT -s store-$n -j DROP; done | did not respond, so replicas may lack rows; run nodetool repair"
       })
   void aRemovalSaysWhyItCouldNotCopyAllRows(String fault, String message) {
@@ -162,6 +162,23 @@ class LikeCassandraTest {
                   "nodetool -h store-0 removenode "
                       + NodetoolSession.hostId(new NodeId(4, "store-4"))))
           .contains(message);
+    }
+  }
+
+  @Test
+  void aRemovalNamesANodeThatCrashedTooRecentlyToBeSuspected() {
+    // The terminal opens at 20 s, so the removal lasts from 80.0 s to 80.2 s.
+    String timeline =
+        """
+        timeline:
+          - { at: 1s, fault: chaos node crash --nodes store-4 }
+          - { at: 80150ms, fault: chaos node crash --nodes store-3 }
+        """;
+    try (Terminal shell = new Terminal(STORE.formatted(5, "cassandra") + timeline)) {
+      String hostId = NodetoolSession.hostId(new NodeId(4, "store-4"));
+
+      assertThat(shell.text("sleep 60; nodetool -h store-0 removenode " + hostId))
+          .contains("store-3 did not confirm the removal, so replicas may lack rows");
     }
   }
 
