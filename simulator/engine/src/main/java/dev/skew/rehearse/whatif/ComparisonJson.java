@@ -47,8 +47,7 @@ public final class ComparisonJson {
     json.putObjects(
         "untested",
         comparison.untestedAlerts(),
-        (out, rule) ->
-            out.put("alert", rule.name()).put("reason", comparison.untested(rule).orElseThrow()));
+        (out, alert) -> out.put("alert", alert.name()).put("reason", alert.reason()));
   }
 
   /** The unit of a measure, as the web UI names it. */

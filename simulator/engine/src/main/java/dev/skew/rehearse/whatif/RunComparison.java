@@ -27,6 +27,8 @@ public record RunComparison(
     Branch base,
     Branch forked) {
 
+  record UntestedAlert(String name, String reason) {}
+
   /** Whether the changes made no difference at all. */
   public boolean isSame() {
     return base.report().traceHash().equals(forked.report().traceHash());
@@ -55,11 +57,11 @@ public record RunComparison(
         .flatMap(audit -> audit.untested(rule));
   }
 
-  /** The alerts for which {@link #untested} has a reason. */
-  public List<Rule.Alerting> untestedAlerts() {
+  /** The alerts that neither branch tested, in file order. */
+  List<UntestedAlert> untestedAlerts() {
     return base.audit().stream()
         .flatMap(audit -> audit.alerts().stream())
-        .filter(rule -> untested(rule).isPresent())
+        .flatMap(rule -> untested(rule).map(why -> new UntestedAlert(rule.name(), why)).stream())
         .toList();
   }
 
