@@ -33,13 +33,13 @@ public final class RulesMain {
     Table table = new Table();
     compare(
         table,
-        "check",
+        List.of("check"),
         List.of("a tenth of the files", "all " + all.size() + " files"),
         List.of(tenth, all));
     List<String> tuned = List.of(arguments).subList(1, arguments.length);
     compare(
         table,
-        "tune",
+        List.of("tune", "--no-cache"), // or later rounds would reuse the runs of the first
         tuned.stream().map(RulesMain::label).toList(),
         tuned.stream().map(List::of).toList());
     table.publish("rules", ROUNDS);
@@ -52,7 +52,7 @@ public final class RulesMain {
 
   /** The inputs alternate, and ratios are relative to the first. */
   private static void compare(
-      Table table, String command, List<String> labels, List<List<String>> inputs)
+      Table table, List<String> command, List<String> labels, List<List<String>> inputs)
       throws IOException, InterruptedException {
     double[][] seconds = new double[inputs.size()][ROUNDS];
     double[][] ratios = new double[inputs.size()][ROUNDS];
@@ -63,18 +63,16 @@ public final class RulesMain {
       }
     }
     for (int i = 0; i < inputs.size(); i++) {
-      String row = "`%s`, %s".formatted(command, labels.get(i));
+      String row = "`%s`, %s".formatted(command.get(0), labels.get(i));
       table.putText(row, "wall time", "%.1f s", Statistics.median(seconds[i]));
       table.putText(row, "ratio", "%.2f", Statistics.median(ratios[i]));
     }
   }
 
-  private static double seconds(String command, List<String> files)
+  private static double seconds(List<String> command, List<String> files)
       throws IOException, InterruptedException {
-    List<String> line = new ArrayList<>(List.of("./skew", command));
-    if (command.equals("tune")) {
-      line.add("--no-cache"); // or later rounds would reuse the runs of the first
-    }
+    List<String> line = new ArrayList<>(List.of("./skew"));
+    line.addAll(command);
     line.addAll(files);
     long startNanos = System.nanoTime();
     Process process =
