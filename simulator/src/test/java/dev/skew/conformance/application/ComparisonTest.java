@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,18 @@ class ComparisonTest {
     assertThatThrownBy(
             Comparison.of(real, Map.of("leak", fired(Map.of("A", 41))))::assertWithinBounds)
         .hasMessageContaining("11.0 s");
+  }
+
+  @Test
+  void aRunSeemsDisturbedIfAnAlertIsEarlyNewOrMissing() {
+    Optional<Outcome> recorded = Optional.of(fired(Map.of("A", 30)));
+
+    assertThat(fired(Map.of("A", 0)).seemsDisturbed(recorded)).isFalse();
+    assertThat(fired(Map.of("A", -1)).seemsDisturbed(recorded)).isTrue();
+    assertThat(fired(Map.of("A", 30, "B", 40)).seemsDisturbed(recorded)).isTrue();
+    assertThat(fired(Map.of()).seemsDisturbed(recorded)).isTrue();
+    assertThat(fired(Map.of("B", 40)).seemsDisturbed(Optional.empty())).isFalse();
+    assertThat(fired(Map.of("B", -1)).seemsDisturbed(Optional.empty())).isTrue();
   }
 
   @Test

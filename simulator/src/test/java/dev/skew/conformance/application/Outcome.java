@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -33,6 +34,12 @@ record Outcome(List<String> notes, SortedMap<String, Firing> alerts) {
     public String toString() {
       return "from " + from + " to " + (to < Fault.OBSERVED_SECONDS ? String.valueOf(to) : END);
     }
+  }
+
+  /** Whether an alert fired before the fault, or the alerts are not those of an earlier run. */
+  boolean seemsDisturbed(Optional<Outcome> earlier) {
+    return alerts.values().stream().anyMatch(firing -> firing.from() < 0)
+        || !alerts.keySet().equals(earlier.orElse(this).alerts.keySet());
   }
 
   /** The outcomes by fault; none if the file does not exist. */

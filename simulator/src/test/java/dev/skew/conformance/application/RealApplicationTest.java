@@ -1,5 +1,6 @@
 package dev.skew.conformance.application;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -37,6 +39,7 @@ class RealApplicationTest {
   private final ExecutorService startPool = Executors.newFixedThreadPool(2);
   private final ExecutorService runPool = Executors.newCachedThreadPool();
   private final Map<Stack, Map<String, Outcome>> outcomes = new LinkedHashMap<>();
+  private final List<Trial> disturbed = new ArrayList<>();
   private final List<DynamicTest> tests = new ArrayList<>();
 
   @TestFactory
@@ -56,9 +59,27 @@ class RealApplicationTest {
         trials.stream().collect(groupingBy(each -> position(each) % batches)).values()) {
       runTogether(batch);
     }
+    repeatDisturbed();
     outcomes.forEach(
         (stack, real) -> tests.add(dynamicTest(stack.toString(), () -> check(stack, real))));
     return tests;
+  }
+
+  /**
+   * Labs on a busy machine disturb each other, so a doubtful run is repeated with fewer neighbors.
+   * Skew's predictions do not select these runs, and the second result stands whatever it is.
+   */
+  private void repeatDisturbed() throws Exception {
+    List<Trial> again = List.copyOf(disturbed);
+    int labs = (LABS + 1) / 2;
+    for (int from = 0; from < again.size(); from += labs) {
+      List<Trial> batch = again.subList(from, Math.min(from + labs, again.size()));
+      for (Trial trial : batch) {
+        Outcome first = requireNonNull(outcomes.get(trial.stack())).get(trial.fault().name());
+        System.err.printf("%s is repeated after: %s%n", trial, first);
+      }
+      runTogether(batch);
+    }
   }
 
   private static int position(Trial trial) {
@@ -107,6 +128,10 @@ class RealApplicationTest {
       Outcome.merge(Stack.LOGS.resolve(trial.stack() + "/real.txt"), one);
       if (UPDATE) {
         Outcome.merge(trial.stack().recorded(), one);
+      }
+      Outcome recorded = Outcome.read(trial.stack().recorded()).get(trial.fault().name());
+      if (result.get().seemsDisturbed(Optional.ofNullable(recorded))) {
+        disturbed.add(trial);
       }
     } catch (ExecutionException e) {
       report(trial.toString(), e);
