@@ -103,8 +103,7 @@ class RealTranscriptTest {
       List<Transcript> transcripts, int labs, Path scratch, Path cache)
       throws InterruptedException {
     Map<Transcript, Future<List<List<String>>>> runs = new LinkedHashMap<>();
-    for (int from = 0; from < transcripts.size(); from += labs) {
-      List<Transcript> batch = transcripts.subList(from, Math.min(from + labs, transcripts.size()));
+    for (List<Transcript> batch : Batches.of(transcripts, labs)) {
       Iterator<Transcript> each = batch.iterator();
       playTogether(batch, scratch, cache).forEach(run -> runs.put(each.next(), run));
     }

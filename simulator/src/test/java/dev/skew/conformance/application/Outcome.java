@@ -36,10 +36,14 @@ record Outcome(List<String> notes, SortedMap<String, Firing> alerts) {
     }
   }
 
-  /** Whether an alert fired before the fault, or the alerts are not those of an earlier run. */
+  /** Whether an alert fired before the fault. */
+  boolean hasEarlyAlert() {
+    return alerts.values().stream().anyMatch(firing -> firing.from() < 0);
+  }
+
+  /** Whether an alert was early, or the alerts are not those of an earlier run. */
   boolean seemsDisturbed(Optional<Outcome> earlier) {
-    return alerts.values().stream().anyMatch(firing -> firing.from() < 0)
-        || !alerts.keySet().equals(earlier.orElse(this).alerts.keySet());
+    return hasEarlyAlert() || !alerts.keySet().equals(earlier.orElse(this).alerts.keySet());
   }
 
   /** The outcomes by fault; none if the file does not exist. */

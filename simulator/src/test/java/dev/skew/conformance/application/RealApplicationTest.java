@@ -1,10 +1,10 @@
 package dev.skew.conformance.application;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.skew.conformance.Batches;
 import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,7 +39,6 @@ class RealApplicationTest {
   private final ExecutorService startPool = Executors.newFixedThreadPool(2);
   private final ExecutorService runPool = Executors.newCachedThreadPool();
   private final Map<Stack, Map<String, Outcome>> outcomes = new LinkedHashMap<>();
-  private final List<Trial> disturbed = new ArrayList<>();
   private final List<DynamicTest> tests = new ArrayList<>();
 
   @TestFactory
@@ -59,7 +58,7 @@ class RealApplicationTest {
         trials.stream().collect(groupingBy(each -> position(each) % batches)).values()) {
       runTogether(batch);
     }
-    repeatDisturbed();
+    repeatDisturbed(trials);
     outcomes.forEach(
         (stack, real) -> tests.add(dynamicTest(stack.toString(), () -> check(stack, real))));
     return tests;
@@ -69,17 +68,26 @@ class RealApplicationTest {
    * Labs on a busy machine disturb each other, so a doubtful run is repeated with fewer neighbors.
    * Skew's predictions do not select these runs, and the second result stands whatever it is.
    */
-  private void repeatDisturbed() throws Exception {
-    List<Trial> again = List.copyOf(disturbed);
-    int labs = (LABS + 1) / 2;
-    for (int from = 0; from < again.size(); from += labs) {
-      List<Trial> batch = again.subList(from, Math.min(from + labs, again.size()));
-      for (Trial trial : batch) {
-        Outcome first = requireNonNull(outcomes.get(trial.stack())).get(trial.fault().name());
-        System.err.printf("%s is repeated after: %s%n", trial, first);
+  private void repeatDisturbed(List<Trial> trials) throws Exception {
+    Map<Stack, Map<String, Outcome>> recorded = new LinkedHashMap<>();
+    for (Stack stack : outcomes.keySet()) {
+      recorded.put(stack, Outcome.read(stack.recorded()));
+    }
+    List<Trial> disturbed = new ArrayList<>();
+    for (Trial trial : trials) {
+      Optional<Outcome> first = find(outcomes, trial);
+      if (first.isPresent() && first.get().seemsDisturbed(find(recorded, trial))) {
+        System.err.printf("%s is repeated after: %s%n", trial, first.get());
+        disturbed.add(trial);
       }
+    }
+    for (List<Trial> batch : Batches.of(disturbed, (LABS + 1) / 2)) {
       runTogether(batch);
     }
+  }
+
+  private static Optional<Outcome> find(Map<Stack, Map<String, Outcome>> all, Trial trial) {
+    return Optional.ofNullable(all.get(trial.stack())).map(each -> each.get(trial.fault().name()));
   }
 
   private static int position(Trial trial) {
@@ -129,10 +137,6 @@ class RealApplicationTest {
       if (UPDATE) {
         Outcome.merge(trial.stack().recorded(), one);
       }
-      Outcome recorded = Outcome.read(trial.stack().recorded()).get(trial.fault().name());
-      if (result.get().seemsDisturbed(Optional.ofNullable(recorded))) {
-        disturbed.add(trial);
-      }
     } catch (ExecutionException e) {
       report(trial.toString(), e);
     }
@@ -149,11 +153,9 @@ class RealApplicationTest {
   }
 
   private static void check(Stack stack, Map<String, Outcome> real) throws Exception {
-    real.forEach(
-        (fault, outcome) ->
-            assertThat(outcome.alerts())
-                .as("the alerts of %s, of which none may precede the fault", fault)
-                .allSatisfy((name, firing) -> assertThat(firing.from()).as(name).isNotNegative()));
+    assertThat(real.entrySet())
+        .as("the runs, in which no alert may precede the fault")
+        .noneMatch(run -> run.getValue().hasEarlyAlert());
     if (!UPDATE) {
       Comparison.of(real, Prediction.of(stack, Fault.selected(stack, ""))).assertWithinBounds();
     }

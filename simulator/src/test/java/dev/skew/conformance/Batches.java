@@ -1,0 +1,17 @@
+package dev.skew.conformance;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Divides work among the labs that fit on a machine at one time. */
+public final class Batches {
+
+  private Batches() {}
+
+  /** Keeps the order; only the last batch can be smaller than the size. */
+  public static <T> List<List<T>> of(List<T> items, int size) {
+    return IntStream.iterate(0, from -> from < items.size(), from -> from + size)
+        .mapToObj(from -> items.subList(from, Math.min(from + size, items.size())))
+        .toList();
+  }
+}
