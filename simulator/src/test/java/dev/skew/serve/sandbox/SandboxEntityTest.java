@@ -56,7 +56,7 @@ class SandboxEntityTest {
 
   private static final SandboxDefinition DEFINITION = definition(SCENARIO);
 
-  private static SandboxDefinition definition(String scenario) {
+  static SandboxDefinition definition(String scenario) {
     return new SandboxDefinition(
         "s.yaml",
         scenario,

@@ -4,12 +4,14 @@ import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.serve.result.DisplayText;
+import dev.skew.serve.sandbox.SandboxRunActor.Built;
 import dev.skew.serve.sandbox.SandboxRunActor.Command;
 import dev.skew.serve.sandbox.SandboxRunActor.Overdue;
 import dev.skew.serve.sandbox.SandboxRunActor.Prepared;
 import dev.skew.serve.sandbox.SandboxRunActor.Setup;
 import dev.skew.serve.sandbox.SandboxRunActor.Stop;
 import dev.skew.serve.sandbox.SandboxRunActor.Waiting;
+import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -29,18 +32,17 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Calibrates the history of a sandbox before its run starts. That takes whole simulations, so they
- * run within the memory budget, and only while the sandbox is loaded. Their pool has one thread per
- * core, so that many starts at once leave time for the sandboxes that already run.
+ * Calibrates the history of a sandbox and builds its run. Calibration takes whole simulations, so
+ * they run within the memory budget, and only while the sandbox is loaded. Both steps can take
+ * seconds, so they use a pool of their own instead of the threads of running sandboxes.
  */
 final class HistoryPreparation {
   /** The reply to a query that has not run, and can therefore be sent again. */
   static final String NOT_READY = "the sandbox is still computing its history; retry later";
 
-  /** Leaves most of a caller's timeout for building the run. */
+  /** The interval at which waiting requests are answered; well below a caller's timeout. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
   /** How often to send a query, for about three minutes in all. */
@@ -68,9 +70,12 @@ final class HistoryPreparation {
     this.setup = setup;
   }
 
-  /** Defers all commands until the calibration is complete, and then passes them to the run. */
+  /** Defers all commands until the run is built, and then passes them to it. */
   static Behavior<Command> before(
-      Behavior<Command> running, RunRequest request, Setup setup, MemoryBudget budget) {
+      Function<Built, Behavior<Command>> running,
+      RunRequest request,
+      Setup setup,
+      MemoryBudget budget) {
     return Behaviors.setup(
         context ->
             Behaviors.withStash(
@@ -80,12 +85,12 @@ final class HistoryPreparation {
                         timers -> {
                           HistoryPreparation preparation =
                               new HistoryPreparation(context, stash, timers, setup);
-                          preparation.start(request, new BudgetedRunner(budget));
-                          return preparation.await(running);
+                          return preparation.await(
+                              preparation.start(request, new BudgetedRunner(budget)), running);
                         })));
   }
 
-  private void start(RunRequest request, BudgetedRunner budgeted) {
+  private CompletableFuture<Built> start(RunRequest request, BudgetedRunner budgeted) {
     Executor pool =
         context
             .getSystem()
@@ -106,16 +111,29 @@ final class HistoryPreparation {
               .runWatched(healthy, listener, watcher)
               .orElseThrow(CancellationException::new);
         };
-    context.pipeToSelf(
-        CompletableFuture.supplyAsync(
-            () -> Calibration.of(request.scenario(), request.seed(), runner), pool),
-        Prepared::new);
-    timers.startTimerWithFixedDelay(Overdue.OVERDUE, MAX_WAIT);
+    return CompletableFuture.supplyAsync(() -> prepare(request, runner), pool);
   }
 
-  private Behavior<Command> await(Behavior<Command> running) {
+  private Built prepare(RunRequest request, SimulationRunner runner) {
+    Calibration calibration = Calibration.of(request.scenario(), request.seed(), runner);
+    if (!isWanted.get()) {
+      throw new CancellationException();
+    }
+    progress = "building the run";
+    try {
+      return setup.build(request);
+    } finally {
+      // The run finds the calibration in a cache, which holds it only softly.
+      Reference.reachabilityFence(calibration);
+    }
+  }
+
+  private Behavior<Command> await(
+      CompletableFuture<Built> pending, Function<Built, Behavior<Command>> running) {
+    context.pipeToSelf(pending, Prepared::new);
+    timers.startTimerWithFixedDelay(Overdue.OVERDUE, MAX_WAIT);
     return Behaviors.receive(Command.class)
-        .onMessage(Prepared.class, done -> stash.unstashAll(next(done.failure(), running)))
+        .onMessage(Prepared.class, done -> stash.unstashAll(next(done, running)))
         .onMessageEquals(Stop.STOP, Behaviors::stopped)
         .onMessageEquals(Overdue.OVERDUE, this::onOverdue)
         .onAnyMessage(
@@ -123,14 +141,15 @@ final class HistoryPreparation {
               stash.stash(Waiting.of(command));
               return Behaviors.same();
             })
-        .onSignal(PostStop.class, signal -> onStop())
+        .onSignal(PostStop.class, signal -> onStop(pending))
         .build();
   }
 
-  private Behavior<Command> next(@Nullable Throwable failure, Behavior<Command> running) {
+  private Behavior<Command> next(Prepared done, Function<Built, Behavior<Command>> running) {
     timers.cancel(Overdue.OVERDUE);
+    Throwable failure = done.failure();
     if (failure == null) {
-      return running;
+      return running.apply(Objects.requireNonNull(done.result()));
     }
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return SandboxRunActor.failed(
@@ -172,8 +191,9 @@ final class HistoryPreparation {
         command, new SandboxException(SandboxException.Kind.UNAVAILABLE, reason));
   }
 
-  private Behavior<Command> onStop() {
+  private Behavior<Command> onStop(CompletableFuture<Built> pending) {
     isWanted.set(false);
+    var unused = pending.thenAccept(built -> built.run().close());
     stash.forEach(command -> SandboxRunActor.reject(command, SandboxRunActor.unloaded()));
     return Behaviors.same();
   }

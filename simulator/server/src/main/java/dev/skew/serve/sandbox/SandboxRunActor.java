@@ -1,6 +1,5 @@
 package dev.skew.serve.sandbox;
 
-import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.result.DisplayText;
@@ -92,8 +91,11 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
     }
   }
 
-  /** Ends a {@link HistoryPreparation}, and keeps its result in memory until the run has it. */
-  record Prepared(@Nullable Calibration result, @Nullable Throwable failure) implements Command {}
+  /** Ends a {@link HistoryPreparation}. */
+  record Prepared(@Nullable Built result, @Nullable Throwable failure) implements Command {}
+
+  /** A run that has not advanced yet, and the receiver of its checkpoints. */
+  record Built(SandboxRun run, CheckpointVerifier verifier) {}
 
   /** Makes a {@link HistoryPreparation} answer the queries that wait for it. */
   enum Overdue implements Command {
@@ -108,7 +110,7 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
    * The parameters of a run.
    *
    * @param request the run to build
-   * @param factory builds the run on the actor's thread, given a receiver for its checkpoints
+   * @param factory builds the run on any thread, given a receiver for its checkpoints
    * @param onProgress is called whenever progress is reported to the entity
    */
   record Setup(
@@ -117,7 +119,13 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
       SandboxState stored,
       ActorRef<SandboxProtocol.Command> entity,
       SandboxStatus status,
-      Consumer<SandboxRun> onProgress) {}
+      Consumer<SandboxRun> onProgress) {
+
+    Built build(RunRequest wanted) {
+      CheckpointVerifier verifier = new CheckpointVerifier(stored.checkpoints());
+      return new Built(factory.apply(wanted, verifier::onCheckpoint), verifier);
+    }
+  }
 
   /** A request that waits for recovery, which includes the {@link HistoryPreparation}. */
   record Waiting(Command command, long sinceWallNanos) implements Command {
@@ -158,14 +166,16 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
         setup,
         context -> {
           RunRequest request = setup.request().get();
-          Behavior<Command> running =
-              Behaviors.withTimers(
-                  timers ->
-                      guarded(
-                          setup,
-                          own -> new SandboxRunActor(own, timers, setup, request, budget, clock)));
+          Function<Built, Behavior<Command>> running =
+              built ->
+                  Behaviors.withTimers(
+                      timers ->
+                          guarded(
+                              setup,
+                              own ->
+                                  new SandboxRunActor(own, timers, setup, built, budget, clock)));
           return request.scenario().history().isZero() && !request.scenario().hasNoise()
-              ? running
+              ? running.apply(setup.build(request))
               : HistoryPreparation.before(running, request, setup, budget);
         });
   }
@@ -186,15 +196,15 @@ final class SandboxRunActor extends AbstractBehavior<SandboxRunActor.Command> {
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       Setup setup,
-      RunRequest request,
+      Built built,
       MemoryBudget budget,
       Clock clock) {
     super(context);
     this.timers = timers;
     this.setup = setup;
     this.clock = clock;
-    this.verifier = new CheckpointVerifier(setup.stored().checkpoints());
-    this.run = setup.factory().apply(request, verifier::onCheckpoint);
+    this.verifier = built.verifier();
+    this.run = built.run();
     this.lease = budget.lease(() -> setup.entity().tell(SandboxProtocol.Idle.IDLE));
     this.resumeNanos = setup.stored().reachedNanos();
     this.pacer = new Pacer(setup.stored().pace(), resumeNanos, wallNanos());
