@@ -14,13 +14,11 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,9 +74,7 @@ public record Calibration(
   private static final double LOAD_TOLERANCE = 0.02;
 
   /** The trials of a tuning and the branches of a fork differ only in their faults. */
-  private static final Map<Key, SoftReference<Calibration>> RECENT = new LinkedHashMap<>();
-
-  private static final int MAX_RECENT = 8;
+  private static final ValueCache<Key, Calibration> CACHE = new ValueCache<>(8);
 
   /**
    * @param usefulSlots the length of history, as far as it affects the runs; 0 for the backdrop of
@@ -112,7 +108,7 @@ public record Calibration(
     return of(scenario, seed, new Simulation());
   }
 
-  /** Calibrates with this runner. A run that starts soon afterwards reuses the result. */
+  /** Calibrates with this runner. A run that starts while the caller holds the result reuses it. */
   public static Calibration of(Scenario scenario, long seed, SimulationRunner runner) {
     Duration started =
         scenario.workloads().stream()
@@ -126,22 +122,8 @@ public record Calibration(
     long usefulSlots =
         Math.min(scenario.history().toMillis() / HealthyRun.SLOT_MILLIS, 2L * MAX_LONG_SLOTS);
     Scenario healthy = healthy(scenario, scenario.start(), MAX_SLOTS, Calibration::healthy);
-    Key key = new Key(healthy, seed, join, started, usefulSlots);
-
-    synchronized (RECENT) {
-      Calibration known = RECENT.getOrDefault(key, new SoftReference<>(null)).get();
-      if (known != null) {
-        return known;
-      }
-    }
-    Calibration created = simulate(key, runner);
-    synchronized (RECENT) {
-      RECENT.put(key, new SoftReference<>(created));
-      if (RECENT.size() > MAX_RECENT) {
-        RECENT.remove(RECENT.keySet().iterator().next());
-      }
-    }
-    return created;
+    return CACHE.get(
+        new Key(healthy, seed, join, started, usefulSlots), key -> simulate(key, runner));
   }
 
   private static boolean startsLate(Workload workload) {

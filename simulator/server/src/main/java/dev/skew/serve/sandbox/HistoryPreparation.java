@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
@@ -52,7 +53,7 @@ final class HistoryPreparation {
   private static final Duration FIRST_START = MAX_WAIT.multipliedBy(MAX_ATTEMPTS - 5);
 
   private final AtomicInteger simulations = new AtomicInteger();
-  private volatile String progress = "waiting to start";
+  private volatile Supplier<String> progress = () -> "waiting to start";
   private final AtomicBoolean isWanted = new AtomicBoolean(true);
   private final ActorContext<Command> context;
   private final StashBuffer<Command> stash;
@@ -103,8 +104,9 @@ final class HistoryPreparation {
           LongPredicate watcher =
               nowNanos -> {
                 progress =
-                    "simulation %d is at %s of %s"
-                        .formatted(number, DisplayText.clock(nowNanos), end);
+                    () ->
+                        "simulation %d is at %s of %s"
+                            .formatted(number, DisplayText.clock(nowNanos), end);
                 return isWanted.get();
               };
           return budgeted
@@ -119,11 +121,11 @@ final class HistoryPreparation {
     if (!isWanted.get()) {
       throw new CancellationException();
     }
-    progress = "building the run";
+    progress = () -> "building the run";
     try {
       return setup.build(request);
     } finally {
-      // The run finds the calibration in a cache, which holds it only softly.
+      // The run finds the calibration in a cache, which keeps it for as long as it is held here.
       Reference.reachabilityFence(calibration);
     }
   }
@@ -177,7 +179,7 @@ final class HistoryPreparation {
             each,
             SandboxException.RECOVERING
                 + " and computing its history ("
-                + progress
+                + progress.get()
                 + "); retry later");
       } else {
         stash.stash(each);
