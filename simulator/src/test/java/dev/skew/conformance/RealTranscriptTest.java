@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.skew.kernel.Batches;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.testkit.Soak;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import dev.skew.conformance.Batches;
+import dev.skew.kernel.Batches;
 import dev.skew.testkit.Soak;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.skew.serve.incident;
 
+import dev.skew.kernel.Batches;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -40,9 +41,7 @@ record Curve(String name, String unit, String note, List<Line> lines) {
       }
       List<Point> kept = new ArrayList<>();
       int bucketSize = 3 * points.size() / MAX_POINTS + 1;
-      for (int from = 0; from < points.size(); from += bucketSize) {
-        kept.addAll(extremes(points.subList(from, Math.min(points.size(), from + bucketSize))));
-      }
+      Batches.of(points, bucketSize).forEach(bucket -> kept.addAll(extremes(bucket)));
       return new Line(source, kept);
     }
 

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.shell.interpreter;
 
+import dev.skew.kernel.Batches;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Input;
 import dev.skew.rehearse.shell.Jump;
@@ -96,13 +97,10 @@ final class Xargs {
     if (size == 0) {
       throw Jump.failure(1, "xargs: value 0 for -n or -L should be >= 1");
     }
-    List<List<String>> batches = new ArrayList<>();
-    for (int i = 0; i < units.size(); i += size) {
-      batches.add(
-          units.subList(i, Math.min(units.size(), i + size)).stream()
-              .flatMap(List::stream)
-              .toList());
-    }
+    List<List<String>> batches =
+        Batches.of(units, size).stream()
+            .map(each -> each.stream().flatMap(List::stream).toList())
+            .toList();
     return batches.isEmpty() && marker.isEmpty() && !arguments.has("-r")
         ? List.of(List.of())
         : batches;

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.search;
 
+import dev.skew.kernel.Batches;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -136,9 +137,7 @@ final class Minimizer {
 
   /** Adopts the first candidate that still fails, if any. */
   private boolean adoptFirstFailing(List<Schedule> candidates) {
-    for (int from = 0; from < candidates.size(); from += BATCH_SIZE) {
-      List<Schedule> batch =
-          candidates.subList(from, Math.min(from + BATCH_SIZE, candidates.size()));
+    for (List<Schedule> batch : Batches.of(candidates, BATCH_SIZE)) {
       List<Supplier<Boolean>> tasks = new ArrayList<>();
       batch.forEach(each -> tasks.add(() -> reproduce(each).isPresent()));
       int first = executor.runAll(tasks).indexOf(true);

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune.advice;
 
+import dev.skew.kernel.Batches;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.binding.Binding;
@@ -376,8 +377,7 @@ final class SystemPlanner implements Planner {
   public Experiment experiment(PlannedScenario planned) {
     List<String> names = planned.faults().stream().map(PlannedFault::name).toList();
     List<TimelineEntry> timeline = new ArrayList<>();
-    for (int from = 0; from < names.size(); from += MAX_ENTRIES) {
-      List<String> some = names.subList(from, Math.min(names.size(), from + MAX_ENTRIES));
+    for (List<String> some : Batches.of(names, MAX_ENTRIES)) {
       timeline.addAll(planned.only(some).read().timeline());
     }
     system.timeline().stream().filter(TimelineEntry::benign).forEach(timeline::add);
