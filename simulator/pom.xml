@@ -369,8 +369,8 @@
             <version>2.9.3</version>
             <executions>
               <execution>
-                <!-- In the phase before that of its reader. -->
-                <phase>test</phase>
+                <!-- Runs before its reader because this profile declares it first. -->
+                <phase>prepare-package</phase>
                 <goals>
                   <goal>makeBom</goal>
                 </goals>
