@@ -32,10 +32,11 @@ public enum Model {
   V1(1, TraceHashing.RELEASED_TEXT, "/models/1/", "/models/2/", machineryOfModel1()),
   V2(2, TraceHashing.CODES, "/models/2/", "/models/2/", machineryOfModel2()),
   V3(3, TraceHashing.CODES, "/models/3/", "/models/3/", currentMachinery()),
-  V4(4, TraceHashing.CODES, "/", "/", currentMachinery());
+  V4(4, TraceHashing.CODES, "/models/4/", "/models/4/", currentMachinery()),
+  V5(5, TraceHashing.CODES, "/", "/", currentMachinery());
 
   /** The model of new runs, and the only one that may still change. */
-  public static final Model DEFAULT = V4;
+  public static final Model DEFAULT = V5;
 
   /** The model of stored data that names none. */
   public static final Model UNVERSIONED = V1;
