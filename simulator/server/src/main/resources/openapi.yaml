@@ -4960,7 +4960,7 @@ components:
         model:
           type: integer
           minimum: 1
-          description: "Version of the simulation model (default: the scenario's `model`, or 4)."
+          description: "Version of the simulation model (default: the scenario's `model`, or 5)."
         speed:
           type: number
           default: 1

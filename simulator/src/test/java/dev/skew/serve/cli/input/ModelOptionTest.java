@@ -47,7 +47,7 @@ class ModelOptionTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'', '', 4",
+    "'', '', 5",
     "model: 2, '', 2",
     "model: 1, '', 1",
     "'', ' --model 1', 1",
