@@ -34,14 +34,16 @@ class FrozenModelsTest {
           ". shared-files ",
           "1 trace-hashes scenarios/double-vote.yaml 42",
           "1 trace-hashes scenarios/(debt/carts|fidelity/packet-loss-10).yaml 42",
-          "2 series commands/(etcd-members|mysql-failover)",
-          "2 trace-hashes scenarios/(debt/carts|time/falseticker).yaml",
+          "2 series commands/etcd-members",
+          "2 trace-hashes scenarios/time/falseticker.yaml",
           "2 trace-hashes scenarios/(hosts/memory-leak|kubernetes/node-lost).yaml",
           "2 trace-hashes scenarios/(mysql/binlog-fills-disk|store/deleted-rows-return).yaml",
           "2 drill-scores course/member-down.yaml 3 plays/",
           "3 trace-hashes commands/(etcd-recovery|mysql-failover|postgres-failover).yaml 1",
           "3 series commands/kubernetes-workloads",
-          "3 drill-scores course/member-down.yaml 1 course/");
+          "3 drill-scores course/member-down.yaml 1 course/",
+          "4 trace-hashes commands/(sampled-.*|runtimes|cassandra|chrony|absent-systems).yaml 1",
+          "4 series commands/sampled-(pgbouncer|services)");
 
   @Test
   void frozenModelsGiveTheResultsOfTheirRelease(@TempDir Path directory) throws Exception {

@@ -142,7 +142,10 @@ final class FrozenRuns {
     return digests;
   }
 
-  /** All models read the same presets and profiles, so these files may only grow at their end. */
+  /**
+   * All models read the same presets, profiles and runtimes, so these files may only grow at their
+   * end.
+   */
   private static String sharedFile(String file, int lines) {
     List<String> released =
         BundledText.read(FrozenRuns.class, "/" + file)

@@ -12,6 +12,7 @@ import dev.skew.rehearse.scenario.Model;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,10 +132,13 @@ class CatalogTest {
 
   @ParameterizedTest
   @CsvSource({"RULES, 11", "RUNBOOK, 53", "SCENARIO, 41", "RESPONDER, 41"})
-  void model3ReadsItsOwnCopies(EntryKind kind, int count) {
-    assertThat(Catalog.onClassPath(Model.V3.trainingDirectory()).list(kind))
-        .hasSize(count)
-        .allSatisfy(entry -> assertThat(entry.location()).startsWith("/models/3/"));
+  void models3And4ReadTheirOwnCopies(EntryKind kind, int count) {
+    for (Model model : List.of(Model.V3, Model.V4)) {
+      assertThat(Catalog.onClassPath(model.trainingDirectory()).list(kind))
+          .hasSize(count)
+          .allSatisfy(
+              entry -> assertThat(entry.location()).startsWith("/models/" + model.number() + "/"));
+    }
   }
 
   /** A run finds its model's version of a rule file or runbook through the current one. */

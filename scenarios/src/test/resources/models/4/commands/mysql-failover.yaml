@@ -1,0 +1,15 @@
+name: mysql-failover
+duration: 260s
+topology:
+  nodes:
+    - { role: mysql, count: 3, version: 8.0.36 }
+    - { role: mysql, version: 8.0.36, spare: true }
+    - { role: client }
+workloads:
+  - name: profiles
+    target: replicas
+    open: { rate: 5/s, sessions: 5 }
+    keys: { count: 10 }
+    mix: { one: 2, write: 1 }
+expect:
+  - { invariant: acknowledged-writes, verdict: open }
