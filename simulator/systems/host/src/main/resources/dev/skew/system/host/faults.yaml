@@ -13,6 +13,7 @@
 - name: host-reboot-loop
   on: host
   at: api-gw
+  mapped: true
   description: one host is down for 45s every 2m
   command: chaos node crash --nodes ${first} --duration 45s
   every: 2m

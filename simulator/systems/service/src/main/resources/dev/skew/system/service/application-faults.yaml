@@ -161,6 +161,7 @@
 - name: app-restart-loop
   on: service
   at: web
+  mapped: requests
   description: one instance is down for 20s every 2m
   command: chaos node crash --kind kill --nodes ${first} --duration 20s
   every: 2m
