@@ -3605,8 +3605,8 @@ components:
               gaps:
                 type: array
                 description: |
-                  Partial results of a `system`, until there is a `result`: the faults that hurt users and paged
-                  nobody in some run so far, the most harmful first.
+                  Partial results of a `system`, until there is a `result`: the gaps whose runs have all
+                  finished, the most harmful first.
                 items:
                   type: object
                   required: [name, share, harm]
@@ -4602,10 +4602,15 @@ components:
             type: object
             required: [from, to]
             properties: { from: { type: string }, to: { type: string } }
+        faults:
+          type: array
+          description: Every planned fault, exactly once. Omitted in results stored by version 1.0.0.
+          items: { $ref: "#/components/schemas/MapFault" }
+        unplanned: { type: integer, description: The number of other faults of the catalogs that apply to the system. }
         failures: { type: array, description: The most harmful first., items: { $ref: "#/components/schemas/MapFailure" } }
         skipped:
           type: array
-          description: The faults without a result.
+          description: The planned faults that are not in `failures`.
           items:
             type: object
             required: [name, component, reason, instead]
@@ -4626,6 +4631,17 @@ components:
               change: { type: string }
               before: { type: [string, "null"] }
               after: { type: string }
+    MapFault:
+      type: object
+      required: [name, component, standard, outcome, reason, reasonText, instead]
+      properties:
+        name: { type: string }
+        component: { type: string }
+        standard: { type: boolean, description: Whether it is planned whatever the rules. }
+        outcome: { type: string, enum: [gap, pages, harmless, not-tested, skipped] }
+        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, aborted, no-requests] }
+        reasonText: { type: string }
+        instead: { type: [string, "null"], description: The fault that ran in its place. }
     MapComponent:
       type: object
       required: [name, kind, like, findings]

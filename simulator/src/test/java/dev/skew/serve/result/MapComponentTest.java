@@ -11,6 +11,7 @@ import dev.skew.rehearse.tune.ApplicableFaults;
 import dev.skew.rehearse.tune.coverage.Components;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
+import dev.skew.rehearse.tune.coverage.FaultResult;
 import dev.skew.rehearse.tune.coverage.Harm;
 import java.util.List;
 import java.util.Optional;
@@ -45,19 +46,24 @@ class MapComponentTest {
 
   @Test
   void theGapsOfAnEquivalentComponentCountForBoth() {
-    List<Failure> failures =
+    FaultResult gap =
+        FaultResult.measured(failure("app-errors-a", Harm.Level.LASTING, 1, "app-errors-b"));
+    List<FaultResult> results =
         List.of(
-            failure("app-outage-a", Harm.Level.LASTING, 2),
-            failure("app-errors-a", Harm.Level.LASTING, 1, "app-errors-b"),
-            failure("app-slow-a", Harm.Level.NONE, 2));
+            FaultResult.measured(failure("app-outage-a", Harm.Level.LASTING, 2)),
+            gap,
+            gap.standingFor(fault("app-errors-b")),
+            FaultResult.measured(failure("app-slow-a", Harm.Level.NONE, 2)),
+            FaultResult.unmeasured(fault("app-outage-b"), FaultResult.Reason.ABORTED));
     RequestCounts.Count healthy = new RequestCounts.Count(100, 0, 0);
     CoverageMap map =
         new CoverageMap(
-            "own", new Components(system, faults), failures, List.of(), List.of(), healthy, false);
+            "own", new Components(system, faults), results, 0, List.of(), healthy, false);
 
     assertThat(MapComponent.all(map))
         .map(each -> each.name() + each.like() + each.shown().stream().map(each::text).toList())
-        .containsExactly("web[][not run]", "a[][1 gap, 1 needless page]", "b[a][1 gap]");
+        .containsExactly(
+            "web[][not run]", "a[][1 gap, 1 needless page]", "b[a][1 gap, 1 not tested]");
   }
 
   private Failure failure(String name, Harm.Level level, int pagedRuns, String... alike) {

@@ -99,7 +99,9 @@ public enum ModelFeature {
   /** A drill can be resolved without a node that has been removed from its ring. */
   REMOVED_NODES(Model.V4),
   /** A store node has a file of JVM options, in which it can be set to replace itself. */
-  NODE_REPLACEMENT(Model.V4);
+  NODE_REPLACEMENT(Model.V4),
+  /** A planned fault of a system starts at the same time whatever the ranges of the rules. */
+  FIXED_WARM_UP(Model.V5);
 
   private final Model first;
 

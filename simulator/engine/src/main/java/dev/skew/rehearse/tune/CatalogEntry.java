@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *     written for the built-in system, and only its incident can hit another.
  * @param at its target in the built-in system; empty if that does not run it
  * @param needs variables that a target must have, besides those in the command
- * @param mapped whether a coverage map has it: {@code true}, or a variable of the target
+ * @param mapped whether every coverage map has it: {@code true}, or a variable of the target
  * @param risk the damage that requests do not show; empty for none
  * @param added the incidents that no seed of model 3 selects, one for each kind of target
  */

@@ -6,6 +6,7 @@ import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.advice.Tuner;
 import dev.skew.rehearse.tune.advice.Tuning;
+import dev.skew.rehearse.tune.coverage.Failure;
 import dev.skew.rehearse.tune.coverage.Harm;
 import dev.skew.rehearse.tune.report.RuleFileUpdater;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
@@ -15,11 +16,7 @@ import dev.skew.serve.result.TuneReport;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A tuning, with one run per step. A canceled one ends at once, without a report. */
@@ -30,12 +27,6 @@ public final class TuningTask extends StatusTask {
   private final Tuner tuner;
   private final Deque<TuningTrial> waiting = new ArrayDeque<>();
 
-  /** By fault, the run that shows it best: the first that was a gap, or else the first. */
-  private final Map<String, TuningTrial> examples = new HashMap<>(); // never iterated
-
-  /** The most harmful first. Replaced when it grows, because a status may be reading it. */
-  private List<Gap> gaps = List.of();
-
   private volatile Progress progress;
 
   /**
@@ -43,11 +34,17 @@ public final class TuningTask extends StatusTask {
    *
    * @param runs can grow on a team's own system
    * @param seedsDone in proportion to the number of seeds; never falls
-   * @param gaps the faults that hurt users and paged nobody in some run, the most harmful first
+   * @param gaps those that are final, the most harmful first
    */
   private record Progress(int runs, int runsDone, long seedsDone, List<Gap> gaps) {}
 
-  private record Gap(String name, double share, String harm) {}
+  private record Gap(String name, double share, String harm) {
+
+    static Gap of(Failure failure) {
+      Harm harm = failure.harm();
+      return new Gap(failure.name(), Math.round(harm.share() * 1e4) / 1e4, MapText.harm(harm));
+    }
+  }
 
   /**
    * The result of a tuning job.
@@ -86,30 +83,15 @@ public final class TuningTask extends StatusTask {
     TrialOutcome outcome = tuner.run(waiting.remove());
     tuner.add(outcome);
     waiting.addAll(tuner.next());
-    outcome
-        .trial()
-        .filter(trial -> trial.fault().isPresent())
-        .ifPresent(trial -> note(trial, tuner.gapIn(outcome)));
     progress =
         new Progress(
             tuner.runs(),
             tuner.done(),
             Math.max(progress.seedsDone(), order.seeds() * tuner.done() / tuner.runs()),
-            gaps);
-  }
-
-  private void note(TuningTrial trial, Optional<Harm> harm) {
-    if (harm.isPresent() && gaps.stream().noneMatch(each -> each.name().equals(trial.label()))) {
-      Gap gap =
-          new Gap(
-              trial.label(), Math.round(harm.get().share() * 1e4) / 1e4, MapText.harm(harm.get()));
-      gaps =
-          Stream.concat(gaps.stream(), Stream.of(gap))
-              .sorted(Comparator.comparingDouble(Gap::share).reversed().thenComparing(Gap::name))
-              .toList();
-      examples.put(trial.label(), trial);
-    }
-    examples.putIfAbsent(trial.label(), trial);
+            tuner.gaps().stream()
+                .map(Gap::of)
+                .sorted(Comparator.comparingDouble(Gap::share).reversed().thenComparing(Gap::name))
+                .toList());
   }
 
   private Outcome outcome(Tuning tuning) {
@@ -124,7 +106,7 @@ public final class TuningTask extends StatusTask {
     return new Outcome(
         JsonText.object(report::writeTo),
         improvedRules(tuning),
-        Reproduction.of(order, tuning, examples));
+        Reproduction.of(order, tuning, tuner.examples()));
   }
 
   private List<RuleSource> improvedRules(Tuning tuning) {

@@ -4,19 +4,21 @@ import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
+import dev.skew.rehearse.tune.coverage.FaultResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
  * What a coverage map says about one component.
  *
  * @param failures those that ran on it, the worst findings first
  * @param like the equivalent components whose failures stand for others of its own
- * @param findings one for each failure of either sort, from the worst to the best
+ * @param findings one for each of its planned faults that was not skipped, from the worst to the
+ *     best
  */
 public record MapComponent(
     String name, String kind, List<Failure> failures, List<String> like, List<Finding> findings) {
@@ -26,10 +28,19 @@ public record MapComponent(
     GAP,
     UNNOTICED_RISK,
     PAGE_WITHOUT_HARM,
+    /** A fault was not tested, or none ran. */
+    NOT_RUN,
     /** It hurts users, and pages in every run. */
     PAGED,
-    NO_GAP,
-    NOT_RUN;
+    NO_GAP;
+
+    /** Empty for a skipped fault. Other damage shows even if harm to users was not tested. */
+    static Optional<Finding> of(FaultResult result, CoverageMap map) {
+      Optional<Finding> found = result.failure().map(each -> of(each, map));
+      return result.outcome() == FaultResult.Outcome.NOT_TESTED
+          ? Optional.of(found.filter(UNNOTICED_RISK::equals).orElse(NOT_RUN))
+          : found;
+    }
 
     public static Finding of(Failure failure, CoverageMap map) {
       if (failure.hurts()) {
@@ -42,10 +53,10 @@ public record MapComponent(
     }
   }
 
-  /** The components of the graph, and then any other place at which a fault ran. */
+  /** The components of the graph, and then any other place with a planned fault. */
   static List<MapComponent> all(CoverageMap map) {
     Map<String, String> kinds = new LinkedHashMap<>(map.components().kinds());
-    map.failures().forEach(each -> kinds.putIfAbsent(each.fault().component(), "other"));
+    map.results().forEach(each -> kinds.putIfAbsent(each.fault().component(), "other"));
     List<MapComponent> all = new ArrayList<>();
     kinds.forEach((name, kind) -> all.add(of(name, kind, map)));
     return all;
@@ -66,8 +77,9 @@ public record MapComponent(
         kind,
         own,
         others.stream().map(each -> each.fault().component()).distinct().toList(),
-        Stream.concat(own.stream(), others.stream())
-            .map(each -> Finding.of(each, map))
+        map.results().stream()
+            .filter(each -> each.fault().component().equals(name))
+            .flatMap(each -> Finding.of(each, map).stream())
             .sorted()
             .toList());
   }
@@ -99,7 +111,7 @@ public record MapComponent(
       case PAGE_WITHOUT_HARM -> Sentences.count(count, "needless page");
       case PAGED -> count + " of " + count + " paged";
       case NO_GAP -> "no gap";
-      case NOT_RUN -> "not run";
+      case NOT_RUN -> count == 0 ? "not run" : count + " not tested";
     };
   }
 }

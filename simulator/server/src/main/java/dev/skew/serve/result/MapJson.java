@@ -6,6 +6,7 @@ import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
+import dev.skew.rehearse.tune.coverage.FaultResult;
 import dev.skew.rehearse.tune.coverage.MapChange;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,12 +26,10 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .putObjects("failures", map.failures(), this::failure)
         .putObjects(
             "skipped",
-            map.skipped(),
-            (out, each) ->
-                out.put("name", each.fault().name())
-                    .put("component", each.fault().component())
-                    .put("reason", each.reason().label())
-                    .put("instead", each.instead().isEmpty() ? null : each.instead()))
+            map.results().stream().filter(each -> each.ownFailure().isEmpty()).toList(),
+            MapJson::skipped)
+        .putObjects("faults", map.results(), MapJson::result)
+        .put("unplanned", map.unplanned())
         .put("untested", map.untested());
     changes.ifPresent(
         all ->
@@ -42,6 +41,24 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
                         .put("change", each.kind().label())
                         .put("before", each.before().map(MapText::response).orElse(null))
                         .put("after", MapText.response(each.after()))));
+  }
+
+  private static void result(JsonObject json, FaultResult result) {
+    json.put("name", result.name())
+        .put("component", result.fault().component())
+        .put("standard", result.fault().isMapped())
+        .put("outcome", result.outcome().label())
+        .put("reason", result.reason().label())
+        .put("reasonText", MapText.reason(result))
+        .put("instead", result.standIn().map(ApplicableFault::name).orElse(null));
+  }
+
+  private static void skipped(JsonObject json, FaultResult result) {
+    boolean isEquivalent = result.failure().isPresent();
+    json.put("name", result.name())
+        .put("component", result.fault().component())
+        .put("reason", (isEquivalent ? FaultResult.Reason.EQUIVALENT : result.reason()).label())
+        .put("instead", isEquivalent ? result.standIn().orElseThrow().name() : null);
   }
 
   private static void component(JsonObject json, MapComponent component) {

@@ -3,6 +3,8 @@ package dev.skew.serve.result;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
+import dev.skew.rehearse.tune.coverage.FaultResult;
+import dev.skew.rehearse.tune.coverage.FaultResult.Outcome;
 import dev.skew.rehearse.tune.coverage.MapChange;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +33,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
           MapText.harm(each.after().harm()),
           each.before()
               .map(old -> old.hurts() || !each.after().hurts() ? MapText.response(old) : "no harm")
-              .orElse("no such fault"),
+              .orElse("not run"),
           MapText.response(each.after()));
     }
     return cut(section, TuneVerdicts.MAX_ROWS);
@@ -157,54 +159,50 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
     return cut(section, MAX_OTHER_ROWS);
   }
 
-  /** Every failure that ran, by component. */
+  /** Every planned fault, by component. */
   TuneSection all() {
     TuneSection section =
         TuneSection.of(
-            "Coverage map", "component", "fault", "requests", "a page names it", "response");
+            "Coverage map",
+            "component",
+            "fault",
+            "outcome",
+            "requests",
+            "a page names it",
+            "reason");
     List<String> order = List.copyOf(map.components().kinds().keySet());
-    map.failures().stream()
-        .sorted(Comparator.comparingInt(each -> order.indexOf(each.fault().component())))
-        .forEach(
-            each ->
-                section.row(
-                    each.fault().component(),
-                    each.name(),
-                    MapText.harm(each.harm()),
-                    each.pages().isEmpty() ? "-" : MapText.namesComponent(each) ? "yes" : "no",
-                    MapText.response(each)));
+    Comparator<FaultResult> byComponent =
+        Comparator.comparingInt(each -> order.indexOf(each.fault().component()));
+    for (FaultResult each :
+        map.results().stream().sorted(byComponent.thenComparing(FaultResult::outcome)).toList()) {
+      section.row(
+          each.fault().component(),
+          each.name(),
+          MapText.outcome(each.outcome()),
+          each.failure().map(failure -> MapText.harm(failure.harm())).orElse("-"),
+          each.failure()
+              .filter(failure -> !failure.pages().isEmpty())
+              .map(failure -> MapText.namesComponent(failure) ? "yes" : "no")
+              .orElse("-"),
+          MapText.reason(each));
+    }
     return section;
   }
 
-  /** What has no result, and why. */
+  /** The planned faults without valid runs of their own, and how many were not planned. */
   TuneSection skipped() {
     TuneSection section = TuneSection.of("Not run");
-    for (CoverageMap.Reason reason : CoverageMap.Reason.values()) {
-      List<String> names =
-          map.skipped().stream()
-              .filter(each -> each.reason() == reason)
-              .map(each -> each.fault().name())
-              .toList();
-      String why =
-          switch (reason) {
-            case EQUIVALENT -> "of components like one that ran";
-            case SMALLER -> "smaller than one that paged nobody or did no harm";
-            case RARE_JOB -> "of jobs that run less than hourly";
-            case REFUSED -> "that found nothing to change";
-            case ABORTED -> "whose runs ended early";
-          };
-      if (!names.isEmpty()) {
-        section.addParagraph(
-            "%s %s: %s"
-                .formatted(
-                    Sentences.count(names.size(), "fault"),
-                    why,
-                    isDetailed ? String.join(", ", names) : MapText.listing(names)));
-      }
-    }
-    if (!isDetailed && section.hasContent()) {
+    map.results().stream()
+        .filter(each -> each.ownFailure().isEmpty())
+        .sorted(Comparator.comparing(each -> each.outcome() != Outcome.NOT_TESTED))
+        .forEach(
+            each ->
+                section.row(each.name(), MapText.outcome(each.outcome()), MapText.reason(each)));
+    cut(section, MAX_OTHER_ROWS);
+    if (map.unplanned() > 0) {
       section.addParagraph(
-          "--details shows the whole map, and --faults runs a fault or a component.");
+          "The plan leaves out %s of the catalogs; --faults all runs every one."
+              .formatted(Sentences.count(map.unplanned(), "other fault")));
     }
     return section;
   }

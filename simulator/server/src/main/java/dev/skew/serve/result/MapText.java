@@ -7,6 +7,8 @@ import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
+import dev.skew.rehearse.tune.coverage.FaultResult;
+import dev.skew.rehearse.tune.coverage.FaultResult.Outcome;
 import dev.skew.rehearse.tune.coverage.Harm;
 import dev.skew.rehearse.tune.coverage.MapChange;
 import dev.skew.rehearse.tune.coverage.SymptomRule;
@@ -22,36 +24,16 @@ public final class MapText {
   /** The sentences that open a report. */
   static List<String> summary(CoverageMap map) {
     List<String> lines = new ArrayList<>();
-    int hurting = map.where(Failure::hurts).size();
-    int gaps = map.gaps().size();
-    String all =
-        Sentences.count(hurting, "failure")
-            + (hurting == 1 ? " that hurts users" : " that hurt users");
-    if (map.healthy().total() == 0) {
-      lines.add("The system has no workloads, so no harm to users can be measured.");
-    } else if (hurting == 0) {
-      lines.add("No failure that ran hurt users.");
-    } else if (gaps == 0) {
-      lines.add(
-          hurting == 1 ? "The only failure that hurts users pages." : "All " + all + " page.");
-    } else {
-      boolean isSure = map.gaps().stream().allMatch(each -> each.pagedRuns() == 0);
-      lines.add(
-          "%,d of %s %s%s."
-              .formatted(
-                  gaps,
-                  all,
-                  isSure
-                      ? (gaps == 1 ? "pages" : "page") + " nobody"
-                      : (gaps == 1 ? "does" : "do") + " not always page",
-                  map.untested().isEmpty() ? "" : ", by the alerts that could be tested"));
-    }
-    if (gaps > 0 && !map.untested().isEmpty()) {
+    lines.add(headline(map));
+    if (!map.gaps().isEmpty() && !map.untested().isEmpty()) {
       lines.add(
           "Alerts that were not tested may page for them: %s.".formatted(listing(map.untested())));
     }
-    if (!map.aborted().isEmpty()) {
-      lines.add("No result, because a run ended early: %s.".formatted(listing(map.aborted())));
+    lines.add(tally(map));
+    List<String> untested =
+        map.results(Outcome.NOT_TESTED).stream().map(FaultResult::name).toList();
+    if (!untested.isEmpty() && map.healthy().total() > 0) {
+      lines.add("Faults that were not tested may be gaps: %s.".formatted(listing(untested)));
     }
     if (map.presumesPages()) {
       lines.add(
@@ -63,6 +45,84 @@ public final class MapText {
               .formatted(percent(map.healthy().badShare())));
     }
     return lines;
+  }
+
+  private static String headline(CoverageMap map) {
+    int hurting = map.harmful().size();
+    int gaps = map.results(Outcome.GAP).size();
+    if (map.healthy().total() == 0) {
+      return "The system has no workloads, so no harm to users can be measured.";
+    }
+    String failure = map.results(Outcome.NOT_TESTED).isEmpty() ? "failure" : "tested failure";
+    if (hurting == 0) {
+      return "No tested failure hurt users.";
+    }
+    String all =
+        Sentences.count(hurting, failure)
+            + (hurting == 1 ? " that hurts users" : " that hurt users");
+    if (gaps == 0) {
+      return hurting == 1
+          ? "The only " + failure + " that hurts users pages."
+          : "All " + all + " page.";
+    }
+    boolean neverPage = map.gaps().stream().allMatch(each -> each.pagedRuns() == 0);
+    String verb =
+        neverPage
+            ? (gaps == 1 ? "pages" : "page") + " nobody"
+            : (gaps == 1 ? "does" : "do") + " not always page";
+    return "%,d of %s %s%s."
+        .formatted(
+            gaps,
+            all,
+            verb,
+            map.untested().isEmpty() ? "" : ", by the alerts that could be tested");
+  }
+
+  /** For example, {@code 9 planned faults: 2 gaps, 6 paged, 1 harmless.} */
+  private static String tally(CoverageMap map) {
+    List<String> counts = new ArrayList<>();
+    for (Outcome outcome : Outcome.values()) {
+      int count = map.results(outcome).size();
+      if (count > 0) {
+        counts.add(
+            switch (outcome) {
+              case GAP -> Sentences.count(count, "gap");
+              case PAGES -> "%,d paged".formatted(count);
+              case HARMLESS, NOT_TESTED, SKIPPED -> "%,d %s".formatted(count, outcome(outcome));
+            });
+      }
+    }
+    return "%s: %s."
+        .formatted(
+            Sentences.count(map.results().size(), "planned fault"), String.join(", ", counts));
+  }
+
+  public static String outcome(Outcome outcome) {
+    return outcome.label().replace('-', ' ');
+  }
+
+  /** Why a fault has its outcome. */
+  public static String reason(FaultResult result) {
+    return switch (result.reason()) {
+      case MEASURED -> response(result.failure().orElseThrow());
+      case EQUIVALENT ->
+          "like " + result.standIn().orElseThrow().name() + ", which ran in its place";
+      case SMALLER ->
+          "smaller than " + result.standIn().orElseThrow().name() + ", which did no harm";
+      case RARE_JOB -> "its job runs less than hourly";
+      case REFUSED -> "it found nothing to change";
+      case ABORTED -> "a run ended early, or did not inject it";
+      case NO_REQUESTS -> "no requests to harm; " + response(result.failure().orElseThrow());
+    };
+  }
+
+  /** Announces a gap while other faults still run. */
+  public static String progress(Failure gap) {
+    String runs =
+        gap.pagedRuns() == 0
+            ? ""
+            : " in %d of %d runs".formatted(gap.runs() - gap.pagedRuns(), gap.runs());
+    return "no page for %s (%s)%s".formatted(gap.name(), harm(gap.harm()), runs);
   }
 
   static String changes(List<MapChange> changes) {

@@ -5,6 +5,7 @@ import dev.skew.observe.lint.Finding;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.adopt.ProfileProposal;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.advice.Tuning;
@@ -144,11 +145,19 @@ public final class TuneSections {
               .formatted(each.name(), start, each.description())
               .strip());
     }
+    for (ApplicableFault each : plan.withoutRuns()) {
+      section.row(
+          each.name(),
+          "-",
+          each.isTimely()
+              ? "takes the result of an equivalent component"
+              : "not tested: its job runs less than hourly");
+    }
     plan.runtimeNote().ifPresent(section::addParagraph);
     if (plan.hasSystem()) {
       section.addParagraph("Routine events: %s.".formatted(String.join(", ", plan.events())));
       section.addParagraph(
-          "A fault runs only if earlier runs leave its answer open, and may last longer.");
+          "A fault may last longer for a slow rule, and is skipped if a larger size did no harm.");
     }
     if (plan.scenarios().isEmpty()) {
       section.addParagraph(

@@ -64,10 +64,19 @@ class CoverageMapTest {
     JsonNode report = files.json(TUNE + " --require coverage>=90%,silent-harm<=100%");
 
     assertThat(report.at("/summary/1").asText())
-        .matches("3 of 1\\d failures that hurt users page nobody.");
+        .matches("7 of 1\\d failures that hurt users page nobody.");
     assertThat(with(report, "gap"))
-        .containsExactly("app-stalled-orders", "app-backends-down-orders", "app-few-errors-orders");
-    assertThat(with(report, "page-without-harm")).containsExactly("app-backend-down-payments");
+        .containsExactly(
+            "app-stalled-orders",
+            "app-very-slow-orders",
+            "app-backends-down-orders",
+            "app-backend-down-orders",
+            "host-reboot-loop-orders",
+            "app-restart-loop-orders",
+            "app-few-errors-orders");
+    assertThat(with(report, "page-without-harm"))
+        .containsExactlyInAnyOrder(
+            "app-backend-down-payments", "host-down-payments", "host-reboot-loop-payments");
     JsonNode down = failure(report, "app-backends-down-orders");
     assertThat(down.at("/harm/share").asDouble()).isEqualTo(1);
     assertThat(down.at("/catcher/expr").asText()).isEqualTo("max by (job) (up) == 0");
@@ -81,7 +90,7 @@ class CoverageMapTest {
     assertThat(
             items(report.at("/map/skipped"))
                 .map(each -> each.get("name").asText() + " " + each.get("reason").asText()))
-        .contains("app-slow-orders smaller", "app-backend-down-orders smaller");
+        .containsExactly("app-few-errors-payments smaller");
     assertThat(items(report.get("required")).map(each -> each.get("status").asText()))
         .containsExactly("not-met", "met");
     assertThat(report.toString()).doesNotContain("gateway", "api-gw", "\"web\"");
@@ -110,9 +119,10 @@ class CoverageMapTest {
     String run = "run system.yaml --rules rules.yml --fault ";
 
     assertThat(paged.get("responseText").asText()).startsWith("OrdersFailing pages after 2m");
-    assertThat(files.run(run + "app-outage-payments").out()).containsPattern("OrdersFailing .* 6:");
+    assertThat(files.run(run + "app-outage-payments").out())
+        .containsPattern("OrdersFailing .* [89]:");
     assertThat(files.run(run + "app-backends-down-orders").out())
-        .contains("100.0 % of requests failed")
+        .contains("99.6 % of requests failed", "failed for 600 s")
         .doesNotContain("OrdersFailing");
   }
 

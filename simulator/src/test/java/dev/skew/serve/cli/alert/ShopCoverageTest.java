@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ShopCoverageTest {
   private static final String TUNE = " --system shop.yaml --routine off";
 
-  /** The second at which a fault starts, for rules with ranges of five minutes or more. */
+  /** The second at which a fault starts. */
   private static final int START = 420;
 
   /** A fault ends this many seconds before its run. */

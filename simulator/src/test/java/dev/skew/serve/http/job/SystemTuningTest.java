@@ -139,14 +139,16 @@ class SystemTuningTest {
 
   @Test
   void gapsAreReportedBeforeTheEndAndKeptOnCancellation() {
-    String tuning = tuning(Map.of("faults", List.of("app-outage-orders"), "lastSeed", 200));
-    Poll.until(() -> server.get(tuning).get("runsDone").asInt() > 0);
+    String tuning = tuning(Map.of("faults", List.of("all")));
+    Poll.until(() -> !server.get(tuning).path("gaps").isEmpty());
+    JsonNode gap = server.get(tuning).at("/gaps/0");
 
     JsonNode status = RunningServer.json(server.send("DELETE", tuning, "", ""));
 
     assertThat(Contract.errors("Tuning", status)).isEmpty();
-    assertThat(status.get("gaps").findValuesAsText("name")).containsExactly("app-outage-orders");
-    assertThat(status.at("/gaps/0/harm").asText()).isEqualTo("100 % fail");
+    assertThat(status.get("gaps")).contains(gap);
+    assertThat(gap.get("harm").asText())
+        .startsWith(Math.round(100 * gap.get("share").asDouble()) + " % ");
   }
 
   @Test

@@ -225,7 +225,8 @@ public final class TuneCommand extends CliCommand {
     Tuner tuner = tuner(old.map(setup::against).orElse(setup), selection.profile());
     Tuning tuning = run(tuner, true);
     if (oldPlan.isPresent()) {
-      tuning = tuning.comparedWith(mapOf(oldPlan.get().setup(old.orElse(ruleSet), halves)));
+      TuningPlan earlier = oldPlan.get().asBaselineOf(plan.orElseThrow());
+      tuning = tuning.comparedWith(mapOf(earlier.setup(old.orElse(ruleSet), halves)));
     }
     Gate gate =
         new Gate(requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
@@ -249,7 +250,7 @@ public final class TuneCommand extends CliCommand {
 
   /** Takes the missing inputs from the project. Returns whether it gave all of them. */
   private boolean useProject() {
-    boolean isComplete = routing == null && scenarios.arguments().matches("( --faults .*)?");
+    boolean isComplete = routing == null && !scenarios.overridesProject();
     Optional<Project> project =
         scenarios.hasSystem()
             ? Project.find(services.directory())

@@ -1,14 +1,19 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.rehearse.tune.coverage.CoverageMap;
+import dev.skew.rehearse.tune.coverage.FaultResult;
+import dev.skew.rehearse.tune.coverage.FaultResult.Outcome;
 import dev.skew.rehearse.tune.verdict.Verdict;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.result.JunitResults;
+import dev.skew.serve.result.MapText;
 import dev.skew.serve.result.TuneReport;
 import dev.skew.serve.result.TuneSections;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The output formats of {@code tune}. */
@@ -30,8 +35,8 @@ enum TuneFormat {
   }
 
   /**
-   * Checks are test cases, rules without a result are skipped cases, and the text report is the
-   * output.
+   * Checks are test cases, rules and faults without a result are skipped cases, and the text report
+   * is the output.
    */
   private static void junit(TuneReport report, TuneSections content, Console console) {
     Map<String, String> failures = new LinkedHashMap<>();
@@ -43,6 +48,12 @@ enum TuneFormat {
     for (var each : report.tuning().rules()) {
       if (each.verdict().kind() == Verdict.Kind.NOT_REACHED) {
         skipped.putIfAbsent("rule " + each.name(), "not reached: " + each.verdict().reason());
+      }
+    }
+    for (FaultResult each : report.tuning().map().map(CoverageMap::results).orElse(List.of())) {
+      if (each.outcome() == Outcome.NOT_TESTED || each.outcome() == Outcome.SKIPPED) {
+        skipped.put(
+            "fault " + each.name(), MapText.outcome(each.outcome()) + ": " + MapText.reason(each));
       }
     }
     ByteArrayOutputStream text = new ByteArrayOutputStream();

@@ -2,18 +2,16 @@ package dev.skew.serve.cli.alert;
 
 import dev.skew.rehearse.tune.advice.Tuner;
 import dev.skew.rehearse.tune.advice.Tuning;
-import dev.skew.rehearse.tune.coverage.Harm;
+import dev.skew.rehearse.tune.coverage.Failure;
 import dev.skew.rehearse.tune.trial.TuningTrial;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.result.MapText;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /** Executes the runs of a tuning in parallel and shows progress on standard error. */
@@ -27,9 +25,9 @@ final class TuneRunner {
   private final LongSupplier wallNanos;
   private final BatchProgress progress;
   private final boolean showsGaps;
-  private final Set<String> shown = new HashSet<>();
   private final long startNanos;
   private long loggedNanos;
+  private int shownGaps;
 
   TuneRunner(Tuner tuner, Console console, LongSupplier wallNanos, boolean showsGaps) {
     this.showsGaps = showsGaps;
@@ -44,8 +42,8 @@ final class TuneRunner {
   Tuning run(int jobs) throws Sweep.RunFailedException, InterruptedException {
     try {
       progress.show();
+      log();
       for (List<TuningTrial> batch = tuner.next(); !batch.isEmpty(); batch = tuner.next()) {
-        log();
         run(batch, jobs);
       }
       console.live("comparing candidate settings");
@@ -65,7 +63,7 @@ final class TuneRunner {
               outcome -> {
                 tuner.add(outcome);
                 String name = finished.next().label();
-                tuner.gapIn(outcome).ifPresent(harm -> showGap(name, harm));
+                showGaps();
                 progress.expect(tuner.runs());
                 progress.onDone(name);
                 log();
@@ -78,11 +76,15 @@ final class TuneRunner {
     }
   }
 
-  /** A report that comes quickly needs no preview. */
-  private void showGap(String fault, Harm harm) {
-    if (showsGaps && wallNanos.getAsLong() - startNanos >= LOG_INTERVAL_NANOS && shown.add(fault)) {
-      console.clearLive();
-      console.err().println("no page for %s (%s)".formatted(fault, MapText.harm(harm)));
+  /** A report that comes quickly, or comes next, needs no preview. */
+  private void showGaps() {
+    List<Failure> gaps = showsGaps && tuner.done() < tuner.runs() ? tuner.gaps() : List.of();
+    if (shownGaps < gaps.size() && wallNanos.getAsLong() - startNanos >= LOG_INTERVAL_NANOS) {
+      for (Failure gap : gaps.subList(shownGaps, gaps.size())) {
+        console.clearLive();
+        console.err().println(MapText.progress(gap));
+      }
+      shownGaps = gaps.size();
     }
   }
 

@@ -37,7 +37,7 @@ final class TuneScenarios {
       names = "--system",
       paramLabel = "FILE",
       description =
-          "Your own system, as a scenario file or built-in name. Runs every fault that applies to it instead of its timeline, and prints the coverage map.")
+          "Your own system, as a scenario file or built-in name. Runs faults of the catalogs on it instead of its timeline, and prints the coverage map.")
   private @Nullable Path system;
 
   @Option(
@@ -58,7 +58,7 @@ final class TuneScenarios {
       paramLabel = "NAME",
       split = ",",
       description =
-          "Run only these faults of the automatic plan or, with --system, those of these components.")
+          "Run only these faults of the automatic plan or, with --system, those of these components. With --system, all runs every fault of the catalogs that applies.")
   private List<String> faults = new ArrayList<>();
 
   @Option(
@@ -208,15 +208,18 @@ final class TuneScenarios {
     return Optional.of(plan);
   }
 
-  /** The plan of an earlier system, with those of the named faults that it has. */
   TuningPlan earlierPlan(ScenarioFile earlier, RuleSet ruleSet) {
-    TuningPlan plan =
-        SystemPlan.of(earlier, earlier.scenario(), ruleSet, Optional.empty(), adoption.adopts());
-    try {
-      return plan.only(faults);
-    } catch (IllegalArgumentException e) {
-      return plan;
-    }
+    return SystemPlan.of(earlier, earlier.scenario(), ruleSet, Optional.empty(), adoption.adopts());
+  }
+
+  /** Whether an option chooses the system, its scenarios or their monitoring. */
+  boolean overridesProject() {
+    return system != null
+        || !files.isEmpty()
+        || isPerEntry
+        || profile.isGiven()
+        || !adoption.adopts()
+        || model.value() != null;
   }
 
   /** The system and its profile with a leading space, as other commands take them. */

@@ -8,7 +8,8 @@ import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
-import dev.skew.rehearse.tune.coverage.MapBuilder;
+import dev.skew.rehearse.tune.coverage.FailureReader;
+import dev.skew.rehearse.tune.coverage.FaultAccounting;
 import dev.skew.rehearse.tune.coverage.SymptomRule;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
@@ -70,24 +71,24 @@ record MapAnalysis(
         assumed.add(names.get(i));
       }
     }
-    List<ApplicableFault> faults =
-        plan.named().isEmpty()
-            ? planner.mapped()
-            : plan.named().stream().map(planner::fault).toList();
-    return new MapBuilder(
+    List<ApplicableFault> faults = plan.mapFaults();
+    FailureReader reader =
+        new FailureReader(
             planner.components(),
             outcomes,
             rules.runs().get(0).setIndex(),
             names,
             assumed,
             symptoms,
-            planner.presumed())
-        .build(
-            planner.system().name(),
-            faults,
-            planner.representatives(),
-            untested,
-            rules.ruleSet().alerts().stream().anyMatch(planner.presumed()::includes));
+            planner.presumed());
+    return new CoverageMap(
+        planner.system().name(),
+        planner.components(),
+        new FaultAccounting(faults, planner.representatives(), reader).results(),
+        planner.applicable().size() - faults.size(),
+        untested,
+        reader.healthy(),
+        rules.ruleSet().alerts().stream().anyMatch(planner.presumed()::includes));
   }
 
   /**

@@ -23,8 +23,9 @@ import java.util.stream.Collectors;
 
 /**
  * Decides from earlier outcomes which faults of a team's system still need to run, and for how
- * long. A family starts with its largest size. A fault that is not on the map runs only for a rule
- * that nothing has fired yet, or if it is the smallest real fault.
+ * long. A family starts with its largest size, and continues until a size does no harm. Smaller
+ * sizes then run only for a rule that nothing has fired yet, or if they are the smallest real
+ * fault.
  *
  * @param planned the faults that may run
  */
@@ -32,17 +33,21 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
   /** The names of the faults to run next; empty at the end. */
   Set<String> next(List<TrialOutcome> outcomes) {
     Map<String, List<FaultRun>> runs = FaultRun.byName(outcomes, planner.presumed());
-    Set<String> mapped = new HashSet<>(); // never iterated
-    planner.representatives().values().forEach(each -> mapped.add(each.name()));
+    Map<TrialOutcome.Key, TrialOutcome> idle = TrialOutcome.idleRuns(outcomes);
     Set<String> due = new TreeSet<>();
-    for (List<PlannedFault> family : families(mapped::contains)) {
+    for (List<PlannedFault> family : families(name -> true)) {
+      int harmlessSize = 0;
       for (PlannedFault each : family) {
+        if (each.size() < harmlessSize) {
+          break;
+        }
         List<FaultRun> own = runs.get(each.name());
         if (own == null) {
           due.add(each.name());
-        }
-        if (own == null || own.stream().noneMatch(this::callsForSmaller)) {
           break;
+        }
+        if (own.stream().noneMatch(run -> callsForSmaller(run, run.idleAmong(idle)))) {
+          harmlessSize = each.size();
         }
       }
     }
@@ -86,9 +91,12 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
         .values();
   }
 
-  private boolean callsForSmaller(FaultRun run) {
+  /** Any size of a harmful fault can be a gap, whether a larger one pages or not. */
+  private boolean callsForSmaller(FaultRun run, TrialOutcome idle) {
     return !run.isValid()
-        || (doesDamage(run) && planner.ruleSets().keySet().stream().anyMatch(run::pages));
+        || run.harm().level() != Harm.Level.NONE
+        || (doesDamage(run)
+            && planner.ruleSets().keySet().stream().anyMatch(set -> run.pages(set, idle)));
   }
 
   private boolean doesDamage(FaultRun run) {
@@ -96,7 +104,7 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
   }
 
   /** The same run with a longer fault, if a slow rule might still fire or send the first page. */
-  Optional<TuningTrial> longer(TrialOutcome outcome) {
+  Optional<TuningTrial> longer(TrialOutcome outcome, Map<TrialOutcome.Key, TrialOutcome> idle) {
     FaultRun run = new FaultRun(outcome, planner.presumed());
     if (outcome.fault().isEmpty() || !run.isValid()) {
       return Optional.empty();
@@ -108,7 +116,9 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
             (index, rules) ->
                 run.alerts(index).forEach(each -> fired.add(rules.alerts().get(each.rule()))));
     long millis = planner.aimedMillis(run.name(), rule -> !fired.contains(rule));
-    if (doesDamage(run) && !planner.ruleSets().keySet().stream().allMatch(run::pages)) {
+    boolean pages =
+        planner.ruleSets().keySet().stream().allMatch(set -> run.pages(set, run.idleAmong(idle)));
+    if (doesDamage(run) && !pages) {
       boolean hurts = run.harm().level() == Harm.Level.LASTING;
       millis = Math.max(millis, planner.pagingMillis(run.name(), hurts));
       if (planner.ruleSets().keySet().stream().anyMatch(run::isPending)) {

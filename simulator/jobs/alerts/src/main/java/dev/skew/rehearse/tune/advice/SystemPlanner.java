@@ -9,6 +9,7 @@ import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.tune.ApplicableFault;
@@ -44,8 +45,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Plans the faults of a team's own system: those of the coverage map, and those that are aimed at a
- * rule. {@link RunOrder} decides which of them need to run.
+ * Plans the faults of a team's own system: the standard ones, which do not depend on the rules, and
+ * those that are aimed at a rule. {@link RunOrder} decides which of them need to run.
  */
 final class SystemPlanner implements Planner {
   /**
@@ -54,6 +55,9 @@ final class SystemPlanner implements Planner {
   private static final long SHORT_WINDOW_MILLIS = 5 * 60_000;
 
   private static final long STARTUP_MILLIS = 2 * 60_000;
+
+  /** Selects every applicable fault, unless a component has this name. */
+  private static final String ALL = "all";
 
   /** The limit of a scenario file. */
   private static final int MAX_ENTRIES = 1_000;
@@ -194,7 +198,12 @@ final class SystemPlanner implements Planner {
         .toList();
   }
 
-  /** The faults of the map. Two catalogs can have the same command, which runs once. */
+  /** Every fault of the catalogs that applies to the system. */
+  List<ApplicableFault> applicable() {
+    return List.copyOf(faults.values());
+  }
+
+  /** The standard faults. Two catalogs can have the same command, which runs once. */
   List<ApplicableFault> mapped() {
     Map<String, ApplicableFault> byCommand = new LinkedHashMap<>();
     faults.values().stream()
@@ -232,9 +241,13 @@ final class SystemPlanner implements Planner {
           faults.containsKey(name)
               ? List.of(name)
               : mapped().stream()
-                  .filter(each -> each.component().equals(name) && each.isTimely())
+                  .filter(each -> each.component().equals(name))
                   .map(ApplicableFault::name)
                   .toList();
+      if (own.isEmpty() && name.equals(ALL)) {
+        all.addAll(faults.keySet());
+        continue;
+      }
       if (own.isEmpty()) {
         throw new IllegalArgumentException(
             "%s has no fault or component '%s'%s; skew tune --dry-run lists the faults of a system"
@@ -245,7 +258,7 @@ final class SystemPlanner implements Planner {
                         .map(" (did you mean %s?)"::formatted)
                         .orElse("")));
       }
-      if (!fault(own.get(0)).isTimely()) {
+      if (own.stream().map(this::fault).noneMatch(ApplicableFault::isTimely)) {
         throw new IllegalArgumentException(
             name + " hits a job that runs less than hourly; give it a shorter schedule to test it");
       }
@@ -287,26 +300,46 @@ final class SystemPlanner implements Planner {
                 : named);
     Map<String, Long> millis = new LinkedHashMap<>();
     faults.keySet().stream()
-        .filter(names::contains)
+        .filter(name -> names.contains(name) && fault(name).isTimely())
         .forEach(name -> millis.put(name, firstMillis(name)));
     return millis.isEmpty() ? List.of() : List.of(scenario(millis));
   }
 
-  /** The length of the first run of a fault. */
+  /** The length of the first run of a fault, whichever other faults are planned. */
+  Duration firstDuration(String name) {
+    return Duration.ofMillis(warmUpMillis() + firstMillis(name) + PlanTiming.RECOVERY_MILLIS);
+  }
+
+  /**
+   * How long a fault lasts at first: until the rules that it is aimed at have filled a short range.
+   */
   private long firstMillis(String name) {
     long buildUp = FaultSelection.buildUpMillis(fault(name).fault());
-    return aims.stream()
-        .mapToLong(
-            each ->
-                each.millisFor(name, each.hits(), rate)
-                    - PlanTiming.wholeMinutes(
-                        Math.max(
-                            0,
-                            Math.min(
-                                    each.inputs().windowMillis(),
-                                    PlanTiming.MAX_FAULT_WINDOW_MILLIS)
-                                - SHORT_WINDOW_MILLIS)))
-        .reduce(Math.max(PlanTiming.MIN_FAULT_MILLIS, buildUp + SHORT_WINDOW_MILLIS), Math::max);
+    long millis = Math.max(PlanTiming.MIN_FAULT_MILLIS, buildUp + SHORT_WINDOW_MILLIS);
+    for (SystemAims each : aims) {
+      long window = Math.min(each.inputs().windowMillis(), PlanTiming.MAX_FAULT_WINDOW_MILLIS);
+      long deferred = PlanTiming.wholeMinutes(Math.max(0, window - SHORT_WINDOW_MILLIS));
+      millis = Math.max(millis, each.millisFor(name, each.hits(), rate) - deferred);
+    }
+    return millis;
+  }
+
+  /**
+   * When every fault starts. In frozen models this follows the ranges of the rules, so that
+   * removing one rule can move the fault against the scrapes and requests that all others see.
+   */
+  private long warmUpMillis() {
+    long lastStartMinutes =
+        workloads.stream().mapToLong(each -> each.start().toMinutes()).max().orElse(0);
+    long window =
+        ModelFeature.FIXED_WARM_UP.isIn(system.model())
+            ? SHORT_WINDOW_MILLIS
+            : Math.min(longestWindowMillis(), SHORT_WINDOW_MILLIS);
+    return lastStartMinutes * 60_000 + STARTUP_MILLIS + PlanTiming.wholeMinutes(window);
+  }
+
+  private long longestWindowMillis() {
+    return aims.stream().mapToLong(each -> each.inputs().windowMillis()).max().orElse(0);
   }
 
   /** How long a fault must last for those of some rules that are aimed at it. */
@@ -354,19 +387,14 @@ final class SystemPlanner implements Planner {
   }
 
   private PlannedScenario scenario(Map<String, Long> millis) {
-    long window = aims.stream().mapToLong(each -> each.inputs().windowMillis()).max().orElse(0);
-    long started = workloads.stream().mapToLong(each -> each.start().toMillis()).max().orElse(0);
+    long window = longestWindowMillis();
     long history =
         Math.max(
             system.history().toMillis(),
             window > SHORT_WINDOW_MILLIS ? PlanTiming.wholeMinutes(window) : 0);
     PlanTiming timing =
         new PlanTiming(
-            history,
-            PlanTiming.wholeMinutes(Math.min(window, SHORT_WINDOW_MILLIS) + STARTUP_MILLIS)
-                + started / 60_000 * 60_000,
-            Collections.max(millis.values()),
-            PlanTiming.RECOVERY_MILLIS);
+            history, warmUpMillis(), Collections.max(millis.values()), PlanTiming.RECOVERY_MILLIS);
     List<PlannedFault> planned = millis.keySet().stream().map(name -> fault(name).fault()).toList();
     return new PlannedScenario(
         system.name(), system.model(), topology, timing, planned, millis, "");

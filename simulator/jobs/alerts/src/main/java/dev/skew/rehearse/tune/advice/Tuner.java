@@ -9,8 +9,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.advice.Tuning.Seeds;
-import dev.skew.rehearse.tune.coverage.FaultRun;
-import dev.skew.rehearse.tune.coverage.Harm;
+import dev.skew.rehearse.tune.coverage.Failure;
 import dev.skew.rehearse.tune.coverage.SymptomRule;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.RuleSet;
@@ -30,9 +29,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -136,11 +133,12 @@ public final class Tuner {
   private final List<TuningTrial> faultTrials = new ArrayList<>();
   private final Optional<TrialOutcome> history;
   private final List<SymptomRule> symptoms;
-  private final Optional<RunOrder> order;
+  private final Optional<MapRuns> map;
   private final List<AimedEvent> events;
   private final Repairs repairs;
   private final int routineRuns;
   private int batched;
+  private int done;
   private boolean isRoutineBatched;
   private final List<TrialOutcome> outcomes = new ArrayList<>();
   private final Deque<TuningTrial> waiting = new ArrayDeque<>();
@@ -182,7 +180,7 @@ public final class Tuner {
           .filter(seed -> seed < seeds.first() || seed > seeds.last())
           .forEach(seed -> faultTrials.add(each.idle(seed, true)));
     }
-    this.order = own.map(each -> new RunOrder(each, setup.plan.orElseThrow().faults().toList()));
+    this.map = own.map(each -> new MapRuns(setup.plan.orElseThrow(), seeds));
     this.routineRuns = routineTrials().size();
     batchFaults();
     this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
@@ -264,27 +262,28 @@ public final class Tuner {
 
   /** The number of runs whose outcomes were added. */
   public int done() {
-    return outcomes.size();
+    return done;
   }
 
   /** The next batch, once all outcomes of the previous one were added; empty at the end. */
   public List<TuningTrial> next() {
-    List<TuningTrial> batch = List.copyOf(waiting);
-    waiting.clear();
+    // On a map, the length of a fault run depends on which alerts also fire without the fault.
+    boolean onlyIdle = map.isPresent() && done == 0;
+    List<TuningTrial> batch = new ArrayList<>();
+    while (!waiting.isEmpty() && (!onlyIdle || waiting.element().isIdle())) {
+      batch.add(waiting.remove());
+    }
     return batch;
   }
 
   /** Moves the fault runs that are due, and at first the idle runs, to the next batch. */
   private void batchFaults() {
-    Optional<Set<String>> due =
-        order
-            .filter(each -> setup.plan.orElseThrow().named().isEmpty())
-            .map(each -> each.next(outcomes));
-    Predicate<TuningTrial> isDue =
-        trial ->
-            trial.fault().isEmpty() || due.map(names -> names.contains(trial.label())).orElse(true);
-    batch(faultTrials.stream().filter(isDue).toList());
-    faultTrials.removeIf(isDue);
+    if (map.isPresent()) {
+      batch(map.get().takeDue(faultTrials, outcomes));
+    } else {
+      batch(faultTrials);
+      faultTrials.clear();
+    }
   }
 
   private void batch(List<TuningTrial> trials) {
@@ -323,12 +322,18 @@ public final class Tuner {
 
   public TrialOutcome run(TuningTrial trial) {
     TrialOutcome outcome = runner.run(trial);
-    return order.flatMap(each -> each.longer(outcome)).map(runner::run).orElse(outcome);
+    return map.flatMap(each -> each.longer(outcome)).map(runner::run).orElse(outcome);
   }
 
   /** Outcomes must be added in the order of their batch. */
   public void add(TrialOutcome outcome) {
+    if (map.isPresent() && outcome.isIdle()) {
+      // A longer idle run replaces the one that it repeats.
+      outcomes.removeIf(each -> each.isIdle() && each.key().equals(outcome.key()));
+    }
     outcomes.add(outcome);
+    done++;
+    map.ifPresent(each -> each.add(outcome, outcomes));
     if (done() == batched && !isRoutineBatched) {
       batchFaults();
     }
@@ -338,16 +343,14 @@ public final class Tuner {
     }
   }
 
-  /**
-   * A partial result: the harm of a run on the team's own system, if it lasted and paged nobody.
-   */
-  public Optional<Harm> gapIn(TrialOutcome outcome) {
-    return order
-        .map(each -> new FaultRun(outcome, each.planner().presumed()))
-        .filter(run -> outcome.fault().isPresent() && run.isValid())
-        .filter(run -> !run.pages(RuleRuns.TUNED))
-        .map(FaultRun::harm)
-        .filter(harm -> harm.level() == Harm.Level.LASTING);
+  /** The gaps of the coverage map that are final so far, in the order in which they were found. */
+  public List<Failure> gaps() {
+    return map.map(MapRuns::gaps).orElse(List.of());
+  }
+
+  /** By fault of the map, the run that shows it best: the first with a gap, or else the first. */
+  public Map<String, TuningTrial> examples() {
+    return map.map(MapRuns::examples).orElse(Map.of());
   }
 
   /** The result, after the last run. */

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param notified the notifications to all receivers
  * @param receivers the notifications by receiver name
  * @param against another version of the file, on the same runs
- * @param detectionErrors in seed order
+ * @param detectionErrors in the order of the runs
  * @param paged the notifications that page
  * @param baseline the routine events that were run
  * @param notes caveats about the result as a whole

@@ -7,6 +7,7 @@ import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedScenario;
@@ -15,6 +16,7 @@ import dev.skew.rehearse.tune.trial.AimedEvent;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.rehearse.tune.verdict.RuleShape;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +40,14 @@ public final class TuningPlan {
   private final List<String> named;
 
   private TuningPlan(Planner planner, Adoption adoption, List<String> named) {
+    this(planner, adoption, named, planner.scenarios(named));
+  }
+
+  private TuningPlan(
+      Planner planner, Adoption adoption, List<String> named, List<PlannedScenario> scenarios) {
     this.planner = planner;
     this.adoption = adoption;
-    this.scenarios = planner.scenarios(named);
+    this.scenarios = scenarios;
     this.named = named;
   }
 
@@ -109,6 +116,45 @@ public final class TuningPlan {
   /** The faults that the user has named. */
   List<String> named() {
     return named;
+  }
+
+  /**
+   * The faults that the coverage map must account for: those that may run and, unless the user has
+   * named faults, all standard ones. Empty without a system.
+   */
+  public List<ApplicableFault> mapFaults() {
+    if (!(planner instanceof SystemPlanner own)) {
+      return List.of();
+    }
+    Set<String> names = new HashSet<>(named); // never iterated
+    faults().forEach(each -> names.add(each.name()));
+    if (named.isEmpty()) {
+      own.mapped().forEach(each -> names.add(each.name()));
+    }
+    return own.applicable().stream().filter(each -> names.contains(each.name())).toList();
+  }
+
+  /**
+   * The faults of the map that are in no scenario: those of equivalent components and rare jobs.
+   */
+  public List<ApplicableFault> withoutRuns() {
+    Set<String> running = faults().map(PlannedFault::name).collect(Collectors.toSet());
+    return mapFaults().stream().filter(each -> !running.contains(each.name())).toList();
+  }
+
+  /** This plan of an earlier system, with a result for every fault of a later plan that applies. */
+  public TuningPlan asBaselineOf(TuningPlan later) {
+    Set<String> wanted = later.faults().map(PlannedFault::name).collect(Collectors.toSet());
+    List<String> shared =
+        systemPlanner().orElseThrow().applicable().stream()
+            .map(ApplicableFault::name)
+            .filter(wanted::contains)
+            .toList();
+    if (!later.named.isEmpty()) {
+      return new TuningPlan(planner, adoption, shared);
+    }
+    List<String> all = Stream.concat(faults().map(PlannedFault::name), shared.stream()).toList();
+    return new TuningPlan(planner, adoption, List.of(), planner.scenarios(all));
   }
 
   /** The routine events that apply to the team's system. */

@@ -1,19 +1,22 @@
 package dev.skew.rehearse.tune.coverage;
 
-import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.RequestCounts;
-import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.coverage.FaultResult.Outcome;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Which failures of a system hurt its users, and what they page under one set of rules.
  *
- * @param failures from the most harmful to the least
- * @param skipped the faults of the map that have no result
+ * @param results one for each planned fault. Every count, table and gate derives from this list
+ * @param unplanned the number of other faults of the catalogs that apply to the system
  * @param untested the alerts that may page, but that the runs could not evaluate
  * @param healthy the requests of a run without a fault
  * @param presumesPages whether it counts {@link PresumedPages}
@@ -21,56 +24,70 @@ import java.util.function.Predicate;
 public record CoverageMap(
     String system,
     Components components,
-    List<Failure> failures,
-    List<Skipped> skipped,
+    List<FaultResult> results,
+    int unplanned,
     List<String> untested,
     RequestCounts.Count healthy,
     boolean presumesPages) {
-  /** Why a fault has no result. */
-  public enum Reason implements Keyword {
-    /** The same fault ran on an equivalent component. */
-    EQUIVALENT,
-    /** A larger size paged nobody, or did no harm. */
-    SMALLER,
-    /** It hits a job that runs less than hourly. */
-    RARE_JOB,
-    /** The system has nothing that it could change. */
-    REFUSED,
-    /** The system violated an invariant under it, or refused it in only some runs. */
-    ABORTED
+  private static final Comparator<Failure> WORST_FIRST =
+      Comparator.comparing((Failure each) -> each.harm().level())
+          .thenComparing(each -> Math.round(100 * each.harm().share()))
+          .thenComparing(each -> !each.harm().isMostlySlow())
+          .thenComparing(each -> each.fault().fault().size())
+          .reversed();
+
+  public CoverageMap {
+    results = List.copyOf(results);
+    Set<String> names = new HashSet<>(); // never iterated
+    for (FaultResult each : results) {
+      if (!names.add(each.name())) {
+        throw new IllegalArgumentException(each.name() + " has more than one result");
+      }
+    }
   }
 
-  /**
-   * A fault without a result.
-   *
-   * @param instead the name of the fault that stands for it; empty for none
-   */
-  public record Skipped(ApplicableFault fault, Reason reason, String instead) {}
-
-  public List<Failure> where(Predicate<Failure> test) {
-    return failures.stream().filter(test).toList();
+  public List<FaultResult> results(Outcome outcome) {
+    return results.stream().filter(each -> each.outcome() == outcome).toList();
   }
 
-  /** The failures that hurt users and do not always page, from the most harmful to the least. */
-  public List<Failure> gaps() {
-    return where(Failure::isGap);
+  public Optional<FaultResult> result(String name) {
+    return results.stream().filter(each -> each.name().equals(name)).findFirst();
   }
 
-  /** The names of the faults that apply, but whose runs gave no result. */
-  public List<String> aborted() {
-    return skipped.stream()
-        .filter(each -> each.reason == Reason.ABORTED)
-        .map(each -> each.fault.name())
+  /** The failures that ran, from the most harmful to the least. */
+  public List<Failure> failures() {
+    return results.stream()
+        .flatMap(each -> each.ownFailure().stream())
+        .sorted(WORST_FIRST)
         .toList();
   }
 
-  public Optional<Failure> failure(String name) {
-    return failures.stream().filter(each -> each.name().equals(name)).findFirst();
+  /**
+   * The failures that page or are gaps, including those of equivalent components, the worst first.
+   */
+  public List<Failure> harmful() {
+    return failuresOf(
+        results.stream()
+            .filter(each -> each.outcome() == Outcome.GAP || each.outcome() == Outcome.PAGES));
+  }
+
+  /** The failures of some results, from the most harmful to the least. */
+  static List<Failure> failuresOf(Stream<FaultResult> results) {
+    return results.flatMap(each -> each.failure().stream()).sorted(WORST_FIRST).toList();
+  }
+
+  public List<Failure> where(Predicate<Failure> test) {
+    return failures().stream().filter(test).toList();
+  }
+
+  /** The gaps that ran, from the most harmful to the least. */
+  public List<Failure> gaps() {
+    return failuresOf(results(Outcome.GAP).stream().filter(each -> each.standIn().isEmpty()));
   }
 
   /** The rules that would catch the gaps and the unnoticed risks. */
   public List<SymptomRule> catchers() {
-    return failures.stream().flatMap(each -> each.catcher().stream()).distinct().toList();
+    return failures().stream().flatMap(each -> each.catcher().stream()).distinct().toList();
   }
 
   /**
@@ -79,7 +96,7 @@ public record CoverageMap(
    */
   public List<Failure> largest() {
     Map<String, Failure> byFamily = new LinkedHashMap<>();
-    for (Failure each : where(Failure::hurts)) {
+    for (Failure each : harmful()) {
       byFamily.merge(
           each.fault().fault().family(),
           each,

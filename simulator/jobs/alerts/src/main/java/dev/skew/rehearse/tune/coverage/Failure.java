@@ -5,12 +5,11 @@ import dev.skew.rehearse.tune.ApplicableFault;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * One fault of one component: how it hurts users, and what it alerts.
  *
- * @param harm in the run with the median harm
+ * @param harm the median of the runs with the worst level of harm
  * @param millis how long the fault lasted
  * @param alerts those that it fired in any run, from the first to the last
  * @param burst the most separate pages within five minutes
@@ -68,15 +67,9 @@ public record Failure(
     return fault.name();
   }
 
-  /** This failure, followed by its result for each equivalent component. */
-  Stream<Failure> withAlike() {
-    return Stream.concat(
-        Stream.of(this),
-        alike.stream()
-            .map(
-                each ->
-                    new Failure(
-                        each, harm, millis, runs, pagedRuns, alerts, burst, List.of(), catcher)));
+  /** The same result for the fault of an equivalent component. */
+  Failure at(ApplicableFault other) {
+    return new Failure(other, harm, millis, runs, pagedRuns, alerts, burst, List.of(), catcher);
   }
 
   public Response response() {

@@ -5,6 +5,7 @@ import dev.skew.rehearse.tune.trial.RaisedAlert;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -39,7 +40,9 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
 
   /** Whether the system has nothing that the fault could change, such as a secret to revoke. */
   boolean isRefused() {
-    return outcome.isComplete() && outcome.faultWindows().isEmpty();
+    return outcome.isComplete()
+        && outcome.faultWindows().isEmpty()
+        && harm().level() == Harm.Level.NONE;
   }
 
   long startMillis() {
@@ -48,6 +51,11 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
 
   private long endMillis() {
     return outcome.durationMillis() - PlanTiming.RECOVERY_MILLIS;
+  }
+
+  /** The run with the same seed and no fault. */
+  public TrialOutcome idleAmong(Map<TrialOutcome.Key, TrialOutcome> idle) {
+    return Objects.requireNonNull(idle.get(outcome.key()));
   }
 
   /** The length of the fault. */
@@ -83,8 +91,15 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
         .toList();
   }
 
-  public boolean pages(int ruleSet) {
-    return alerts(ruleSet).stream().anyMatch(RaisedAlert::isPaging);
+  /** Whether it sends a page that the run without a fault does not. */
+  public boolean pages(int ruleSet, TrialOutcome idle) {
+    return caused(ruleSet, idle).stream().anyMatch(RaisedAlert::isPaging);
+  }
+
+  /** Whether an alert fires too late for the run without a fault to show if the fault caused it. */
+  public boolean firesAfter(int ruleSet, TrialOutcome idle) {
+    long idleMillis = idle.trial().orElseThrow().scenario().duration().toMillis();
+    return alerts(ruleSet).stream().anyMatch(each -> each.firedMillis() >= idleMillis);
   }
 
   /**

@@ -2,6 +2,8 @@ package dev.skew.rehearse.tune.coverage;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.RequestCounts;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -46,6 +48,17 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
             > (before.slow() - before.failed())
                 * (double) during.total()
                 / Math.max(1, before.total()));
+  }
+
+  /** The median among those of the worst level, so that harm in a minority of the runs counts. */
+  static Harm ofRuns(List<Harm> harms) {
+    Level worst = harms.stream().map(Harm::level).max(Comparator.naturalOrder()).orElseThrow();
+    List<Harm> sorted =
+        harms.stream()
+            .filter(each -> each.level == worst)
+            .sorted(Comparator.comparingDouble(Harm::share))
+            .toList();
+    return sorted.get(sorted.size() / 2);
   }
 
   /** The share of the requests of a later range that a fault hurts. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * A failure that has another result than with the earlier rules or system.
  *
- * @param before empty if the earlier system has no such fault
+ * @param before empty if the earlier system has no such fault, or skipped it
  */
 public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
   /** Smaller changes in the time to page can come from the phase of an evaluation. */
@@ -36,28 +36,22 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
     }
   }
 
-  /** Compares the faults that both maps ran, and those that are new. */
+  /** Compares the faults of two maps, except those that the earlier one could not test. */
   public static List<MapChange> between(CoverageMap old, CoverageMap now) {
     List<MapChange> all = new ArrayList<>();
-    for (Failure after : now.failures().stream().flatMap(Failure::withAlike).toList()) {
-      Optional<Failure> before = old.failure(after.name()).or(() -> standIn(old, after.name()));
-      boolean isNew =
-          old.skipped().stream().noneMatch(each -> each.fault().name().equals(after.name()));
-      before
-          .map(each -> kindOf(each, after))
-          .orElse(Optional.of(Kind.NEW_GAP).filter(kind -> isNew && after.isGap()))
-          .ifPresent(kind -> all.add(new MapChange(kind, before, after)));
+    for (Failure after : CoverageMap.failuresOf(now.results().stream())) {
+      Optional<FaultResult> earlier = old.result(after.name());
+      Optional<Failure> before = earlier.flatMap(FaultResult::failure);
+      boolean wasUntested =
+          earlier.filter(each -> each.outcome() == FaultResult.Outcome.NOT_TESTED).isPresent();
+      if (before.isPresent()) {
+        kindOf(before.get(), after).ifPresent(kind -> all.add(new MapChange(kind, before, after)));
+      } else if (after.isGap() && !wasUntested) {
+        all.add(new MapChange(Kind.NEW_GAP, before, after));
+      }
     }
     all.sort(Comparator.comparing(MapChange::kind));
     return all;
-  }
-
-  private static Optional<Failure> standIn(CoverageMap map, String name) {
-    return map.skipped().stream()
-        .filter(each -> each.reason() == CoverageMap.Reason.EQUIVALENT)
-        .filter(each -> each.fault().name().equals(name))
-        .flatMap(each -> map.failure(each.instead()).stream())
-        .findFirst();
   }
 
   private static Optional<Kind> kindOf(Failure before, Failure after) {

@@ -4,6 +4,8 @@ import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
+import dev.skew.rehearse.tune.coverage.FaultResult;
+import dev.skew.rehearse.tune.coverage.FaultResult.Outcome;
 import dev.skew.rehearse.tune.coverage.MapChange;
 import dev.skew.rehearse.tune.report.Requirement.RequirementResult;
 import dev.skew.rehearse.tune.report.Requirement.Status;
@@ -19,9 +21,7 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
   RequirementResult evaluate(Requirement requirement) {
     CoverageMap map = tuning.map().orElseThrow();
     List<Failure> judged =
-        requirement.measure() == Requirement.Measure.COVERAGE
-            ? map.largest()
-            : map.where(Failure::hurts);
+        requirement.measure() == Requirement.Measure.COVERAGE ? map.largest() : map.harmful();
     if (judged.isEmpty()) {
       return new RequirementResult(
           requirement.text(), Status.NOT_TESTED, "no failure hurt users", List.of());
@@ -35,7 +35,7 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
             : judged.stream().filter(each -> !isCovered(each)).toList();
     double value =
         switch (requirement.measure()) {
-          case COVERAGE -> 1 - (double) weight(gaps) / weight(judged);
+          case COVERAGE -> 1 - (double) gaps.size() / judged.size();
           case SILENT_HARM ->
               gaps.stream().mapToDouble(each -> each.harm().share()).max().orElse(0);
           default -> gaps.size();
@@ -44,13 +44,7 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
         requirement.result(
             "", value, requirement.needsBaseline() ? "" + gaps.size() : Units.percent(value));
     if (result.isMet()) {
-      return allowsUntested || map.aborted().isEmpty()
-          ? result
-          : new RequirementResult(
-              result.subject(),
-              Status.NOT_TESTED,
-              result.measured(),
-              map.aborted().stream().map(name -> name + " has no result").toList());
+      return qualified(result, withoutResult(requirement, map));
     }
     List<String> reasons = new ArrayList<>();
     gaps.stream()
@@ -77,8 +71,31 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
         && (allowsAssumed || !failure.pages().stream().allMatch(Failure.Alert::isAssumed));
   }
 
-  /** A representative counts for the faults that it stands for. */
-  private static int weight(List<Failure> failures) {
-    return failures.stream().mapToInt(each -> 1 + each.alike().size()).sum();
+  /** The faults that could break a requirement unnoticed, each with the reason. */
+  private List<String> withoutResult(Requirement requirement, CoverageMap map) {
+    List<String> reasons = new ArrayList<>();
+    map.results(Outcome.NOT_TESTED).forEach(each -> reasons.add(each.name() + " has no result"));
+    if (requirement.needsBaseline()) {
+      for (FaultResult old : tuning.oldMap().orElseThrow().results(Outcome.NOT_TESTED)) {
+        if (map.result(old.name()).filter(now -> now.outcome() == Outcome.GAP).isPresent()) {
+          reasons.add(old.name() + " has no result in the baseline");
+        }
+      }
+    }
+    return reasons;
+  }
+
+  /**
+   * A bound that holds says nothing about the faults without a result, even if they are allowed.
+   */
+  private RequirementResult qualified(RequirementResult met, List<String> unknown) {
+    if (unknown.isEmpty()) {
+      return met;
+    }
+    String measured =
+        "%s without %d untested %s"
+            .formatted(met.measured(), unknown.size(), unknown.size() == 1 ? "fault" : "faults");
+    return new RequirementResult(
+        met.subject(), allowsUntested ? Status.MET : Status.NOT_TESTED, measured, unknown);
   }
 }

@@ -76,7 +76,7 @@ public record TuningTrial(
     return monitoring;
   }
 
-  boolean isIdle() {
+  public boolean isIdle() {
     return fault.isEmpty() && event.isEmpty();
   }
 

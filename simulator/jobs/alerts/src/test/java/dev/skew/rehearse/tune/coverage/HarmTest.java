@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.skew.rehearse.meter.RequestCounts;
+import java.util.List;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 
@@ -77,5 +78,10 @@ class HarmTest {
   void theStartOfTheSystemAndTheRecoveryDoNotCount() {
     assertThat(harm(at -> at < 20_000 || at >= END, at -> false).level())
         .isEqualTo(Harm.Level.NONE);
+  }
+
+  @Test
+  void harmInOneOfThreeRunsCounts() {
+    assertThat(Harm.ofRuns(List.of(Maps.NONE, Maps.OUTAGE, Maps.NONE))).isEqualTo(Maps.OUTAGE);
   }
 }

@@ -5,6 +5,7 @@ import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.CatalogEntry;
 import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.rehearse.tune.PlannedFault;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,15 +48,22 @@ public final class Maps {
         Optional.empty());
   }
 
+  public static CoverageMap map(Failure failure, FaultResult... others) {
+    FaultResult own = FaultResult.measured(failure);
+    List<FaultResult> results = new ArrayList<>(List.of(own));
+    failure.alike().forEach(each -> results.add(own.standingFor(each)));
+    results.addAll(List.of(others));
+    return map(results, List.of());
+  }
+
+  /** A map in which the fault has no runs. */
+  public static CoverageMap map(FaultResult.Reason reason) {
+    return map(List.of(FaultResult.unmeasured(fault("a"), reason)), List.of());
+  }
+
   @SuppressWarnings("NullAway") // a comparison does not read the components
-  public static CoverageMap map(Failure failure) {
-    List<CoverageMap.Skipped> skipped =
-        failure.alike().stream()
-            .map(
-                each ->
-                    new CoverageMap.Skipped(each, CoverageMap.Reason.EQUIVALENT, failure.name()))
-            .toList();
+  public static CoverageMap map(List<FaultResult> results, List<String> untestedAlerts) {
     return new CoverageMap(
-        "s", null, List.of(failure), skipped, List.of(), new RequestCounts.Count(1, 0, 0), false);
+        "s", null, results, 0, untestedAlerts, new RequestCounts.Count(1, 0, 0), false);
   }
 }

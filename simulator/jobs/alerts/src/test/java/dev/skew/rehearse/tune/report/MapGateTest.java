@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.coverage.CoverageMap;
 import dev.skew.rehearse.tune.coverage.Failure;
+import dev.skew.rehearse.tune.coverage.FaultResult;
+import dev.skew.rehearse.tune.coverage.FaultResult.Reason;
 import dev.skew.rehearse.tune.coverage.Harm;
 import dev.skew.rehearse.tune.report.Requirement.RequirementResult;
 import dev.skew.rehearse.tune.report.Requirement.Status;
@@ -18,15 +20,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class MapGateTest {
   private static Status status(String requirement, CoverageMap map, boolean allowsUntested) {
-    return result(requirement, map, allowsUntested, false).status();
+    return result(requirement, map, map, allowsUntested, false).status();
   }
 
   @SuppressWarnings("NullAway") // the gate reads only the map
   private static RequirementResult result(
-      String requirement, CoverageMap map, boolean allowsUntested, boolean allowsAssumed) {
+      String requirement,
+      CoverageMap map,
+      CoverageMap baseline,
+      boolean allowsUntested,
+      boolean allowsAssumed) {
     Tuning tuning =
         new Tuning(
             "",
@@ -48,15 +56,9 @@ class MapGateTest {
             null,
             null,
             Optional.of(map),
-            Optional.empty());
+            Optional.of(baseline));
     return new MapGate(tuning, allowsUntested, allowsAssumed)
         .evaluate(Requirement.parse(requirement).get(0));
-  }
-
-  private static CoverageMap with(
-      CoverageMap map, List<CoverageMap.Skipped> skipped, List<String> untested) {
-    return new CoverageMap(
-        "s", map.components(), map.failures(), skipped, untested, map.healthy(), false);
   }
 
   @Test
@@ -76,22 +78,42 @@ class MapGateTest {
 
   @Test
   void anUntestedRuleLeavesAGapOpen() {
-    CoverageMap map = with(map(failure(OUTAGE, NEVER)), List.of(), List.of("Heap"));
+    CoverageMap map = map(map(failure(OUTAGE, NEVER)).results(), List.of("Heap"));
 
     assertThat(status("coverage>=90%", map, false)).isEqualTo(Status.NOT_TESTED);
     assertThat(status("coverage>=90%", map, true)).isEqualTo(Status.NOT_MET);
   }
 
-  @Test
-  void aFaultWithoutAResultDoesNotPass() {
-    CoverageMap map =
-        with(
-            map(failure(OUTAGE, 60)),
-            List.of(new CoverageMap.Skipped(fault("b"), CoverageMap.Reason.ABORTED, "")),
-            List.of());
+  @ParameterizedTest
+  @EnumSource(names = {"ABORTED", "RARE_JOB"})
+  void aFaultWithoutAResultDoesNotPass(Reason reason) {
+    CoverageMap map = map(failure(OUTAGE, 60), FaultResult.unmeasured(fault("b"), reason));
 
-    assertThat(status("coverage>=100%", map, false)).isEqualTo(Status.NOT_TESTED);
-    assertThat(status("coverage>=100%", map, true)).isEqualTo(Status.MET);
+    for (String each : List.of("coverage>=100%", "silent-harm<=1%", "new-gaps<=0")) {
+      assertThat(status(each, map, false)).isEqualTo(Status.NOT_TESTED);
+      assertThat(result(each, map, map, true, false).verdict())
+          .startsWith("met")
+          .endsWith("without 1 untested fault");
+    }
+  }
+
+  @Test
+  void aGapIsNewIfTheBaselineSkippedItAndOpenIfItWasNotTested() {
+    CoverageMap now = map(failure(OUTAGE, NEVER));
+
+    assertThat(result("new-gaps<=0", now, map(Reason.REFUSED), false, false).status())
+        .isEqualTo(Status.NOT_MET);
+    assertThat(result("new-gaps<=0", now, map(Reason.ABORTED), false, false).failure())
+        .startsWith("not tested")
+        .endsWith("down-a has no result in the baseline");
+  }
+
+  @Test
+  void theFaultOfAnEquivalentComponentIsNotTestedIfItsStandInIsNot() {
+    FaultResult alike = FaultResult.unmeasured(fault("b"), Reason.ABORTED).standingFor(fault("c"));
+
+    assertThat(status("coverage>=100%", map(failure(OUTAGE, 60), alike), false))
+        .isEqualTo(Status.NOT_TESTED);
   }
 
   @Test
@@ -103,10 +125,10 @@ class MapGateTest {
             new Failure(
                 fault("a"), OUTAGE, 600_000, 1, 1, List.of(page), 0, List.of(), Optional.empty()));
 
-    RequirementResult strict = result("coverage>=100%", map, true, false);
+    RequirementResult strict = result("coverage>=100%", map, map, true, false);
 
     assertThat(strict.status()).isEqualTo(Status.NOT_TESTED);
     assertThat(strict.failure()).contains("down-a pages only on assumed bindings");
-    assertThat(result("coverage>=100%", map, false, true).status()).isEqualTo(Status.MET);
+    assertThat(result("coverage>=100%", map, map, false, true).status()).isEqualTo(Status.MET);
   }
 }

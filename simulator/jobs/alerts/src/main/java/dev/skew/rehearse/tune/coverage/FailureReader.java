@@ -1,16 +1,14 @@
 package dev.skew.rehearse.tune.coverage;
 
+import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.ApplicableFault;
-import dev.skew.rehearse.tune.coverage.CoverageMap.Skipped;
 import dev.skew.rehearse.tune.trial.RaisedAlert;
 import dev.skew.rehearse.tune.trial.RuleRuns;
 import dev.skew.rehearse.tune.trial.TrialOutcome;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -27,7 +25,7 @@ import java.util.stream.Stream;
  * @param assumed the names of the rules that rest on assumed bindings
  * @param symptoms the rules of the set {@link RuleRuns#BUILT_IN}, in order
  */
-public record MapBuilder(
+public record FailureReader(
     Components components,
     List<TrialOutcome> outcomes,
     int ruleSet,
@@ -35,76 +33,33 @@ public record MapBuilder(
     Set<String> assumed,
     List<SymptomRule> symptoms,
     PresumedPages presumed) {
-  /**
-   * Builds the map of a system.
-   *
-   * @param faults those of the map
-   * @param representatives by name, the fault that runs in the place of each
-   */
-  public CoverageMap build(
-      String system,
-      List<ApplicableFault> faults,
-      Map<String, ApplicableFault> representatives,
-      List<String> untested,
-      boolean presumesPages) {
-    Map<String, List<FaultRun>> runs = FaultRun.byName(outcomes, presumed);
-    Map<String, List<ApplicableFault>> alike = new HashMap<>(); // never iterated
-    List<Skipped> skipped = new ArrayList<>();
-    List<ApplicableFault> valid = new ArrayList<>();
-    for (ApplicableFault each : faults) {
-      String other = representatives.getOrDefault(each.name(), each).name();
-      if (runs.containsKey(each.name())) {
-        if (runs.get(each.name()).stream().allMatch(FaultRun::isValid)) {
-          valid.add(each);
-        } else {
-          boolean isRefused = runs.get(each.name()).stream().allMatch(FaultRun::isRefused);
-          skipped.add(
-              new Skipped(
-                  each, isRefused ? CoverageMap.Reason.REFUSED : CoverageMap.Reason.ABORTED, ""));
-        }
-      } else if (runs.containsKey(other)) {
-        alike.computeIfAbsent(other, key -> new ArrayList<>()).add(each);
-        skipped.add(new Skipped(each, CoverageMap.Reason.EQUIVALENT, other));
-      } else {
-        skipped.add(
-            new Skipped(
-                each,
-                each.isTimely() ? CoverageMap.Reason.SMALLER : CoverageMap.Reason.RARE_JOB,
-                ""));
-      }
-    }
-    List<Integer> quiet = quietSymptoms();
-    List<Failure> failures =
-        valid.stream()
-            .map(
-                each ->
-                    failure(
-                        each,
-                        Objects.requireNonNull(runs.get(each.name())),
-                        alike.getOrDefault(each.name(), List.of()),
-                        quiet))
-            .sorted(
-                Comparator.comparing((Failure each) -> each.harm().level())
-                    .thenComparing(each -> Math.round(100 * each.harm().share()))
-                    .thenComparing(each -> !each.harm().isMostlySlow())
-                    .reversed())
-            .toList();
+  /** The requests of a run without a fault. */
+  public RequestCounts.Count healthy() {
     TrialOutcome idle = outcomes.stream().filter(TrialOutcome::isIdle).findFirst().orElseThrow();
-    return new CoverageMap(
-        system,
-        components,
-        failures,
-        skipped,
-        untested,
-        Harm.before(idle.requests(), idle.durationMillis()),
-        presumesPages);
+    return Harm.before(idle.requests(), idle.durationMillis());
   }
 
-  private Failure failure(
-      ApplicableFault fault,
-      List<FaultRun> runs,
-      List<ApplicableFault> alike,
-      List<Integer> quiet) {
+  /**
+   * The result of a fault that ran.
+   *
+   * @param runs one for each seed
+   * @param alike the faults that it stands for
+   */
+  public FaultResult read(ApplicableFault fault, List<FaultRun> runs, List<ApplicableFault> alike) {
+    if (runs.stream().allMatch(FaultRun::isRefused)) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.REFUSED);
+    }
+    if (!runs.stream().allMatch(FaultRun::isValid)) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.ABORTED);
+    }
+    Failure failure = failure(fault, runs, alike);
+    return healthy().total() > 0
+        ? FaultResult.measured(failure)
+        : new FaultResult(
+            fault, FaultResult.Reason.NO_REQUESTS, Optional.of(failure), Optional.empty());
+  }
+
+  private Failure failure(ApplicableFault fault, List<FaultRun> runs, List<ApplicableFault> alike) {
     List<List<RaisedAlert>> caused = caused(runs, ruleSet);
     List<Failure.Alert> alerts =
         caused.stream()
@@ -115,16 +70,12 @@ public record MapBuilder(
             .sorted(
                 Comparator.comparingLong(Failure.Alert::millis).thenComparing(Failure.Alert::rule))
             .toList();
-    List<Harm> harms =
-        runs.stream()
-            .map(FaultRun::harm)
-            .sorted(Comparator.comparing(Harm::level).thenComparing(Harm::share))
-            .toList();
+    Harm harm = Harm.ofRuns(runs.stream().map(FaultRun::harm).toList());
     Function<Optional<SymptomRule>, Failure> failure =
         catcher ->
             new Failure(
                 fault,
-                harms.get(harms.size() / 2),
+                harm,
                 runs.stream().mapToLong(FaultRun::millis).max().orElseThrow(),
                 runs.size(),
                 (int)
@@ -136,14 +87,12 @@ public record MapBuilder(
                 alike,
                 catcher);
     Failure plain = failure.apply(Optional.empty());
-    return plain.isGap() || plain.isUnnoticedRisk() ? failure.apply(catcher(runs, quiet)) : plain;
+    return plain.isGap() || plain.isUnnoticedRisk() ? failure.apply(catcher(runs)) : plain;
   }
 
   private List<List<RaisedAlert>> caused(List<FaultRun> runs, int set) {
     Map<TrialOutcome.Key, TrialOutcome> idle = TrialOutcome.idleRuns(outcomes);
-    return runs.stream()
-        .map(run -> run.caused(set, Objects.requireNonNull(idle.get(run.outcome().key()))))
-        .toList();
+    return runs.stream().map(run -> run.caused(set, run.idleAmong(idle))).toList();
   }
 
   private Failure.Alert alert(
@@ -204,8 +153,8 @@ public record MapBuilder(
   }
 
   /** The first quiet rule that fires in every run, and until the fault ends. */
-  private Optional<SymptomRule> catcher(List<FaultRun> runs, List<Integer> quiet) {
-    return quiet.stream()
+  private Optional<SymptomRule> catcher(List<FaultRun> runs) {
+    return quietSymptoms().stream()
         .filter(rule -> runs.stream().allMatch(run -> run.holds(RuleRuns.BUILT_IN, rule)))
         .findFirst()
         .map(symptoms::get);
