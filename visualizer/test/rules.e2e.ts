@@ -65,6 +65,8 @@ test("a system's gaps are drawn on its graph, and open in a sandbox", async ({ o
 
   await page.getByRole("button", { name: "orders (service): 1 gap" }).click();
   await page.getByRole("heading", { name: "Failures of orders" }).waitFor();
+  await page.getByText("The outcome of each fault (1)").click();
+  await page.getByText("app-outage-orders gap nothing in 10m").waitFor();
   expect(await a11yViolations(page)).toEqual([]);
   await page.getByRole("button", { name: "Open in sandbox: app-outage-orders" }).click();
   await page.getByRole("heading", { name: "No active alerts" }).waitFor();

@@ -5,7 +5,7 @@ import { Panel } from "../../widgets/panel";
 import styles from "./coverage-map.module.css";
 import { Failures } from "./map-failures";
 import { FindingMark, MapGraph } from "./map-graph";
-import { failuresOf, findingsOf } from "./map-findings";
+import { failuresOf, findingsOf, plannedFaults } from "./map-findings";
 
 /** The service graph with its findings, then those findings or the failures of one component. */
 export function CoverageMap(props: {
@@ -73,7 +73,27 @@ export function CoverageMap(props: {
           ))}
         </>
       )}
+      <PlannedFaults faults={plannedFaults(map, selected)} />
     </>
+  );
+}
+
+function PlannedFaults({ faults }: { faults: readonly Schema<"MapFault">[] }) {
+  return faults.length === 0 ? null : (
+    <Panel title="Planned faults" flush>
+      <details open={faults.some(({ outcome }) => outcome === "not-tested")}>
+        <summary className={styles.note}>The outcome of each fault ({faults.length})</summary>
+        <ul className={styles.failures}>
+          {faults.map(({ name, outcome, reasonText }) => (
+            <li key={name}>
+              <p>
+                <b>{name}</b> {outcome.replace("-", " ")} <span className="dim">{reasonText}</span>
+              </p>
+            </li>
+          ))}
+        </ul>
+      </details>
+    </Panel>
   );
 }
 
@@ -87,7 +107,7 @@ function Changes({ changes }: { changes: NonNullable<Schema<"CoverageMap">["chan
               <b>{name}</b> <span className="dim">{change.replaceAll("-", " ")}</span>
             </p>
             <p>
-              Before: {before ?? "no such fault"}. Now: {after}.
+              Before: {before ?? "not run"}. Now: {after}.
             </p>
           </li>
         ))}
@@ -104,7 +124,7 @@ export function GapsSoFar({ gaps = [] }: Pick<ApiResponse<"/api/tunings/{tuning}
         {gaps.map(({ name, harm }) => (
           <li key={name}>
             <p>
-              <FindingMark finding="gap" /> <b>{name}</b> {harm}, and nobody was paged
+              <FindingMark finding="gap" /> <b>{name}</b> {harm}, and a run paged nobody
             </p>
           </li>
         ))}

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Schema } from "../../api/client";
-import { failuresOf, findingOf, findingsOf, ruleText } from "./map-findings";
+import { failuresOf, findingOf, findingsOf, plannedFaults, ruleText } from "./map-findings";
 
 type Failure = Schema<"MapFailure">;
 
@@ -33,6 +33,17 @@ it("leads with the gaps, and leaves out empty findings", () => {
 it("lists a component's failures with those that stand for its own, the worst first", () => {
   expect(names(failuresOf(map, "a"))).toEqual(["slow-a", "outage-a"]);
   expect(names(failuresOf(map, "b"))).toEqual(["slow-a", "crash-b", "pause-b"]);
+});
+
+it("lists untested faults first, and none for a stored map without the list", () => {
+  const faults = [
+    { name: "slow-a", component: "a", outcome: "gap" },
+    { name: "job-b", component: "b", outcome: "not-tested" },
+  ] as Schema<"MapFault">[];
+
+  expect(plannedFaults({ faults }).map(({ name }) => name)).toEqual(["job-b", "slow-a"]);
+  expect(plannedFaults({ faults }, "a").map(({ name }) => name)).toEqual(["slow-a"]);
+  expect(plannedFaults({})).toEqual([]);
 });
 
 it("writes a suggested rule as YAML", () => {

@@ -40,6 +40,16 @@ export function failuresOf(
     .toSorted((a, b) => ORDER.indexOf(findingOf(a)) - ORDER.indexOf(findingOf(b)));
 }
 
+/** Untested faults come first, because no other panel shows them. */
+const OUTCOMES = ["not-tested", "gap", "pages", "harmless", "skipped"] as const;
+
+/** The planned faults of a component, or of all. A map stored by version 1.0.0 lists none. */
+export function plannedFaults(map: Pick<Schema<"CoverageMap">, "faults">, name?: string) {
+  return (map.faults ?? [])
+    .filter(({ component }) => name === undefined || component === name)
+    .toSorted((a, b) => OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome));
+}
+
 /** A suggested rule as an entry of a rule group, without its labels. */
 export function ruleText(rule: NonNullable<Failure["catcher"]>): string {
   return [
