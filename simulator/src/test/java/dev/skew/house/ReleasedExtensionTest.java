@@ -24,7 +24,7 @@ class ReleasedExtensionTest {
   private static final String SCENARIO = API.resolve("stuck-locks.yaml").toString();
 
   @ParameterizedTest
-  @CsvSource({"f93305c2, 2", "2e5eb61f, 3"})
+  @CsvSource({"f93305c2, 2", "2e5eb61f, 3", "69ded023, 4"})
   void itsScenarioGivesTheReleasedHashUnderTheReleasedModel(
       String release, int model, @TempDir Path directory) throws Exception {
     Path api = Path.of("src/test/resources/releases", release, "api");

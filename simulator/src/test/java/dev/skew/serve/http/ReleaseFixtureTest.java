@@ -42,31 +42,36 @@ class ReleaseFixtureTest {
   private static final ReleaseFixture FIRST = new ReleaseFixture("46efa10e");
   private static final ReleaseFixture SECOND = new ReleaseFixture("f93305c2");
   private static final ReleaseFixture THIRD = new ReleaseFixture("2e5eb61f");
+  private static final ReleaseFixture FOURTH = new ReleaseFixture("69ded023");
   private static final int MAX_ATTEMPTS = 20;
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
   /** Later releases have half-played drills, which their last requests play to the end. */
   private static final Pattern STABLE_RESPONSES =
-      Pattern.compile("answers/(?!(course|attempt)-half).*-(state|score)");
+      Pattern.compile("answers/(?!(course|attempt)-half).*-(state|score|promql)");
 
-  /** The responses of the third release that are compared outside the soak profile. */
+  /** The responses of the releases with people that are compared outside the soak profile. */
   private static final Pattern QUICK_RESPONSES =
       Pattern.compile(
-          "answers/(me-|people|trainee|incident|tuning|own-(state|report|alerts|promql))");
+          "answers/(me-|people|trainee|incident|tuning|coverage|app-|cassandra-|own-(state|report|alerts|promql))");
+
+  static Stream<ReleaseFixture> releasesWithPeople() {
+    return Stream.of(THIRD, FOURTH);
+  }
 
   static Stream<Arguments> recordings() {
     return Soak.ENABLED
-        ? entries("recordings", FIRST, SECOND, THIRD)
+        ? entries("recordings", FIRST, SECOND, THIRD, FOURTH)
         : entries("recordings", FIRST, SECOND);
   }
 
   static Stream<Arguments> progressFiles() {
-    return entries("progress", SECOND, THIRD);
+    return entries("progress", SECOND, THIRD, FOURTH);
   }
 
   static Stream<Arguments> commands() {
-    return entries("commands", THIRD);
+    return entries("commands", THIRD, FOURTH);
   }
 
   private static Stream<Arguments> entries(String key, ReleaseFixture... releases) {
@@ -77,12 +82,13 @@ class ReleaseFixtureTest {
 
   @Test
   void theCopiesAreComplete() {
-    assertThat(entries("recordings", FIRST, SECOND, THIRD)).hasSize(4 + 7 + 7);
-    assertThat(progressFiles()).hasSize(2 + 2);
-    assertThat(commands()).hasSize(2);
+    assertThat(entries("recordings", FIRST, SECOND, THIRD, FOURTH)).hasSize(4 + 7 + 7 + 3);
+    assertThat(progressFiles()).hasSize(2 + 2 + 1);
+    assertThat(commands()).hasSize(2 + 3);
     assertThat(FIRST.manifest("questions")).hasSize(37);
     assertThat(SECOND.manifest("questions")).hasSize(163);
     assertThat(THIRD.manifest("questions")).hasSize(145);
+    assertThat(FOURTH.manifest("questions")).hasSize(58);
   }
 
   @ParameterizedTest
@@ -141,34 +147,39 @@ class ReleaseFixtureTest {
     }
   }
 
-  @Test
-  void sqliteJournalOfTheThirdReleaseGivesItsResponses(@TempDir Path data) throws Exception {
-    THIRD.copyJournal(data);
+  @ParameterizedTest
+  @MethodSource("releasesWithPeople")
+  void sqliteJournalWithPeopleGivesItsResponses(ReleaseFixture release, @TempDir Path data)
+      throws Exception {
+    release.copyJournal(data);
 
     if (Soak.ENABLED) {
-      assertCompatible(THIRD, data, thirdSettings());
-      assertCompatibleAfterRestart(THIRD, data, thirdSettings());
+      assertCompatible(release, data, settings(release));
+      assertCompatibleAfterRestart(release, data, settings(release));
     } else {
-      assertCompatible(THIRD, data, thirdSettings(), requests(THIRD, QUICK_RESPONSES));
+      assertCompatible(release, data, settings(release), requests(release, QUICK_RESPONSES));
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("releasesWithPeople")
   @Tag("soak")
-  void backupOfTheThirdReleaseIsRestored(@TempDir Path directory) throws Exception {
-    JsonNode backup = THIRD.manifest("backups").get(0);
-    Path copy = Files.copy(THIRD.file(backup.get("file").asText()), directory.resolve("backup.db"));
+  void backupIsRestored(ReleaseFixture release, @TempDir Path directory) throws Exception {
+    JsonNode backup = release.manifest("backups").get(0);
+    Path copy =
+        Files.copy(release.file(backup.get("file").asText()), directory.resolve("backup.db"));
     Path data = directory.resolve("data");
     Console console =
         new Console(InputStream.nullInputStream(), System.out, System.err, false, false, false, 0);
-    Course course = CourseReader.course(THIRD.file("course"), null, console);
+    Path own = release.file("course");
+    Course course = Files.exists(own) ? CourseReader.course(own, null, console) : Course.standard();
 
     Terminal.Answer restore =
         Terminal.real().type("restore", copy.toString(), "--data", data.toString());
 
     assertThat(restore.exitCode()).as(restore.err()).isZero();
-    try (RunningServer server = new RunningServer(data, thirdSettings(), course)) {
-      assertThat(incompatibilities(THIRD, server, backup.get("questions").valueStream().toList()))
+    try (RunningServer server = new RunningServer(data, settings(release), course)) {
+      assertThat(incompatibilities(release, server, backup.get("questions").valueStream().toList()))
           .isEmpty();
     }
   }
@@ -209,9 +220,9 @@ class ReleaseFixtureTest {
   }
 
   /** The long limit keeps the half-played attempts from being recorded as abandoned. */
-  private static String thirdSettings() {
+  private static String settings(ReleaseFixture release) {
     return "limits.attempt-time = 36500d, http.token = "
-        + THIRD.json("manifest.json").at("/serve/token");
+        + release.json("manifest.json").at("/serve/token");
   }
 
   private static void assertReleasedOutput(
