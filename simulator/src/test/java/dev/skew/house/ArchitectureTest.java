@@ -61,6 +61,8 @@ class ArchitectureTest {
 
   @ArchTest static final ArchTests LIBRARIES = ArchTests.in(LibraryRules.class);
 
+  @ArchTest static final ArchTests FILES = ArchTests.in(FileRules.class);
+
   /** The class that seeds the random generator used by Pekko. */
   private static final String PEKKO_RANDOM_SEEDER = ROOT + ".kernel.pekko.ThreadRandom";
 

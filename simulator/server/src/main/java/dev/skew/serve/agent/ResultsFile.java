@@ -1,53 +1,54 @@
 package dev.skew.serve.agent;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.skew.kernel.text.JsonText;
+import dev.skew.serve.file.OutputFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** The scoreboard of an agent in a file, which is locked so that only one server changes it. */
 public final class ResultsFile implements AutoCloseable {
-  private final FileChannel channel;
+  private final Path file;
 
-  /** Opens the file, and creates it if necessary. */
+  /** Of a file beside the results, because a lock on those would end when they are replaced. */
+  private final FileChannel lock;
+
+  /** Takes the lock. The file need not exist. */
   public ResultsFile(Path file) throws IOException {
-    channel =
+    OutputFile.requireWritable(file);
+    this.file = file;
+    Path real = Files.exists(file) ? file.toRealPath() : file;
+    lock =
         FileChannel.open(
-            file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-    if (channel.tryLock() == null) {
-      channel.close();
+            real.resolveSibling("." + real.getFileName() + ".lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE);
+    if (lock.tryLock() == null) {
+      lock.close();
       throw new IOException("another server is using it");
     }
   }
 
-  /** The plays so far. Must be called only once. */
+  /** The plays so far. */
   public List<Play> read() throws IOException {
-    return channel.size() == 0
-        ? List.of()
-        : Scoreboard.read(Channels.newInputStream(channel)).plays();
+    if (Files.notExists(file) || Files.size(file) == 0) {
+      return List.of();
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return Scoreboard.read(in).plays();
+    }
   }
 
   public void write(Scoreboard board) {
-    try {
-      ByteBuffer bytes = UTF_8.encode(JsonText.object(board::writeTo) + "\n");
-      while (bytes.hasRemaining()) {
-        channel.write(bytes, bytes.position());
-      }
-      channel.truncate(bytes.limit());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    OutputFile.replace(file, JsonText.object(board::writeTo) + "\n");
   }
 
   @Override
   public void close() throws IOException {
-    channel.close();
+    lock.close();
   }
 }

@@ -47,6 +47,7 @@ import dev.skew.serve.cli.server.ChaosCommand;
 import dev.skew.serve.cli.server.PeopleCommand;
 import dev.skew.serve.cli.server.RestoreCommand;
 import dev.skew.serve.cli.server.ServeCommand;
+import dev.skew.serve.file.OutputException;
 import dev.skew.serve.result.BuildInfo;
 import dev.skew.serve.result.DisplayText;
 import java.io.FileDescriptor;
@@ -56,6 +57,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -79,6 +81,11 @@ import picocli.CommandLine.TypeConversionException;
 public final class Main {
 
   private static final int MIN_COLUMNS = 80;
+
+  // The file types of stat(2).
+  private static final int S_IFMT = 0xF000;
+  private static final int S_IFREG = 0x8000;
+  private static final int S_IFCHR = 0x2000;
 
   private final Services services;
   private final Console console;
@@ -147,9 +154,25 @@ public final class Main {
             cacheDirectory(System.getenv()));
 
     int exitCode = new Main(services, console).run(arguments);
-    out.flush();
+    if (out.checkError() && isOutputAFile()) {
+      err.println("standard output: cannot be written; check the free space and the quota");
+      exitCode = Math.max(exitCode, ExitCode.BAD_INPUT);
+    }
     err.flush();
     System.exit(exitCode);
+  }
+
+  /**
+   * Whether standard output is a file or a device. The reader of a pipe, such as {@code head}, may
+   * stop early.
+   */
+  private static boolean isOutputAFile() {
+    try {
+      int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & S_IFMT;
+      return type == S_IFREG || type == S_IFCHR;
+    } catch (IOException | UnsupportedOperationException e) {
+      return false;
+    }
   }
 
   /** It is in the directory in which an installed launcher keeps its startup cache. */
@@ -242,6 +265,12 @@ public final class Main {
     }
     if (e instanceof HistoryException) {
       return reject(List.of(String.valueOf(e.getMessage())));
+    }
+    // The actor system wraps the failure of a listener, such as the one that writes the trace.
+    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+      if (cause instanceof OutputException) {
+        return reject(List.of(String.valueOf(cause.getMessage())));
+      }
     }
     if (e instanceof Sweep.RunFailedException failed && failed.getCause() != null) {
       return internalError(failed.getCause(), "seed " + failed.seed() + ": ");

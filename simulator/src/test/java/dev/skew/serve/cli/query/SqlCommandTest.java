@@ -121,7 +121,8 @@ class SqlCommandTest {
     assertBadInput(
         sql("SELECT 1", "--export", "rows.txt"), "--export must end in .parquet or .csv");
     assertBadInput(
-        sql("SELECT 1", "--export", directory.resolve("none/rows.csv").toString()), "cannot write");
+        sql("SELECT 1", "--export", directory.resolve("none/rows.csv").toString()),
+        "cannot be written");
     assertBadInput(terminal.type("sql", "SELECT 1"), "no run specified; use --scenario FILE");
   }
 

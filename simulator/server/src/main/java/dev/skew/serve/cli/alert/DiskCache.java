@@ -3,19 +3,19 @@ package dev.skew.serve.cli.alert;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.rehearse.tune.trial.RunCache;
+import dev.skew.serve.file.OutputException;
+import dev.skew.serve.file.OutputFile;
 import dev.skew.serve.sandbox.AccessTokens;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,7 +30,8 @@ final class DiskCache implements RunCache {
   private static final int MAX_ENTRY_BYTES = 32 << 20;
 
   /** Entries and unfinished writes. Other files in the directory are left alone. */
-  static final Pattern OWN = Pattern.compile("[0-9a-f]{64}\\.run(\\.[0-9a-f-]{36})?");
+  static final Pattern OWN =
+      Pattern.compile("[0-9a-f]{64}\\.run(\\.[0-9a-f-]{36})?|" + OutputFile.TEMPORARY_NAME);
 
   private final Path directory;
   private final String build;
@@ -83,15 +84,18 @@ final class DiskCache implements RunCache {
       return;
     }
     Path file = fileOf(key);
-    Path unfinished = directory.resolve(file.getFileName() + "." + UUID.randomUUID());
+
     byte[] bytes = sealed(file, entry);
     try {
       Files.createDirectories(directory);
-      Files.write(unfinished, bytes);
-      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+      try (OutputFile output = OutputFile.generated(file)) {
+        output.write(bytes);
+        output.commit();
+      }
       evict(bytes.length);
-    } catch (IOException e) {
-      var unused = unfinished.toFile().delete();
+    } catch (IOException | OutputException e) {
+      // The run is simulated again the next time.
+
     }
   }
 

@@ -5,13 +5,14 @@ import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.report.RuleFileUpdater;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.RuleFiles;
-import java.io.IOException;
+import dev.skew.serve.file.OutputFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** The target of {@code --write}: a file for one rule file, otherwise a directory. */
@@ -54,17 +55,12 @@ record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
       problems.addAll(e.problems());
       throw new BadInputException(problems);
     }
+    Map<Path, String> texts = new LinkedHashMap<>();
     for (int i = 0; i < files.size(); i++) {
-      Path file = files.get(i);
-      try {
-        if (!Files.isDirectory(parent(file))) {
-          Files.createDirectories(parent(file));
-        }
-        Files.writeString(file, edited.get(i).text());
-      } catch (IOException e) {
-        throw new BadInputException(file + ": cannot write: " + InputFiles.reason(file, e));
-      }
+      texts.put(files.get(i), edited.get(i).text());
     }
+    files.forEach(OutputFile::createDirectoryOf);
+    OutputFile.replaceAll(texts, OutputFile::named);
     return files;
   }
 
@@ -77,6 +73,9 @@ record RuleOutput(RuleFiles rules, Path target, List<Path> files) {
       throw new BadInputException(
           "%s: cannot write: %s is not a writable %s"
               .formatted(file, existing, Files.exists(file) ? "file" : "directory"));
+    }
+    if (Files.exists(file)) {
+      OutputFile.requireWritable(file);
     }
   }
 

@@ -22,6 +22,7 @@ import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.serve.file.OutputFile;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.MapCommands;
 import dev.skew.serve.result.TuneReport;
@@ -237,7 +238,7 @@ public final class TuneCommand extends CliCommand {
                     services.program(), isProject ? "" : systemArguments(), seeds().first()));
     format.write(report, new TuneSections(report, isDetailed, output != null), console);
     if (reportFile != null) {
-      TuneExport.write(reportFile, report.html());
+      OutputFile.replace(reportFile, report.html());
     }
     if (output != null) {
       printValidationHint(output.write(tuning), tuning);

@@ -14,6 +14,7 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.Export;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.serve.file.OutputFile;
 import dev.skew.serve.result.DisplayText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,12 +47,13 @@ record TuneExport(Path directory) {
     Path single = into(directory.resolve("faults")).directory();
     Path profile = directory.resolve("profile.yml");
     Optional<String> names = plan.adoption().profileText(Optional.empty());
-    names.ifPresent(text -> write(profile, text));
+    names.ifPresent(text -> OutputFile.replace(profile, text));
     for (PlannedScenario each : plan.scenarios()) {
       Path file = directory.resolve(each.name() + ".yaml");
-      write(file, each.text());
+      OutputFile.replace(file, each.text());
       for (PlannedFault fault : each.faults()) {
-        write(single.resolve(fault.name() + ".yaml"), each.only(List.of(fault.name())).text());
+        OutputFile.replace(
+            single.resolve(fault.name() + ".yaml"), each.only(List.of(fault.name())).text());
       }
       String argument =
           DisplayText.quoted(file.toString())
@@ -59,14 +61,6 @@ record TuneExport(Path directory) {
                   ? ownProfile
                   : " --profile " + DisplayText.quoted(profile.toString()));
       console.err().println("plan written; use it with --per-entry --scenario " + argument);
-    }
-  }
-
-  static void write(Path file, String text) {
-    try {
-      Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new BadInputException(file + ": " + InputFiles.reason(file, e));
     }
   }
 

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.serve.file.OutputFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Base64;
@@ -175,10 +175,8 @@ public final class ToolFiles implements AutoCloseable {
     return context;
   }
 
-  /** A temporary file has mode 0600, and the move leaves no moment without a kubeconfig. */
-  private void replace(Path file, String text) throws IOException {
-    Path written = Files.writeString(Files.createTempFile(directory, ".new", ""), text);
-    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+  private static void replace(Path file, String text) {
+    OutputFile.replaceAll(Map.of(file, text), OutputFile::secret);
   }
 
   @Override

@@ -32,6 +32,7 @@ import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
 import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.file.OutputFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -255,7 +256,7 @@ public final class DrillCommand extends CliCommand {
     Review written =
         Review.of(services.runner(), drill.request(), drill.log(), alerting, includesImpact)
             .withReference(reference);
-    InputFiles.write(file, text(file, written));
+    OutputFile.replace(file, text(file, written));
     if (!format.isJson()) {
       console.println("report written to " + file);
     }

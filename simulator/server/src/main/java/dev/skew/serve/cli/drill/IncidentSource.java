@@ -14,13 +14,14 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.BuiltIns;
 import dev.skew.serve.cli.input.CourseReader;
-import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.file.OutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -114,8 +115,8 @@ record IncidentSource(
     } catch (IOException e) {
       throw new BadInputException(directory + ": cannot create the directory");
     }
-    InputFiles.write(file, drill.text());
-    InputFiles.write(responder, drill.responder());
+    OutputFile.replaceAll(
+        Map.of(file, drill.text(), responder, drill.responder()), OutputFile::generated);
     console.println("created " + file);
     console.println("created " + responder);
     return file;

@@ -16,11 +16,11 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.file.OutputException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,8 +71,8 @@ public final class McpCommand extends CliCommand {
         throw new BadInputException(file + ": " + e.getMessage() + remedy);
       }
       return serve(exam);
-    } catch (NoSuchFileException e) {
-      throw new BadInputException(file + ": no such directory" + remedy);
+    } catch (OutputException e) {
+      throw new BadInputException(e.getMessage() + remedy);
     } catch (IOException e) {
       throw new BadInputException(file + ": " + InputFiles.reason(file, e) + remedy);
     }

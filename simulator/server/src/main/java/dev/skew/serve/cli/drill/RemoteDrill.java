@@ -9,11 +9,11 @@ import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.CourseReader;
-import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ScenarioFile;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
+import dev.skew.serve.file.OutputFile;
 import dev.skew.serve.result.DisplayText;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,6 +166,6 @@ final class RemoteDrill {
   static void write(RemoteSandbox sandbox, Path file) {
     requireReportType(file);
     String type = file.toString().endsWith(".md") ? "text/markdown" : "text/html";
-    InputFiles.write(file, sandbox.text("/drill/report", type));
+    OutputFile.replace(file, sandbox.text("/drill/report", type));
   }
 }

@@ -61,7 +61,7 @@ public final class AlertAndExportOptions {
       if (!alerts && each.format() == Export.Format.PROMTOOL) {
         throw new BadInputException("--export promtool requires --alerts");
       }
-      each.requireDirectory();
+      each.requireWritable();
     }
 
     return enablingOption().isEmpty()

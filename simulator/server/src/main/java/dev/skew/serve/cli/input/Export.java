@@ -10,9 +10,7 @@ import dev.skew.observe.table.Table;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.serve.cli.console.BadInputException;
-import java.io.IOException;
-import java.io.Writer;
-import java.nio.file.Files;
+import dev.skew.serve.file.OutputFile;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -60,17 +58,14 @@ public record Export(Format format, Optional<Path> file) {
    */
   public Path write(Monitoring monitoring, RuleFiles rules, String name) {
     Path target = target(name);
-    try {
-      switch (format) {
-        case OPENMETRICS -> writeDump(monitoring.series(), target);
-        case PROMTOOL ->
-            rules.writeTest(
-                monitoring.scrapedRun(name), target, monitoring.builtInQueries()::adapt);
-        case PARQUET -> writeParquet(monitoring.series(), target);
-      }
-    } catch (IOException e) {
-      throw new BadInputException(target + ": cannot be written: " + InputFiles.reason(target, e));
+    switch (format) {
+      case OPENMETRICS ->
+          OutputFile.replace(target, out -> OpenMetricsDump.write(monitoring.series(), out));
+      case PROMTOOL ->
+          rules.writeTest(monitoring.scrapedRun(name), target, monitoring.builtInQueries()::adapt);
+      case PARQUET -> writeParquet(monitoring.series(), target);
     }
+
     return target;
   }
 
@@ -79,27 +74,34 @@ public record Export(Format format, Optional<Path> file) {
   }
 
   /** Called before the run, so that a bad path fails early. */
-  void requireDirectory() {
-    Path directory = target("run").toAbsolutePath().getParent();
-    if (directory == null || !Files.isDirectory(directory)) {
-      throw new BadInputException(
-          target("run") + ": cannot be written: its directory does not exist");
-    }
-  }
-
-  private static void writeDump(TimeSeriesStore series, Path target) throws IOException {
-    try (Writer out = Files.newBufferedWriter(target)) {
-      OpenMetricsDump.write(series, out);
-    }
+  void requireWritable() {
+    OutputFile.requireWritable(target("run"));
   }
 
   private static void writeParquet(TimeSeriesStore series, Path target) {
     List<Table> tables = List.of(new SampleTable(series.withoutHistory()));
-    SqlDatabase database = new SqlDatabase(tables, 0, LIMITS, Optional.of(target));
     try {
-      database.export(ALL_SAMPLES, List.of());
+      writeQuery(tables, 0, LIMITS, ALL_SAMPLES, List.of(), target);
     } catch (SqlQueryException e) {
       throw new BadInputException(target + ": cannot be written: " + e.getMessage());
+    }
+  }
+
+  /** Replaces a CSV or Parquet file with the result of a query, and returns its number of rows. */
+  public static long writeQuery(
+      List<Table> tables,
+      long nowNanos,
+      SqlLimits limits,
+      String sql,
+      List<String> values,
+      Path target)
+      throws SqlQueryException {
+    String extension = target.toString().endsWith(".csv") ? ".csv" : "";
+    try (OutputFile output = OutputFile.named(target, extension)) {
+      long rows =
+          new SqlDatabase(tables, nowNanos, limits, Optional.of(output.path())).export(sql, values);
+      output.commit();
+      return rows;
     }
   }
 

@@ -117,12 +117,4 @@ public final class InputFiles {
         ? "cannot be opened (" + e.getClass().getSimpleName() + ")"
         : message;
   }
-
-  public static void write(Path file, String text) {
-    try {
-      Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new BadInputException(file + ": cannot be written: " + reason(file, e));
-    }
-  }
 }

@@ -13,10 +13,8 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
-import java.io.IOException;
-import java.io.Writer;
+import dev.skew.serve.file.OutputFile;
 import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,16 +100,17 @@ public record RuleFiles(
    * Writes a promtool unit test of the rules' results in a run. Built-in rules, and rules that
    * promtool cannot load unchanged, are written to plain rule files in the same directory.
    */
-  void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn)
-      throws IOException {
+  void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn) {
     Path directory = target.toAbsolutePath().normalize().getParent();
     List<String> names = new ArrayList<>();
-    List<RuleGroup> tested = groups;
+    List<RuleGroup> tested;
     if (paths.isEmpty()) {
+      tested = groups;
       for (RuleSource file : model.ruleFiles()) {
         names.add(writeSibling(target, file.name(), adaptBuiltIn.apply(file.text())));
       }
     } else if (files.stream().allMatch(Entry::isLoadableByPromtool)) {
+      tested = groups;
       for (Path each : files.isEmpty() ? paths : files.stream().map(Entry::path).toList()) {
         Path file = each.toAbsolutePath().normalize();
         names.add((directory == null ? file : directory.relativize(file)).toString());
@@ -120,15 +119,13 @@ public record RuleFiles(
       tested = PlainRules.withUniqueNames(groups);
       names.add(writeSibling(target, "plain-rules.yml", PlainRules.text(tested)));
     }
-    try (Writer out = Files.newBufferedWriter(target)) {
-      RuleTestWriter.write(run, tested, names, out);
-    }
+    OutputFile.replace(target, out -> RuleTestWriter.write(run, tested, names, out));
   }
 
-  private static String writeSibling(Path test, String suffix, String text) throws IOException {
+  private static String writeSibling(Path test, String suffix, String text) {
     String stem = String.valueOf(test.getFileName()).replaceFirst("(\\.tests)?\\.ya?ml$", "");
     String name = stem + "." + suffix;
-    Files.writeString(test.resolveSibling(name), text);
+    OutputFile.replace(test.resolveSibling(name), text);
     return name;
   }
 }

@@ -9,14 +9,15 @@ import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.input.Export;
 import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.server.RemoteOptions;
+import dev.skew.serve.file.OutputFile;
 import dev.skew.serve.result.SqlJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -82,14 +83,8 @@ public final class SqlCommand extends CliCommand {
     RunSelection.observe(input, recorder, services, console);
     boolean diverged = input.reportDivergence(services, console);
 
-    SqlDatabase database =
-        new SqlDatabase(
-            recorder.tables(),
-            recorder.nowNanos(),
-            SqlLimits.STANDARD,
-            Optional.ofNullable(export));
     try {
-      execute(database, sql);
+      execute(recorder, sql);
     } catch (SqlQueryException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
@@ -116,18 +111,19 @@ public final class SqlCommand extends CliCommand {
     if (!export.toString().matches(".*\\.(parquet|csv)")) {
       throw new BadInputException("--export must end in .parquet or .csv, got " + export);
     }
-    Path parent = export.toAbsolutePath().getParent();
-    if (parent == null || !Files.isDirectory(parent)) {
-      throw new BadInputException(export + ": cannot write: the directory does not exist");
-    }
+    OutputFile.requireWritable(export);
   }
 
-  private void execute(SqlDatabase database, String sql) throws SqlQueryException {
+  private void execute(SiteRecorder site, String sql) throws SqlQueryException {
     if (export == null) {
+      SqlDatabase database =
+          new SqlDatabase(site.tables(), site.nowNanos(), SqlLimits.STANDARD, Optional.empty());
       new SqlResultPrinter(console).write(database.execute(sql, values), format);
     } else {
-      String rows = Sentences.count(database.export(sql, values), "row");
-      console.println(rows + " written to " + export);
+      long rows =
+          Export.writeQuery(
+              site.tables(), site.nowNanos(), SqlLimits.STANDARD, sql, values, export);
+      console.println(Sentences.count(rows, "row") + " written to " + export);
     }
   }
 

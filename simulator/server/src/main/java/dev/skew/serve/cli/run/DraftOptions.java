@@ -3,7 +3,7 @@ package dev.skew.serve.cli.run;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Until;
-import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.serve.file.OutputFile;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -94,7 +94,7 @@ final class DraftOptions {
     }
     Draft named = draft.named(String.valueOf(file().getFileName()).replaceFirst("\\.[^.]*$", ""));
     Draft variant = shift == null ? named : named.shiftActions(shift.sinceStart());
-    InputFiles.write(file(), drill ? variant.drillYaml() : variant.yaml());
+    OutputFile.replace(file(), drill ? variant.drillYaml() : variant.yaml());
     return variant;
   }
 }

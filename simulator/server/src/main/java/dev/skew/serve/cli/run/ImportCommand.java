@@ -34,7 +34,6 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.AlertWarnings;
-import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.Project;
@@ -42,6 +41,7 @@ import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
 import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.file.OutputFile;
 import dev.skew.serve.incident.ActionItems;
 import dev.skew.serve.incident.ActionItems.Outcome;
 import dev.skew.serve.incident.IncidentException;
@@ -323,7 +323,7 @@ public final class ImportCommand extends CliCommand {
           replay.compare(
               output.items,
               runner,
-              check -> InputFiles.write(file, YamlText.comment(command) + check));
+              check -> OutputFile.replace(file, YamlText.comment(command) + check));
       console.note("wrote the check; in CI, run: " + command);
       return outcomes;
     } catch (IncidentException | IllegalArgumentException e) {

@@ -77,7 +77,7 @@ public final class ReplayCommand extends CliCommand {
     return comparison.isEqual() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private FinishedRun run(InputRun input, ReplayComparison comparison) throws IOException {
+  private FinishedRun run(InputRun input, ReplayComparison comparison) {
     RunRequest request = input.request();
     long endNanos = input.endNanos();
     Optional<AlertingConfig> alerting = options.alertingIf(alerts, input, console);
@@ -90,6 +90,7 @@ public final class ReplayCommand extends CliCommand {
       monitoring.ifPresent(listeners::add);
       alerting.ifPresent(listeners::add);
       FinishedRun run = services.run(request, new Listeners(listeners));
+      files.end();
       return monitoring
           .map(each -> run.with(each.alerts(alerting.orElseThrow(), run.report().virtualNanos())))
           .orElse(run);

@@ -24,14 +24,13 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.Project;
 import dev.skew.serve.cli.input.ScenarioFile;
 import dev.skew.serve.cli.input.SystemPlan;
+import dev.skew.serve.file.OutputFile;
 import dev.skew.serve.report.RunOverview;
 import dev.skew.serve.report.RunPage;
 import dev.skew.serve.report.UserImpact;
 import dev.skew.serve.result.DisplayText;
 import dev.skew.serve.result.FinishedRun;
 import dev.skew.serve.result.SweepSummary;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -193,7 +192,7 @@ public final class RunCommand extends CliCommand {
     return new RunRequest(file.scenario(), seed, List.of(), untilNanos);
   }
 
-  private int runOne(ScenarioFile file) throws IOException {
+  private int runOne(ScenarioFile file) {
     RunRequest request = request(file, seeds.single);
     boolean leadsWithImpact =
         format == OutputFormat.TEXT && UserImpact.isApplication(file.scenario());
@@ -252,10 +251,9 @@ public final class RunCommand extends CliCommand {
     return run.passed() ? ExitCode.MET : ExitCode.FAILED;
   }
 
-  private void writePage(Path page, FinishedRun run, ScenarioFile file, RunOverview overview)
-      throws IOException {
+  private void writePage(Path page, FinishedRun run, ScenarioFile file, RunOverview overview) {
     String command = replayCommand() + " " + seeds.single;
-    Files.writeString(
+    OutputFile.replace(
         page, RunPage.render(run.report(), file.scenario().description(), overview, command));
     console.err().println("report written to " + page);
   }

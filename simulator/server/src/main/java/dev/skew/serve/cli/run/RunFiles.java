@@ -6,35 +6,30 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.serve.cli.input.ScenarioFile;
-import java.io.Closeable;
-import java.io.IOException;
-import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import dev.skew.serve.file.OutputFile;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The output files of a run, opened before it starts so that a bad path fails early. */
-final class RunFiles implements Closeable {
+final class RunFiles implements AutoCloseable {
 
-  private final @Nullable TraceFile trace;
-  private final @Nullable Writer recordingOut;
+  private final @Nullable OutputFile trace;
+  private final @Nullable OutputFile recordingOut;
   private final @Nullable RecordingWriter recording;
 
-  private RunFiles(@Nullable TraceFile trace, @Nullable Writer recordingOut) {
+  private RunFiles(@Nullable OutputFile trace, @Nullable OutputFile recordingOut) {
     this.trace = trace;
     this.recordingOut = recordingOut;
-    this.recording = recordingOut == null ? null : new RecordingWriter(recordingOut);
+    this.recording = recordingOut == null ? null : new RecordingWriter(recordingOut.writer());
   }
 
   /**
@@ -52,29 +47,20 @@ final class RunFiles implements Closeable {
             other + " and " + output.getKey() + " name the same file; use two different files");
       }
     }
-    for (Path file : outputs.values()) {
-      if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
-        continue; // Closing a named pipe would end its reader.
-      }
-      try {
-        Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
-      } catch (IOException e) {
-        throw cannotWrite(file, e);
-      }
-    }
+    outputs.values().forEach(OutputFile::requireWritable);
   }
 
   static RunFiles open(@Nullable Path trace, @Nullable Path record) {
     return new RunFiles(
-        trace == null ? null : new TraceFile(writer(trace)),
-        record == null ? null : writer(record));
+        trace == null ? null : OutputFile.named(trace),
+        record == null ? null : OutputFile.named(record));
   }
 
   /** The listeners that write these files, followed by {@code other}. */
   List<RunListener> listenersWith(RunListener other) {
     List<RunListener> all = new ArrayList<>();
     if (trace != null) {
-      all.add(trace);
+      all.add(new TraceFile(trace.writer()));
     }
     if (recording != null) {
       all.add(recording);
@@ -83,6 +69,9 @@ final class RunFiles implements Closeable {
     return all;
   }
 
+  /**
+   * The recording replaces an old file as soon as it has the inputs, and then grows with the run.
+   */
   void beginRecording(
       ScenarioFile file,
       RunRequest request,
@@ -110,40 +99,30 @@ final class RunFiles implements Closeable {
               ignoredAlerts,
               false,
               options.history()));
+      Objects.requireNonNull(recordingOut).commit();
     }
   }
 
-  /** Marks the recording as complete. */
+  /** Marks the recording as complete, and puts the trace in place. */
   void end() {
     if (recording != null) {
       recording.end();
     }
+    if (trace != null) {
+      trace.commit();
+    }
   }
 
   @Override
-  public void close() throws IOException {
-    if (trace != null) {
-      trace.close();
-    }
-    if (recordingOut != null) {
-      recordingOut.close();
-    }
-  }
-
-  private static Writer writer(Path file) {
+  public void close() {
     try {
-      return Files.newBufferedWriter(file);
-    } catch (IOException e) {
-      throw cannotWrite(file, e);
+      if (trace != null) {
+        trace.close();
+      }
+    } finally {
+      if (recordingOut != null) {
+        recordingOut.close();
+      }
     }
-  }
-
-  private static BadInputException cannotWrite(Path file, IOException e) {
-    return new BadInputException(
-        file
-            + ": cannot be written: "
-            + (e instanceof NoSuchFileException
-                ? "its directory does not exist"
-                : InputFiles.reason(file, e)));
   }
 }

@@ -18,8 +18,8 @@ import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.serve.file.OutputFile;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -122,11 +122,7 @@ public final class SearchCommand extends CliCommand {
   private void write(SearchRequest request, SearchResult result) {
     if (out != null) {
       for (Finding each : result.findings()) {
-        try {
-          Files.writeString(out.resolve(each.name() + ".yaml"), each.scenario());
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
+        OutputFile.replace(out.resolve(each.name() + ".yaml"), each.scenario());
       }
     }
     if (format.isJson()) {

@@ -4,14 +4,13 @@ import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceJson;
 import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.simulation.RunListener;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.Optional;
 
 /** Writes trace events as JSON Lines; identical runs produce identical bytes. */
-final class TraceFile implements RunListener, TraceListener, Closeable {
+final class TraceFile implements RunListener, TraceListener {
 
   private final Writer out;
   private final TraceJson json = new TraceJson();
@@ -32,10 +31,5 @@ final class TraceFile implements RunListener, TraceListener, Closeable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    out.close();
   }
 }

@@ -5,17 +5,16 @@ import dev.skew.rehearse.init.draft.Starter;
 import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.InputFiles;
-import java.io.IOException;
+import dev.skew.serve.file.OutputException;
+import dev.skew.serve.file.OutputFile;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Writes the files of a project. A new draft is merged with the edits of the previous one. */
 final class InitFiles {
@@ -96,27 +95,22 @@ final class InitFiles {
 
   /** Replaces each file at once, and only after all texts are on the disk. */
   void write() {
-    Map<String, Path> staged = new LinkedHashMap<>();
+    Map<Path, String> files = new LinkedHashMap<>();
+    List<String> changes = new ArrayList<>();
+    texts.forEach(
+        (name, text) -> {
+          files.put(directory.resolve(name), text);
+          if (!name.startsWith(Starter.STATE_DIRECTORY)) {
+            changes.add((exists(name) ? "updated " : "created ") + directory.resolve(name));
+          }
+        });
     try {
-      for (Map.Entry<String, String> each : texts.entrySet()) {
-        Path file = directory.resolve(each.getKey()).toAbsolutePath();
-        Files.createDirectories(Objects.requireNonNull(file.getParent()));
-        Path copy = file.resolveSibling("." + file.getFileName() + ".new");
-        Files.deleteIfExists(copy);
-        staged.put(each.getKey(), Files.writeString(copy, each.getValue()));
-      }
-      for (Map.Entry<String, Path> each : staged.entrySet()) {
-        Path file = directory.resolve(each.getKey());
-        String verb = exists(each.getKey()) ? "updated " : "created ";
-        Files.move(each.getValue(), file, StandardCopyOption.REPLACE_EXISTING);
-        if (!each.getKey().startsWith(Starter.STATE_DIRECTORY)) {
-          console.println(verb + file);
-        }
-      }
-    } catch (IOException e) {
-      throw new BadInputException(
-          "cannot create " + e.getMessage() + "; specify a writable directory");
+      files.keySet().forEach(OutputFile::createDirectoryOf);
+      OutputFile.replaceAll(files, OutputFile::generated);
+    } catch (OutputException e) {
+      throw new BadInputException(e.getMessage() + "; specify a writable directory");
     }
+    changes.forEach(console::println);
     remarks.forEach(console::println);
   }
 }
