@@ -2,6 +2,8 @@ package dev.skew.kernel.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the errors in a file. */
 public final class Problems {
@@ -9,9 +11,16 @@ public final class Problems {
   /** Bounds the memory used for a badly malformed file. */
   private static final int MAX_PROBLEMS = 1_000;
 
+  /** A JSON file can be one line, most of which has nothing to do with a problem. */
+  private static final int MAX_HINT_COLUMNS = 120;
+
   private final String file;
   private final List<Problem> found = new ArrayList<>();
   private int count;
+  private String text = "";
+
+  /** By line; null until the first problem. */
+  private @Nullable Map<Integer, InvisibleCharacter> invisible;
 
   /**
    * Creates an empty collection.
@@ -27,6 +36,14 @@ public final class Problems {
   }
 
   /**
+   * Sets the text of the file, so that a problem can point out an invisible character in its line.
+   */
+  void setText(String value) {
+    text = value;
+    invisible = null;
+  }
+
+  /**
    * Reports a problem.
    *
    * @param line from 1
@@ -35,8 +52,16 @@ public final class Problems {
   public void add(int line, int column, String path, String message) {
     count++;
     if (found.size() < MAX_PROBLEMS) {
-      found.add(new Problem(file, line, column, path, message));
+      found.add(new Problem(file, line, column, path, message + hintAt(line, column)));
     }
+  }
+
+  private String hintAt(int line, int column) {
+    if (invisible == null) {
+      invisible = InvisibleCharacter.byLine(text);
+    }
+    InvisibleCharacter near = invisible.get(line);
+    return near == null || Math.abs(near.column() - column) > MAX_HINT_COLUMNS ? "" : near.hint();
   }
 
   /** Whether there is no problem at or below a path. */

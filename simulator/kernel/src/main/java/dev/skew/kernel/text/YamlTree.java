@@ -17,6 +17,7 @@ import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -68,6 +69,7 @@ public final class YamlTree {
 
   /** Returns the root, or reports a problem and returns null if the text is empty or invalid. */
   public static @Nullable Node read(String text, Kind kind, Problems problems) {
+    problems.setText(text);
     List<Node> roots = new YamlTree(kind, problems, false, new Size()).roots(text);
     return roots.isEmpty() ? null : roots.get(0);
   }
@@ -85,18 +87,59 @@ public final class YamlTree {
           "%s is limited to %d characters, got %d".formatted(kind.name(), limit, text.length()));
       return List.of();
     }
+    // JSON may be indented with tabs, and has none inside strings.
+    String yaml = JSON.matcher(text).lookingAt() ? text.replace('\t', ' ') : text;
     try {
-      // JSON may be indented with tabs, and has none inside strings.
-      return compose(JSON.matcher(text).lookingAt() ? text.replace('\t', ' ') : text);
+      return compose(yaml);
     } catch (MarkedYamlEngineException e) {
-      report(
-          e.getProblemMark().or(e::getContextMark),
-          "invalid YAML: " + e.getProblem() + hint(e.getProblem()));
+      reportSyntax(yaml, e);
+      return List.of();
+    } catch (ReaderException e) {
+      reportForbidden(yaml, e.getCodePoint());
       return List.of();
     } catch (YamlEngineException e) {
       problems.add(1, 1, "", "invalid YAML: " + e.getMessage());
       return List.of();
     }
+  }
+
+  /** Blames an invisible character only if the parser gets further without such characters. */
+  private void reportSyntax(String text, MarkedYamlEngineException error) {
+    int line = lineOf(markOf(error));
+    InvisibleCharacter suspect = InvisibleCharacter.suspectFor(text, line).orElse(null);
+    if (suspect != null && parsesBeyond(InvisibleCharacter.asDisplayed(text), line)) {
+      problems.add(suspect.line(), suspect.column(), "", "invalid YAML");
+    } else {
+      report(markOf(error), "invalid YAML: " + error.getProblem() + hint(error.getProblem()));
+    }
+  }
+
+  private boolean parsesBeyond(String text, int line) {
+    try {
+      return !new YamlTree(kind, new Problems(""), isStream, new Size()).compose(text).isEmpty();
+    } catch (YamlEngineException e) {
+      return e instanceof MarkedYamlEngineException marked && lineOf(markOf(marked)) > line;
+    }
+  }
+
+  /** The parser rejects a control character without a position. */
+  private void reportForbidden(String text, int codePoint) {
+    List<String> lines =
+        text.substring(0, Math.max(0, text.indexOf(codePoint)) + 1).lines().toList();
+    String last = lines.get(lines.size() - 1);
+    problems.add(
+        lines.size(),
+        last.codePointCount(0, last.length()),
+        "",
+        "invalid YAML: special characters are not allowed, got U+%04X".formatted(codePoint));
+  }
+
+  private static Optional<Mark> markOf(MarkedYamlEngineException error) {
+    return error.getProblemMark().or(error::getContextMark);
+  }
+
+  private static int lineOf(Optional<Mark> mark) {
+    return mark.map(Mark::getLine).orElse(0) + 1;
   }
 
   private static String hint(@Nullable String problem) {
@@ -203,7 +246,6 @@ public final class YamlTree {
   }
 
   private void report(Optional<Mark> mark, String message) {
-    int line = mark.map(Mark::getLine).orElse(0) + 1;
-    problems.add(line, mark.map(Mark::getColumn).orElse(0) + 1, "", message);
+    problems.add(lineOf(mark), mark.map(Mark::getColumn).orElse(0) + 1, "", message);
   }
 }

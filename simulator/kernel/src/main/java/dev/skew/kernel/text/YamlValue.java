@@ -58,6 +58,7 @@ public final class YamlValue {
 
   /** The documents of a text that are not empty; none if it is invalid, which is reported. */
   public static List<YamlValue> readAll(String text, YamlTree.Kind kind, Problems problems) {
+    problems.setText(text);
     YamlSource origin = new YamlSource(text, problems, null);
     return documents(YamlTree.readAll(text, kind, problems, origin.size), origin, "");
   }
