@@ -13,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A scenario with alert expectations tests the rules that it is run with. */
 class ExpectedAlertsTest {
@@ -67,11 +69,20 @@ class ExpectedAlertsTest {
   }
 
   @Test
-  void unusedRulesAreAnError() {
-    Answer answer = run("silent.yaml", "quick.yml");
+  void rulesThatASweepWouldNotUseAreAnError() {
+    Answer answer = run("silent.yaml", "quick.yml", "--seeds", "1..2");
 
     assertThat(answer.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
-    assertThat(answer.err()).contains("--rules requires --alerts or a scenario with alert");
+    assertThat(answer.err()).contains("--rules has no effect on a sweep");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"text, Gone", "json, Gone", "junit, <testsuite"})
+  void rulesAskForAlertsInEveryFormat(String format, String output) {
+    Answer answer = run("silent.yaml", "quick.yml", "--format", format);
+
+    assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
+    assertThat(answer.out()).contains(output);
   }
 
   private Answer run(String scenario, String rules, String... options) {

@@ -5,7 +5,6 @@ import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
-import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.Model;
@@ -94,15 +93,12 @@ public final class AlertAndExportOptions {
 
   /** Reads the rules and routing by which the scenario's expectations are evaluated. */
   public AlertingConfig read(Scenario scenario, Console console) {
-    List<Probe> probes = scenario.expect().stream().map(Expectation::probe).toList();
-    boolean usesAlerts = alerts || probes.stream().anyMatch(AlertAndExportOptions::usesAlerts);
-    boolean usesRules = usesAlerts || probes.stream().anyMatch(Probe.OfMetric.class::isInstance);
-    if ((hasRouting() && !usesAlerts) || (hasRules() && !usesRules)) {
+    if (hasUnusedFiles(scenario)) {
       throw new BadInputException(
           (hasRouting() ? "--routing" : "--rules")
-              + " requires --alerts or a scenario with alert expectations");
+              + " has no effect on a sweep without alert expectations; add one to the scenario, or use --seed");
     }
-    if (usesRules) {
+    if (usesRules(scenario)) {
       ruleFiles = options.rules(scenario, console);
     }
     Set<String> known = RulePack.alertNames(ruleFiles.groups());
@@ -121,7 +117,29 @@ public final class AlertAndExportOptions {
     return config;
   }
 
-  private static boolean usesAlerts(Probe probe) {
+  /**
+   * Whether the rules or the routing would have no effect, or a rule test lack its alerts, without
+   * {@code --alerts}.
+   */
+  public boolean needsAlerts(Scenario scenario) {
+    return hasUnusedFiles(scenario)
+        || exports.stream().anyMatch(each -> each.format() == Export.Format.PROMTOOL);
+  }
+
+  private boolean hasUnusedFiles(Scenario scenario) {
+    return (hasRouting() && !usesAlerts(scenario)) || (hasRules() && !usesRules(scenario));
+  }
+
+  private boolean usesRules(Scenario scenario) {
+    return usesAlerts(scenario)
+        || scenario.expect().stream().anyMatch(each -> each.probe() instanceof Probe.OfMetric);
+  }
+
+  private boolean usesAlerts(Scenario scenario) {
+    return alerts || scenario.expect().stream().anyMatch(each -> readsAlerts(each.probe()));
+  }
+
+  private static boolean readsAlerts(Probe probe) {
     return probe instanceof Probe.OfAlert
         || (probe instanceof Probe.OfMeasure measure
             && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE);

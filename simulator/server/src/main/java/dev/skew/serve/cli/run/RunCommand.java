@@ -196,7 +196,7 @@ public final class RunCommand extends CliCommand {
     RunRequest request = request(file, seeds.single);
     boolean leadsWithImpact =
         format == OutputFormat.TEXT && UserImpact.isApplication(file.scenario());
-    if (leadsWithImpact || fault != null) {
+    if (leadsWithImpact || fault != null || monitoringOptions.needsAlerts(file.scenario())) {
       monitoringOptions.implyAlerts();
     }
     RunListener alerting = monitoringOptions.read(file.scenario(), console);
