@@ -38,7 +38,9 @@ class ApplicationDrillTest {
             at30s(SHOP, "chaos service " + fault), "35s claim " + claim + "\n40s " + repair + "\n");
 
     assertThat(drill.answers()).allMatch(each -> each.answer().exitCode() == 0);
-    assertThat(drill.score().earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
+    assertThat(drill.score().earned())
+        .isNotEmpty()
+        .allMatch(each -> each.mark().medal() == Medal.GOLD);
   }
 
   @ParameterizedTest

@@ -73,7 +73,7 @@ class DrillOutcomeTest {
             """);
 
     Score score = drill.score();
-    assertThat(score.earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
+    assertThat(score.earned()).isNotEmpty().allMatch(each -> each.mark().medal() == Medal.GOLD);
     assertThat(outcome(score).mitigateSeconds()).as("clients fail over").isZero();
     assertThat(outcome(score).resolveSeconds()).isBetween(50.0, 60.0);
     assertThat(drill.report().virtualNanos()).isLessThan(3 * SimTime.MINUTE);
@@ -146,7 +146,7 @@ class DrillOutcomeTest {
                 105s etcdctl alarm disarm
                 """)
             .score();
-    assertThat(raised.earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
+    assertThat(raised.earned()).isNotEmpty().allMatch(each -> each.mark().medal() == Medal.GOLD);
   }
 
   @Test

@@ -75,6 +75,7 @@ class DrillTest {
   void doingNothingFails() {
     assertThat(scoreAfter3Minutes("").faults())
         .extracting(FaultScore::detection)
+        .isNotEmpty()
         .allSatisfy(mark -> assertThat(mark.evidence()).isEqualTo("not detected"));
   }
 

@@ -1,11 +1,13 @@
 package dev.skew.rehearse.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.course.Responder;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -43,8 +45,10 @@ class GuessingTest {
     List<RunRequest> plays = plays(System.getProperty("skew.drill", ".*"));
     assertThat(plays).as("plays that skew.drill selects").isNotEmpty();
 
-    List<Win> wins = wins(file, plays);
+    assertRare(wins(file, plays));
+  }
 
+  private static void assertRare(List<Win> wins) {
     assertThat(wins)
         .filteredOn(win -> win.medal() == Medal.GOLD)
         .hasSizeLessThanOrEqualTo(allowedWins());
@@ -58,7 +62,7 @@ class GuessingTest {
     List<RunRequest> shop = shopPlays();
     assertThat(shop).isNotEmpty();
 
-    assertThat(wins(file, shop)).hasSizeLessThanOrEqualTo(shop.size() / 10);
+    assertRare(wins(file, shop));
   }
 
   /** A gold medal, or a silver one in the shop. */
@@ -116,8 +120,31 @@ class GuessingTest {
 
   @Test
   void theLimitAllowsOneGuessableDrillButNotAGuessableCourse() {
-    assertThat(plays("member-down")).isNotEmpty().hasSizeLessThanOrEqualTo(allowedWins());
-    assertThat(plays(".*")).hasSizeGreaterThanOrEqualTo(10 * allowedWins());
+    assertRare(winsOfEveryPlay("member-down", Medal.GOLD));
+    assertRare(winsOfEveryPlay("slow-pages", Medal.SILVER));
+
+    List<Win> fiveDrills =
+        winsOfEveryPlay("member-down|no-leader|slow-reads|stale-reads|wal-grows", Medal.GOLD);
+    List<Win> twoInTheShop = winsOfEveryPlay("slow-pages|cart-errors", Medal.SILVER);
+    assertThatThrownBy(() -> assertRare(fiveDrills)).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> assertRare(twoInTheShop)).isInstanceOf(AssertionError.class);
+  }
+
+  /** The limits would also hold if the shortcut discarded every play. */
+  @Test
+  void aLuckyGuessCountsAsAWin() {
+    Scenario drill = Course.standard().find("member-down").orElseThrow().scenario();
+    RunRequest crash = RunRequest.of(drill, 3);
+    RunRequest pause = RunRequest.of(drill, 1);
+
+    assertThat(wins("best-guess.sh", List.of(crash, pause)))
+        .containsExactly(new Win(name(crash), Medal.GOLD, false));
+  }
+
+  private static List<Win> winsOfEveryPlay(String drills, Medal medal) {
+    List<RunRequest> plays = plays(drills);
+    assertThat(plays).isNotEmpty();
+    return plays.stream().map(play -> new Win(name(play), medal, isInShop(play))).toList();
   }
 
   /** The limit is for the whole course. A selection fails only if it alone exceeds that limit. */

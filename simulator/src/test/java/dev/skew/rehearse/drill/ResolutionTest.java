@@ -177,7 +177,9 @@ class ResolutionTest {
 
   private static void assertGold(PlayedDrill drill) {
     assertThat(drill.answers()).allMatch(each -> each.answer().exitCode() == 0);
-    assertThat(drill.score().earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
+    assertThat(drill.score().earned())
+        .isNotEmpty()
+        .allMatch(each -> each.mark().medal() == Medal.GOLD);
   }
 
   private static String lines(int firstSecond, String steps) {
@@ -251,7 +253,7 @@ class ResolutionTest {
                 """)
             .score();
 
-    assertThat(score.earned()).allMatch(each -> each.mark().medal() == Medal.GOLD);
+    assertThat(score.earned()).isNotEmpty().allMatch(each -> each.mark().medal() == Medal.GOLD);
   }
 
   @Test
