@@ -92,8 +92,7 @@ class ApplicableFaultsTest {
         .noneMatch(
             text ->
                 text.matches(
-                        ".*\\b(web|orders|gateway|api-gw|mailer|example\\.com|etcd|postgres)\\b.*")
-                    && !text.contains("scrape drop"));
+                    ".*\\b(web|orders|gateway|api-gw|mailer|example\\.com|etcd|postgres)\\b.*"));
   }
 
   @Test

@@ -14,4 +14,13 @@ public interface CatalogSource extends Plugin {
   default List<String> catalogFiles() {
     return ClassPathCatalog.index(getClass(), ClassPathCatalog.INDEX);
   }
+
+  /**
+   * The built-in alerts in rule files of others that read its metrics. A scenario lists such an
+   * alert if it has one of the systems that name it. By default, the lines of the resource {@code
+   * alerts.txt} beside {@code catalog.txt}.
+   */
+  default List<String> sharedAlerts() {
+    return ClassPathCatalog.index(getClass(), "alerts.txt");
+  }
 }

@@ -66,9 +66,12 @@ public final class AlertAudit {
                 monitoring.alerts(routing, nowNanos), routing, monitoring.millisAt(nowNanos));
   }
 
-  /** The alerting rules that the run evaluated, in file order. */
+  /**
+   * The alerting rules that the run evaluated, in file order, without built-in ones of absent
+   * systems.
+   */
   public List<Rule.Alerting> alerts() {
-    return config.alerts();
+    return config.alerts().stream().filter(monitoring::isListed).toList();
   }
 
   /** Why the absence of alerts from a rule proves nothing; empty if the rule was tested. */

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.monitor;
 
 import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.nemesis.Injection;
 import java.util.List;
@@ -20,6 +21,19 @@ public record LostTelemetry(String job, String node, boolean keepsTargets) imple
         .filter(LostTelemetry.class::isInstance)
         .map(LostTelemetry.class::cast)
         .toList();
+  }
+
+  /** Whether the job has targets in a scenario, and so does the node. */
+  public boolean hasTargetsIn(Scenario scenario) {
+    // Pods move, so a job can have targets on a node later.
+    return (job.isEmpty() || jobsOf(scenario).contains(job))
+        && scenario.topology().nodes().stream()
+            .filter(each -> each.id().name().equals(node))
+            .allMatch(each -> DiscoveredTarget.isMonitored(scenario, each));
+  }
+
+  private static List<String> jobsOf(Scenario scenario) {
+    return DiscoveredTarget.of(scenario).stream().map(each -> each.job().label()).toList();
   }
 
   boolean covers(Candidate candidate) {

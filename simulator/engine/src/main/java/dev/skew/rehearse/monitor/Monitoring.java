@@ -6,6 +6,7 @@ import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.MetricDemand;
 import dev.skew.observe.alert.Phases;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleEngine;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleOutputOverlay;
@@ -74,6 +75,10 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
   private final List<RuleGroup> groups;
   private final List<RuleGroup> requestedGroups;
   private final RuleEngine rules;
+
+  /** Null until a list needs them. */
+  private @Nullable Set<String> absentAlerts;
+
   private final long runSeed;
   private final List<Consumer<AlertTransition>> subscribers = new ArrayList<>();
   private final List<AlertTransition> transitions = new ArrayList<>();
@@ -131,6 +136,17 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return !requested.isEmpty()
         && !profile().equals(MonitoringProfile.DEFAULT)
         && requested.equals(scenario.model().rules());
+  }
+
+  /**
+   * Whether lists show a rule. The built-in alerts of absent systems are evaluated, but have no
+   * series.
+   */
+  public boolean isListed(Rule rule) {
+    if (absentAlerts == null) {
+      absentAlerts = new PresentSystems(scenario).absentAlerts(requestedGroups);
+    }
+    return !absentAlerts.contains(rule.name());
   }
 
   /** The scenario that it monitors. */

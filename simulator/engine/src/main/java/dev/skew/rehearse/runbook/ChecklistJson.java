@@ -15,7 +15,7 @@ public final class ChecklistJson {
   public static void write(JsonObject json, Checklists checklists) {
     json.putObjects(
         "runbooks",
-        checklists.runbooks(),
+        checklists.listed(),
         (out, each) -> {
           writeSummary(out, each, checklists.isTriggered(each));
         });

@@ -16,7 +16,7 @@ public final class ChecklistText {
   /** The list of runbooks, with a mark on those whose alerts are firing. */
   public static String of(Checklists checklists) {
     StringBuilder text = new StringBuilder();
-    for (Runbook each : checklists.runbooks()) {
+    for (Runbook each : checklists.listed()) {
       String mark = checklists.isTriggered(each) ? "!" : " ";
       text.append("%s %-22s %s\n".formatted(mark, each.name(), each.symptom()));
     }

@@ -3,7 +3,9 @@ package dev.skew.rehearse.runbook;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.PresentSystems;
 import dev.skew.rehearse.monitor.SiteRecorder;
+import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +22,7 @@ public final class Checklists {
   private static final int MAX_TYPED = 10_000;
 
   private final List<Runbook> runbooks;
+  private final List<Runbook> given;
   private final SiteRecorder site;
   private final Monitoring monitoring;
   private final Set<TypedText> typed = new LinkedHashSet<>();
@@ -32,6 +35,7 @@ public final class Checklists {
    */
   public Checklists(List<Runbook> runbooks, SiteRecorder site, Monitoring monitoring) {
     this.runbooks = RunbookPack.adapted(runbooks, monitoring);
+    this.given = List.copyOf(runbooks);
     this.site = site;
     this.monitoring = monitoring;
     this.evaluator = new ConditionEvaluator(site, monitoring, typed);
@@ -39,6 +43,27 @@ public final class Checklists {
 
   public List<Runbook> runbooks() {
     return runbooks;
+  }
+
+  /**
+   * The team's runbooks, that of a drill, and the built-in ones of the scenario's systems. The
+   * others still open by name.
+   */
+  List<Runbook> listed() {
+    Scenario scenario = monitoring.scenario();
+    PresentSystems present = new PresentSystems(scenario);
+    Set<String> unlisted =
+        given.stream()
+            .filter(
+                each ->
+                    RunbookPack.standard().contains(each)
+                        || RunbookPack.of(scenario.model()).contains(each))
+            .map(Runbook::name)
+            .filter(name -> !present.hasRunbook(name))
+            .filter(
+                name -> scenario.drill().filter(drill -> drill.runbook().equals(name)).isEmpty())
+            .collect(Collectors.toSet());
+    return runbooks.stream().filter(each -> !unlisted.contains(each.name())).toList();
   }
 
   /** Whether one of a runbook's alerts is firing. */

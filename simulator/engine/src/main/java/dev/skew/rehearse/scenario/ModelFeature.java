@@ -101,7 +101,9 @@ public enum ModelFeature {
   /** A store node has a file of JVM options, in which it can be set to replace itself. */
   NODE_REPLACEMENT(Model.V4),
   /** A planned fault of a system starts at the same time whatever the ranges of the rules. */
-  FIXED_WARM_UP(Model.V5);
+  FIXED_WARM_UP(Model.V5),
+  /** {@code chaos scrape drop} is refused for a job or a node without scrape targets. */
+  DROPS_NEED_TARGETS(Model.V5);
 
   private final Model first;
 

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.monitor.LostTelemetry;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
@@ -194,11 +195,19 @@ public final class ApplicableFaults {
         return false;
       }
       FaultScript script = FaultGrammar.parse(line);
+      if (script.steps().stream().anyMatch(this::lacksTargets)) {
+        return false;
+      }
       return Feasibility.refusals(script, scope).isEmpty()
           || (script.steps().size() > 1 && Feasibility.refusals(script, scopeOf(line)).isEmpty());
     } catch (FaultSyntaxException e) {
       return false;
     }
+  }
+
+  /** Validation does not see scrape targets, and frozen models accept such a command. */
+  private boolean lacksTargets(FaultScript.Step step) {
+    return step.command().fault() instanceof LostTelemetry lost && !lost.hasTargetsIn(system);
   }
 
   /** A command can refer to what another one in its line creates. */

@@ -115,7 +115,7 @@ record RuleCheck(
         List<String> notes) {
       List<AlertDelivery> pages = outcome.audit().pages();
       List<Result> results = new ArrayList<>();
-      for (var rule : AlertingConfig.of(outcome.monitoring().ruleGroups()).alerts()) {
+      for (var rule : outcome.audit().alerts()) {
         results.add(result(rule, pages));
       }
       for (SkippedRule rule : alerting.skipped()) {

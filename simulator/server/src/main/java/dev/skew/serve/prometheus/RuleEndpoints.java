@@ -34,7 +34,7 @@ record RuleEndpoints(
     RuleFilter filter = RuleFilter.of(parameters);
     Map<String, List<RuleStatus>> groups = new LinkedHashMap<>();
     for (RuleStatus rule : monitoring.rules()) {
-      if (filter.matches(rule)) {
+      if (filter.matches(rule) && monitoring.isListed(rule.rule())) {
         groups.computeIfAbsent(token(rule.group()), key -> new ArrayList<>()).add(rule);
       }
     }

@@ -52,7 +52,9 @@ final class SilentAlerts {
     List<Rule.Alerting> paging = audit.pagingRules();
     for (RuleGroup group : monitoring.ruleGroups()) {
       for (Rule rule : group.rules()) {
-        if (rule instanceof Rule.Alerting alert && paging.contains(alert)) {
+        if (rule instanceof Rule.Alerting alert
+            && paging.contains(alert)
+            && monitoring.isListed(alert)) {
           analysis.diagnose(alert, group.intervalMillis()).ifPresent(silent::add);
         }
       }

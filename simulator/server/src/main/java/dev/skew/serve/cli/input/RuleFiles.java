@@ -8,6 +8,7 @@ import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.ruletest.RuleTestWriter;
 import dev.skew.observe.ruletest.ScrapedRun;
+import dev.skew.rehearse.monitor.PresentSystems;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
@@ -56,10 +57,10 @@ public record RuleFiles(
     return new RuleFiles(paths, groups, model, files, loader.notes());
   }
 
-  /** The same, but without paths, the built-in rules under the profile of a system. */
+  /** The same, but without paths, the built-in rules that apply to a system, under its profile. */
   public static RuleFiles onSystem(List<Path> paths, Scenario system) {
     return paths.isEmpty()
-        ? new RuleFiles(paths, system.builtInRules(), system.model())
+        ? new RuleFiles(paths, new PresentSystems(system).rules(), system.model())
         : read(paths, system.model(), system.monitoring().dialect());
   }
 

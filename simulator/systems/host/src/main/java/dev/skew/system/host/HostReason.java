@@ -6,6 +6,7 @@ import dev.skew.kernel.ReasonCode;
 enum HostReason implements ReasonCode {
   PROCESS_EXISTS("{0} already has a process {1}; choose another name with --process"),
   NO_SUCH_PROCESS("{0} runs no process {1}; list its processes with ps"),
+  NO_SCRAPE_TARGETS("the scenario has no such scrape target; query up for its jobs and nodes"),
   NOT_A_FIREWALL_FAULT(
       "a firewall can only drop packets, without correlation or bursts; use --cause qdisc or switch"),
   NO_SUCH_RULE("{0} has no rule {1} in that chain; list its rules with iptables -L --line-numbers"),

@@ -3,9 +3,15 @@ package dev.skew.system.host;
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.monitor.LostTelemetry;
 import dev.skew.rehearse.monitor.ScrapeQuirk;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Refusal;
+import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.FaultType;
 import dev.skew.world.fault.spi.Flag;
 import java.util.List;
@@ -31,6 +37,7 @@ final class ScrapeFaults {
               "remove targets from service discovery, so that their series disappear",
               args -> new LostTelemetry(args.get(JOB), args.get(NODE), args.get(KEEP_TARGETS)))
           .validate(ScrapeFaults::validate)
+          .refuse(ScrapeFaults::refuse)
           .naming(ScrapeFaults::placeOf)
           .drill(HostClasses.named("lost-telemetry"));
 
@@ -51,10 +58,36 @@ final class ScrapeFaults {
   private ScrapeFaults() {}
 
   private static Optional<Reason> validate(LostTelemetry fault, FaultScope scope) {
-    List<String> jobs = ScrapeJob.all().stream().map(ScrapeJob::label).toList();
+    List<String> jobs =
+        ScrapeJob.all().stream()
+            .filter(job -> mayHaveTargets(job, scope))
+            .map(ScrapeJob::label)
+            .toList();
     List<String> nodes = scope.members().stream().map(each -> each.id().name()).toList();
     return Refusal.ifUnknown("job", fault.job(), jobs)
         .or(() -> Refusal.ifUnknown("node", fault.node(), nodes));
+  }
+
+  /** While a file is read, only the jobs of absent systems are known to have no targets. */
+  private static boolean mayHaveTargets(ScrapeJob job, FaultScope scope) {
+    if (!(scope instanceof Names file)
+        || !file.isTopologyValid()
+        || !ModelFeature.DROPS_NEED_TARGETS.isIn(file.model())) {
+      return true;
+    }
+    return SystemSchema.all().stream()
+        .filter(system -> ScrapeJob.ofRole(system.name()).contains(job))
+        .allMatch(system -> Placed.hasServers(system.name(), scope));
+  }
+
+  private static Optional<Reason> refuse(ActiveFault<LostTelemetry> active) {
+    return active
+        .targets()
+        .find(Cluster.class)
+        .map(Cluster::scenario)
+        .filter(scenario -> ModelFeature.DROPS_NEED_TARGETS.isIn(scenario.model()))
+        .filter(scenario -> !active.fault().hasTargetsIn(scenario))
+        .map(scenario -> HostReason.NO_SCRAPE_TARGETS.with());
   }
 
   /** A job is a place only if it scrapes the servers of one role. */

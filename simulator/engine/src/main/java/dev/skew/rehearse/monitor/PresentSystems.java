@@ -1,0 +1,82 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.catalog.CatalogSource;
+import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.scenario.Names;
+import dev.skew.rehearse.scenario.Placed;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.SystemSchema;
+import dev.skew.world.plugin.Plugins;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Selects the built-in alerts and runbooks of the systems that a scenario has. Those of no system
+ * always apply.
+ */
+public final class PresentSystems {
+
+  private final Scenario scenario;
+
+  // Whether one of the systems that name a file or an alert is present. Never iterated.
+  private final Map<String, Boolean> files = new HashMap<>();
+  private final Map<String, Boolean> alerts = new HashMap<>();
+
+  public PresentSystems(Scenario scenario) {
+    this.scenario = scenario;
+    for (CatalogSource system : Plugins.of(CatalogSource.class)) {
+      boolean isPresent =
+          !(system instanceof SystemSchema) || Placed.hasServers(system.name(), Names.of(scenario));
+      system.catalogFiles().forEach(file -> files.put(file, isPresent));
+      system.sharedAlerts().forEach(alert -> alerts.merge(alert, isPresent, Boolean::logicalOr));
+    }
+  }
+
+  public boolean hasRunbook(String name) {
+    return files.getOrDefault(EntryKind.RUNBOOK.directory() + name + ".yml", true);
+  }
+
+  /** The built-in rules without the alerts of absent systems. */
+  public List<RuleGroup> rules() {
+    return scenario.builtInRules().stream()
+        .map(group -> group.only(rule -> has(group, rule)))
+        .filter(group -> !group.rules().isEmpty())
+        .toList();
+  }
+
+  /**
+   * The alerts to leave out of lists. There are none among rules that the user has chosen, who must
+   * learn that they cannot fire.
+   */
+  Set<String> absentAlerts(List<RuleGroup> requested) {
+    if (!areBuiltIn(requested)) {
+      return Set.of();
+    }
+    Set<String> names = new TreeSet<>(RulePack.alertNames(requested));
+    names.removeAll(RulePack.alertNames(rules()));
+    return names;
+  }
+
+  /** With or without the names of the profile. A sandbox has parsed a copy of its own. */
+  private boolean areBuiltIn(List<RuleGroup> groups) {
+    List<Expr> given = expressions(groups);
+    return given.equals(expressions(scenario.model().rules()))
+        || given.equals(expressions(scenario.builtInRules()));
+  }
+
+  private static List<Expr> expressions(List<RuleGroup> groups) {
+    return groups.stream().flatMap(group -> group.rules().stream()).map(Rule::expression).toList();
+  }
+
+  private boolean has(RuleGroup group, Rule rule) {
+    boolean hasFile = files.getOrDefault(EntryKind.RULES.directory() + group.file(), true);
+    return !(rule instanceof Rule.Alerting) || alerts.getOrDefault(rule.name(), hasFile);
+  }
+}
