@@ -161,8 +161,8 @@ public record ActionItems(
             episodes.anyMatch(each -> each.alertName().equals(rule.name())),
             "the alert is pending, but the replay is too short for its duration");
         run.faults(changed.scenario())
-            .whyNotExercised(rule, faultNanos(), changed.endNanos())
-            .ifPresent(reason -> refuseIf(true, "not exercised: " + reason));
+            .whyUntested(rule, faultNanos(), changed.endNanos())
+            .ifPresent(reason -> refuseIf(true, reason));
       }
       long activeNanos =
           first.map(each -> run.nanosAt(each.activeAtMillis())).orElse(Long.MAX_VALUE);

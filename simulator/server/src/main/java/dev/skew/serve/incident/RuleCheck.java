@@ -194,8 +194,7 @@ record RuleCheck(
         untested = Optional.of("it needs a longer lead-up to the impact than the replay has");
       } else if (untested.isEmpty() && caused.isEmpty()) {
         long endNanos = outcome.report().virtualNanos();
-        untested =
-            faults.whyNotExercised(rule, faultNanos, endNanos).map("not exercised: "::concat);
+        untested = faults.whyUntested(rule, faultNanos, endNanos);
       }
       String doubt = untested.orElseGet(() -> doubt(rule));
       if (!doubt.isEmpty() || caused.isEmpty()) {

@@ -7,8 +7,6 @@ import dev.skew.observe.alert.RuleReplay;
 import dev.skew.observe.alert.RuleSetup;
 import dev.skew.observe.alert.TransitionSink;
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.PromqlException;
-import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.TimeSeriesStore;
@@ -150,20 +148,7 @@ final class HistoryReplay implements TransitionSink {
             new TimeRange(from - offset, Math.min(from + page, range.toMillis()) - 1 - offset));
       }
     }
-    return pages.stream()
-        .flatMap(each -> query(expression, each.fromMillis(), each.toMillis(), step));
-  }
-
-  private Stream<Samples> query(Expr expression, long from, long to, long step) {
-    try {
-      return setup.engine().range(expression, setup.source(), from, to, step).series().stream()
-          .map(PromqlResult.Points::samples);
-    } catch (PromqlException e) {
-      long middle = from + (to - from) / step / 2 * step;
-      return to - from < step
-          ? Stream.empty()
-          : Stream.concat(
-              query(expression, from, middle, step), query(expression, middle + step, to, step));
-    }
+    StepwiseQuery query = new StepwiseQuery(setup.engine(), setup.source(), expression, step);
+    return pages.stream().flatMap(each -> query.between(each.fromMillis(), each.toMillis()));
   }
 }

@@ -6,9 +6,10 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.ValueType;
+import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.SeriesSource;
+import dev.skew.rehearse.backtest.StepwiseQuery;
 import dev.skew.rehearse.monitor.AlertAudit;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -154,18 +155,12 @@ final class SilentAlerts {
 
   /** The value that came closest to satisfying a comparison; empty if there were no samples. */
   private OptionalDouble nearest(Expr expression, BinaryOperator operator, long stepMillis) {
-    try {
-      DoubleStream values =
-          engine
-              .range(expression, series, alerts.dates().startMillis(), endMillis, stepMillis)
-              .series()
-              .stream()
-              .flatMapToDouble(points -> points.samples().values())
-              .filter(value -> !Double.isNaN(value));
-      return isUpwards(operator) ? values.max() : values.min();
-    } catch (PromqlException e) {
-      return OptionalDouble.empty(); // the rule could not be evaluated either
-    }
+    DoubleStream values =
+        new StepwiseQuery(engine, series, expression, stepMillis)
+            .between(alerts.dates().startMillis(), endMillis)
+            .flatMapToDouble(Samples::values)
+            .filter(value -> !Double.isNaN(value));
+    return isUpwards(operator) ? values.max() : values.min();
   }
 
   private static Expr stripParentheses(Expr expression) {

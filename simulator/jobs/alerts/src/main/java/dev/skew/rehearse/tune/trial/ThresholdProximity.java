@@ -3,8 +3,9 @@ package dev.skew.rehearse.tune.trial;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.RuleSetup;
-import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.telemetry.Samples;
+import dev.skew.rehearse.backtest.StepwiseQuery;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.HashMap;
@@ -101,17 +102,10 @@ public record ThresholdProximity(
 
   private static double[] values(
       Threshold threshold, RuleSetup setup, long from, long to, long step) {
-    try {
-      return setup
-          .engine()
-          .range(threshold.measured(), setup.source(), from, to, step)
-          .series()
-          .stream()
-          .flatMapToDouble(points -> points.samples().values())
-          .toArray();
-    } catch (PromqlException e) {
-      return new double[0]; // the query failed, so there is no value
-    }
+    return new StepwiseQuery(setup.engine(), setup.source(), threshold.measured(), step)
+        .between(from, to)
+        .flatMapToDouble(Samples::values)
+        .toArray();
   }
 
   /** Combines several runs. */
