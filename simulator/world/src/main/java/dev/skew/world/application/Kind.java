@@ -1,5 +1,6 @@
 package dev.skew.world.application;
 
+import dev.skew.kernel.text.Keyword;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -77,6 +78,7 @@ public sealed interface Kind {
    * @param maxDeliveries the deliveries after which a message is dead-lettered; 0 for no limit
    * @param redelivery the pause after a failed delivery
    * @param maxLength the messages from which it rejects further ones; 0 for no limit
+   * @param onFailure empty if the scenario does not say; a failed message then blocks
    */
   record MessageQueue(
       String consumer,
@@ -84,8 +86,20 @@ public sealed interface Kind {
       int partitions,
       int maxDeliveries,
       Duration redelivery,
-      int maxLength)
-      implements Kind {}
+      int maxLength,
+      Optional<OnFailure> onFailure)
+      implements Kind {
+
+    /** What becomes of a failed message until it is delivered again. */
+    public enum OnFailure implements Keyword {
+      /** It holds up its partition, as in Kafka or in a message group of an SQS FIFO queue. */
+      BLOCK,
+      /** Later messages pass it, and it still counts in the backlog, as in RabbitMQ. */
+      REQUEUE,
+      /** Later messages pass it, and the metrics leave it out, as in an SQS standard queue. */
+      HIDE
+    }
+  }
 
   /**
    * Another organization's service, which is not monitored.

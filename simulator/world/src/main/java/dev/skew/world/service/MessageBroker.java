@@ -2,6 +2,7 @@ package dev.skew.world.service;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.world.application.Kind;
+import dev.skew.world.application.Kind.MessageQueue.OnFailure;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
 import java.util.ArrayList;
@@ -9,7 +10,8 @@ import java.util.List;
 
 /**
  * A queue that pushes the messages of each partition to a consumer in order, one at a time. A
- * message that fails is delivered again after a pause, and holds up those behind it.
+ * message that fails is delivered again after a pause; {@link OnFailure} decides whether it holds
+ * up those behind it.
  */
 final class MessageBroker implements Behavior {
   /** The gain of the smoothed processing time. */
@@ -22,6 +24,7 @@ final class MessageBroker implements Behavior {
 
   private final ServiceContext context;
   private final Kind.MessageQueue settings;
+  private final OnFailure onFailure;
   private final Dependency consumer;
   private final String name;
   private final List<Courier> couriers = new ArrayList<>();
@@ -37,6 +40,7 @@ final class MessageBroker implements Behavior {
       ServiceContext context, Kind.MessageQueue settings, StepRunner steps, DurableState durable) {
     this.context = context;
     this.settings = settings;
+    this.onFailure = settings.onFailure().orElse(OnFailure.BLOCK);
     this.consumer = steps.dependency(settings.consumer());
     this.name = context.service().name();
     for (int i = 0; i < settings.partitions(); i++) {
@@ -109,12 +113,17 @@ final class MessageBroker implements Behavior {
   public void collect(SignalSink sink) {
     long oldestNanos = 0;
     for (Courier courier : couriers) {
+      long backlog =
+          onFailure == OnFailure.HIDE
+              ? courier.partition.visibleDepth()
+              : courier.partition.depth();
       // Of the sampled messages in one delivery, the real queue would hold only the first.
-      long depth = courier.partition.depth() - Math.max(0, courier.inDelivery - 1);
+      long depth = backlog - Math.max(0, courier.inDelivery - 1);
       depth += context.nowNanos() < courier.sequenceEndNanos ? 1 : 0;
       sink.value(
           Signal.QUEUE_DEPTH, List.of(name, Integer.toString(courier.index)), (double) depth);
-      oldestNanos = Math.max(oldestNanos, courier.partition.ageNanos(context.nowNanos()));
+      oldestNanos =
+          Math.max(oldestNanos, courier.partition.reportedAgeNanos(onFailure, context.nowNanos()));
     }
     sink.value(Signal.QUEUE_OLDEST_AGE, List.of(name), (double) oldestNanos / SimTime.SECOND);
     long consumers = consumer.balancer.upCount();
@@ -140,6 +149,11 @@ final class MessageBroker implements Behavior {
     private int pending;
     private int failed;
 
+    /** Of the failed messages, those that reached no consumer. */
+    private int unreceived;
+
+    private boolean awaitsRetry;
+
     /** How many sampled messages go together. It doubles with each success after a failure. */
     private int window = Integer.MAX_VALUE;
 
@@ -149,7 +163,12 @@ final class MessageBroker implements Behavior {
     }
 
     void deliver() {
-      if (isBusy || partition.depth() == 0) {
+      if (isBusy) {
+        return;
+      }
+      partition.restoreDue(context.nowNanos());
+      if (partition.visibleDepth() == 0) {
+        partition.nextDueNanos().ifPresent(this::awaitRetry);
         return;
       }
       isBusy = true;
@@ -160,6 +179,7 @@ final class MessageBroker implements Behavior {
       inDelivery = (int) Math.min(partition.headCount(), Math.min(window, sampleSize));
       pending = inDelivery;
       failed = 0;
+      unreceived = 0;
       nextKey = (nextKey + 1) % KEYS;
       Job job = Job.internal("", "key-" + nextKey, context.nowNanos());
       Envelope.Purpose purpose =
@@ -177,6 +197,7 @@ final class MessageBroker implements Behavior {
         processingNanos += (elapsedNanos - processingNanos) / (processingNanos == 0 ? 1 : GAIN);
       } else {
         failed += count;
+        unreceived += result.isResponse() || result.equals(Result.TIMEOUT) ? 0 : count;
       }
       if (pending == 0) {
         long pauseNanos = inDelivery == 0 ? 0 : settle();
@@ -197,6 +218,10 @@ final class MessageBroker implements Behavior {
         window = (int) Math.min(2L * window, sampleSize);
         return sequenceNanos;
       }
+      if (onFailure != OnFailure.BLOCK) {
+        setAside(failed - unreceived);
+        return unreceived > 0 ? SimTime.SECOND : (long) ((inDelivery - 1) * processingNanos);
+      }
       window = 1;
       // If all have failed, the first would have held up the others.
       int failures = acknowledged == 0 ? 1 : failed;
@@ -207,6 +232,32 @@ final class MessageBroker implements Behavior {
       }
       count(Signal.QUEUE_REDELIVERED, failures);
       return sequenceNanos + Math.min(failures, MAX_PAUSES) * settings.redelivery().toNanos();
+    }
+
+    private void setAside(int messages) {
+      if (messages == 0) {
+        return;
+      }
+      if (partition.headFailures() + 1 == settings.maxDeliveries()) {
+        partition.remove(messages);
+        recordDeadLetters(messages);
+      } else {
+        partition.setAside(messages, context.nowNanos() + settings.redelivery().toNanos());
+        count(Signal.QUEUE_REDELIVERED, messages);
+      }
+    }
+
+    private void awaitRetry(long dueNanos) {
+      if (!awaitsRetry) {
+        awaitsRetry = true;
+        // Timers follow the machine's clock, so a very short one might not advance the time.
+        context.after(
+            Math.max(SimTime.MILLISECOND, dueNanos - context.nowNanos()),
+            () -> {
+              awaitsRetry = false;
+              deliver();
+            });
+      }
     }
 
     private void resumeAfter(long nanos) {
@@ -224,7 +275,9 @@ final class MessageBroker implements Behavior {
     }
 
     void skipFailing() {
-      if (partition.deliveries > 0) {
+      if (partition.removeNextRetry()) {
+        recordDeadLetters(1);
+      } else if (partition.deliveries > 0) {
         inDelivery = 0;
         partition.remove(1);
         recordDeadLetters(1);

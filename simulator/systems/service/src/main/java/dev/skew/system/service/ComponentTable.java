@@ -14,6 +14,7 @@ import dev.skew.rehearse.scenario.Values;
 import dev.skew.system.service.HandlerTable.EndpointParts;
 import dev.skew.system.service.HandlerTable.JobParts;
 import dev.skew.world.application.Kind;
+import dev.skew.world.application.Kind.MessageQueue.OnFailure;
 import dev.skew.world.application.Tokens;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -194,7 +195,7 @@ final class ComponentTable {
   private static final ObjectShape<Kind.MessageQueue> QUEUE_SHAPE =
       ObjectShape.of(
               "message-queue",
-              new Kind.MessageQueue("", "", 1, 0, Duration.ofSeconds(1), 0),
+              new Kind.MessageQueue("", "", 1, 0, Duration.ofSeconds(1), 0, Optional.empty()),
               "A generic durable queue with one instance. A call to it publishes a message.")
           .with(
               Field.required(
@@ -227,6 +228,11 @@ final class ComponentTable {
               Scalars.count(0, 1_000_000_000),
               Kind.MessageQueue::maxLength,
               "Messages in all partitions from which a publication fails with 503; 0 for no limit.")
+          .field(
+              "onFailure",
+              Shapes.optional(Shapes.choice(List.of(OnFailure.values()), OnFailure::label)),
+              Kind.MessageQueue::onFailure,
+              "Whether a failed message blocks its partition (Kafka), lets later ones pass (requeue; RabbitMQ), or is also left out of the metrics (hide; SQS). Default: block, but skew tune follows the queue's metric preset.")
           .makeRecord();
 
   private static final ObjectShape<Kind.External> EXTERNAL_SHAPE =

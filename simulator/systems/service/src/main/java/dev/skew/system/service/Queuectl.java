@@ -98,7 +98,7 @@ record Queuectl(Hosts hosts, Call call, Arguments args) {
             ChaosLine.chaos(new ComponentFaults.Skip(queue, (int) index)),
             "moved 1 message from partition " + index + " to the dead letters of " + queue,
             "queuectl: ");
-    return partition.startsWithPoison()
+    return partition.failsOnPoison()
         ? skip
         : Hazard.minor(
                 queue,

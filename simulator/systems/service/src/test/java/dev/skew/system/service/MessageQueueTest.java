@@ -6,6 +6,7 @@ import static dev.skew.world.meter.Signal.QUEUE_CONSUMERS;
 import static dev.skew.world.meter.Signal.QUEUE_DEAD_LETTERED;
 import static dev.skew.world.meter.Signal.QUEUE_DEPTH;
 import static dev.skew.world.meter.Signal.QUEUE_OLDEST_AGE;
+import static dev.skew.world.meter.Signal.QUEUE_REDELIVERED;
 import static dev.skew.world.meter.Signal.REQUEST_DURATION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -122,6 +123,56 @@ class MessageQueueTest {
       assertThat(run.advanceTo(6).value("web", MESSAGE_DURATION, "success"))
           .isPositive()
           .isEqualTo(run.value("web", REQUEST_DURATION, "/orders"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {FULL, SAMPLED})
+  void aHiddenPoisonMessageBlocksNothingAndHasNoAgeAfterThreeReceives(String open) {
+    try (ApplicationRun run = run("onFailure: hide, redelivery: 10s", open)) {
+      run.perform("chaos service poison --service tasks").advanceTo(25);
+      assertThat(run.value("tasks", QUEUE_OLDEST_AGE)).isCloseTo(15, within(0.1));
+
+      assertThat(run.increase(55, "tasks", QUEUE_ACKNOWLEDGED))
+          .isCloseTo(30 * 50, withinPercentage(20));
+      assertThat(run.value("tasks", QUEUE_OLDEST_AGE)).isLessThan(1);
+      assertThat(run.value("tasks", QUEUE_REDELIVERED)).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void aRequeuedPoisonMessageBlocksNothingButAgesUntilItIsSkipped() {
+    try (ApplicationRun run = run("onFailure: requeue, redelivery: 3s", FULL)) {
+      run.perform("chaos service poison --service tasks").advanceTo(30);
+      assertThat(run.value("tasks", QUEUE_DEPTH)).isBetween(1.0, 15.0);
+      assertThat(run.value("tasks", QUEUE_OLDEST_AGE)).isCloseTo(20, within(0.1));
+
+      run.perform("chaos service skip --service tasks").advanceTo(32);
+      assertThat(run.value("tasks", QUEUE_OLDEST_AGE)).isLessThan(1);
+      assertThat(run.value("tasks", QUEUE_DEAD_LETTERED)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void hiddenMessagesAreNotInTheBacklogAndAreDeadLetteredAtTheLimit() {
+    try (ApplicationRun run =
+        run("onFailure: hide, redelivery: 20s, maxDeliveries: 2", "rate: 10/s")) {
+      run.perform("chaos service fail --service worker").advanceTo(29);
+      assertThat(run.value("tasks", QUEUE_DEPTH)).isLessThan(5);
+      assertThat(run.value("tasks", QUEUE_DEAD_LETTERED)).isZero();
+
+      assertThat(run.increase(50, "tasks", QUEUE_DEAD_LETTERED))
+          .isCloseTo(200, withinPercentage(20));
+    }
+  }
+
+  @Test
+  void messagesThatNoConsumerReceivesAreNotHidden() {
+    try (ApplicationRun run = run("onFailure: hide", FULL)) {
+      run.perform("chaos node crash --kind kill --nodes worker-0").advanceTo(50);
+
+      assertThat(run.value("tasks", QUEUE_OLDEST_AGE)).isCloseTo(40, within(1.0));
+      assertThat(run.value("tasks", QUEUE_DEPTH)).isCloseTo(40 * 50, withinPercentage(10));
     }
   }
 }
