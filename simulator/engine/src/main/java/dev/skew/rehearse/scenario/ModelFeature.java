@@ -100,6 +100,8 @@ public enum ModelFeature {
   REMOVED_NODES(Model.V4),
   /** A store node has a file of JVM options, in which it can be set to replace itself. */
   NODE_REPLACEMENT(Model.V4),
+  /** A plan gives a queue without {@code onFailure} the behavior of the product in its metrics. */
+  QUEUE_PRODUCTS(Model.V5),
   /** A planned fault of a system starts at the same time whatever the ranges of the rules. */
   FIXED_WARM_UP(Model.V5),
   /** {@code chaos scrape drop} is refused for a job or a node without scrape targets. */

@@ -123,7 +123,8 @@ public final class TuneSections {
   private TuneSection runNotes() {
     TuneSection section = TuneSection.of("Notes");
     tuning.notes().stream()
-        .filter(each -> !each.contains(": runs start with "))
+        .filter(Tuning.Note::isCaveat)
+        .map(Tuning.Note::text)
         .forEach(section::addParagraph);
     return section;
   }
@@ -423,7 +424,7 @@ public final class TuneSections {
           note -> rulesByNote.computeIfAbsent(note, key -> new ArrayList<>()).add(rule.name()));
     }
     addByText(section, rulesByNote, MAX_LISTED);
-    tuning.notes().forEach(section::addParagraph);
+    tuning.notes().forEach(each -> section.addParagraph(each.text()));
     if (report.plan().isPresent() && map.isEmpty() && !evaluated.isEmpty()) {
       report.plan().get().scenarios().stream()
           .filter(each -> !each.description().isEmpty())

@@ -269,7 +269,7 @@ class TuningAnalysisTest {
 
     Tuning tuning = tune(Tuner.Setup.of(ruleSet, List.of(), Seeds.of(1, 2)).history(history(1)));
 
-    assertThat(tuning.notes()).anyMatch(note -> note.endsWith("0 of 1 rules tested"));
+    assertThat(tuning.notes()).anyMatch(note -> note.text().endsWith("0 of 1 rules tested"));
     assertThat(tuning.rules().get(0).notes())
         .anyMatch(note -> note.startsWith("not tested on history"));
   }

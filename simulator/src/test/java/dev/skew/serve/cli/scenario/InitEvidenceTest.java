@@ -340,7 +340,7 @@ class InitEvidenceTest {
   void aServerWithADeadLetterQueueConsumesWhatOthersPublish() throws IOException {
     assertThat(manifests(deployment("web", 2, env("SQS_QUEUE_NAME<events SQS_DLQ_NAME<events"))))
         .contains("sqs -> web\n");
-    assertThat(project.scenario()).contains("from: sqs-publishers, to: sqs");
+    assertThat(project.scenario()).contains("from: sqs-publishers, to: sqs", "onFailure: hide");
     String rules =
         "groups: [{ name: a, rules: [{ alert: A, expr: 'aws_sqs_approximate_age_of_oldest_message_maximum{queue_name=\"events\"} > 9' }] }]";
     assertThat(

@@ -3,6 +3,7 @@ package dev.skew.rehearse.tune.advice;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.advice.Tuning.Note;
 import dev.skew.rehearse.tune.rule.Lookback;
 import dev.skew.rehearse.tune.trial.Experiment;
 import dev.skew.rehearse.tune.trial.TrialRunner;
@@ -17,11 +18,11 @@ import java.util.stream.Stream;
  *
  * @param notes what was added, and for which rules
  */
-record AddedHistory(List<Experiment> experiments, List<String> notes) {
+record AddedHistory(List<Experiment> experiments, List<Note> notes) {
 
   static AddedHistory to(Tuner.Setup setup) {
     List<Experiment> experiments = new ArrayList<>();
-    List<String> notes = new ArrayList<>();
+    List<Note> notes = new ArrayList<>();
     for (Experiment each : setup.experiments()) {
       Scenario scenario = each.scenario();
       Predicate<Rule.Alerting> isTested =
@@ -39,28 +40,29 @@ record AddedHistory(List<Experiment> experiments, List<String> notes) {
       experiments.add(new Experiment(filled, each.faults(), each.rotates()));
 
       if (!filled.history().isZero()) {
-        notes.add(
+        String text =
             "%s: runs start with %s of healthy history%s"
                 .formatted(
                     scenario.name(),
                     Durations.format(filled.history().toMillis()),
                     filled.history().equals(scenario.history())
                         ? ""
-                        : ", added for " + Lookback.describe(unfilled)));
+                        : ", added for " + Lookback.describe(unfilled));
+        notes.add(new Note(text, false));
       }
       Lookback.warning(setup.ruleSet().groups(), isTested, filled)
-          .ifPresent(warning -> notes.add(scenario.name() + ": " + warning));
+          .ifPresent(warning -> notes.add(Note.caveat(scenario.name() + ": " + warning)));
     }
     return new AddedHistory(List.copyOf(experiments), List.copyOf(notes));
   }
 
   /** The notes, and any doubts about the history of a seed. */
-  List<String> notesWithWarnings(long seed, TrialRunner runner) {
-    List<String> all = new ArrayList<>(notes);
+  List<Note> notesWithWarnings(long seed, TrialRunner runner) {
+    List<Note> all = new ArrayList<>(notes);
     for (Experiment each : experiments) {
       runner
           .historyWarnings(each.idle(seed, false))
-          .forEach(warning -> all.add(each.scenario().name() + ": " + warning));
+          .forEach(warning -> all.add(Note.caveat(each.scenario().name() + ": " + warning)));
     }
     return all;
   }

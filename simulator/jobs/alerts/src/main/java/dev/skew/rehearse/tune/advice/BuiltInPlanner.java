@@ -280,9 +280,12 @@ final class BuiltInPlanner implements Planner {
             .flatMap(each -> each.withRuntime(planned.topology(), runtime, rate).stream())
             .findFirst()
             .orElse(planned.topology());
-    return ServiceNames.adapt(
-        planned.rewrite(text -> text.equals(planned.topology()) ? topology : text),
-        adoption.profile(),
-        !runtime.isEmpty());
+    PlannedScenario named =
+        ServiceNames.adapt(
+            planned.rewrite(text -> text.equals(planned.topology()) ? topology : text),
+            adoption.profile(),
+            !runtime.isEmpty());
+    QueueProducts queues = QueueProducts.plannedFor(named.only(List.of()).read(), adoption);
+    return named.rewrite(text -> text.equals(named.topology()) ? queues.writeInto(text) : text);
   }
 }

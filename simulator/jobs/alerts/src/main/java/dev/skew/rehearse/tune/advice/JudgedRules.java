@@ -80,6 +80,9 @@ record JudgedRules(
     Runtimes runtimes = Runtimes.of(setup, adoption);
     for (int i = 0; i < all.size(); i++) {
       Verdict verdict = verdicts.get(i);
+      if (QueueProducts.misleads(setup, adoption, adoption.of(all.get(i).rule()))) {
+        facts.set(i, facts.get(i).withBasis(Basis.ASSUMED));
+      }
       if (verdict.kind() == Verdict.Kind.NOT_REACHED
           && runtimes.leavesOpen(adoption.of(all.get(i).rule()))) {
         facts.set(i, facts.get(i).withBasis(Basis.ASSUMED));

@@ -85,7 +85,7 @@ final class SystemPlanner implements Planner {
     ruleSets.put(RuleRuns.TUNED, current);
     against.ifPresent(old -> ruleSets.put(RuleRuns.OLD, old));
     this.system = adoption.system().orElseThrow().withMonitoring(adoption.profile());
-    this.topology = topology;
+    this.topology = QueueProducts.plannedFor(system, adoption).writeInto(topology);
     this.routing = current.routing();
     this.presumed = new PresumedPages(ruleSets);
     this.workloads = steady(system);
@@ -414,8 +414,10 @@ final class SystemPlanner implements Planner {
 
   private Scenario variant(PlannedScenario planned, List<TimelineEntry> timeline) {
     PlanTiming timing = planned.timing();
+    // Only the plan's own text has the behavior that it gives to queues.
+    Scenario.Machinery machinery = planned.only(List.of()).read().machinery();
     return Experiment.variant(
-            system, timeline, Duration.ofMillis(timing.durationMillis()), workloads)
+            system, machinery, timeline, Duration.ofMillis(timing.durationMillis()), workloads)
         .withHistory(Duration.ofMillis(timing.historyMillis()));
   }
 }

@@ -36,9 +36,9 @@ import java.util.stream.Stream;
  * @param detectionErrors in the order of the runs
  * @param paged the notifications that page
  * @param baseline the routine events that were run
- * @param notes caveats about the result as a whole
+ * @param notes about the result as a whole
  * @param assumptions those of the scenarios
- * @param runtimes sentences on the runtimes that the verdicts assume
+ * @param runtimes sentences on the runtimes and queues that the verdicts assume
  * @param map present if the runs were on a team's own system
  * @param oldMap the same for the earlier rules or system
  */
@@ -58,7 +58,7 @@ public record Tuning(
     List<DetectionError> detectionErrors,
     Score paged,
     List<Routine> baseline,
-    List<String> notes,
+    List<Note> notes,
     List<String> assumptions,
     List<String> runtimes,
     Optional<CoverageMap> map,
@@ -91,6 +91,17 @@ public record Tuning(
         runtimes,
         map,
         Optional.of(old));
+  }
+
+  /**
+   * A remark on the runs.
+   *
+   * @param isCaveat false if it only describes what went as planned
+   */
+  public record Note(String text, boolean isCaveat) {
+    static Note caveat(String text) {
+      return new Note(text, true);
+    }
   }
 
   /** A routine event of a scenario, its weekly rate, and the number of runs that contained it. */

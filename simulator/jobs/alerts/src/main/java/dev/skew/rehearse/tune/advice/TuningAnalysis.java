@@ -43,6 +43,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Turns the outcomes of all runs into a {@link Tuning}. */
 final class TuningAnalysis {
@@ -96,7 +97,7 @@ final class TuningAnalysis {
     return RuleRuns.of(evaluators.get(index), index, outcomes);
   }
 
-  Tuning tuning(String scenario, List<String> setupNotes) {
+  Tuning tuning(String scenario, List<Tuning.Note> setupNotes) {
     Score overall = Score.of(outcomes, RuleRuns.alarmSources(rules));
     List<RuleTuning> results = results();
     Optional<JudgedRules> old =
@@ -105,8 +106,7 @@ final class TuningAnalysis {
     List<Tuning.GroupResult> groups =
         new GroupAnalysis(judged, old, results, outcomes, setup.plan(), advisor(map)).groups();
     List<Addition> additions = groups.stream().flatMap(each -> each.additions().stream()).toList();
-    List<String> notes = new ArrayList<>(setupNotes);
-    notes.addAll(notes(overall));
+    List<String> notes = new ArrayList<>(notes(overall));
     setup.history().ifPresent(each -> notes.addAll(historyNotes(each, results, additions)));
     return new Tuning(
         scenario,
@@ -124,12 +124,15 @@ final class TuningAnalysis {
         detectionErrors(),
         scoreNotifications(SentNotification::isPaging),
         baseline(),
-        List.copyOf(notes),
+        Stream.concat(setupNotes.stream(), notes.stream().map(Tuning.Note::caveat)).toList(),
         setup.experiments().stream()
             .flatMap(each -> each.scenario().assumptions().stream())
             .distinct()
             .toList(),
-        judged.runtimes().sentences(),
+        Stream.concat(
+                judged.runtimes().sentences().stream(),
+                QueueProducts.sentences(setup, judged.adoption()).stream())
+            .toList(),
         map,
         old.flatMap(each -> maps.map(analysis -> analysis.of(each))));
   }

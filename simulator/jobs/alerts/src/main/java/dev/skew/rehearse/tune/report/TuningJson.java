@@ -51,7 +51,7 @@ public final class TuningJson {
     json.putObjects("groups", tuning.groups(), TuningJson::group);
     json.putObjects("mistakes", tuning.detectionErrors(), TuningJson::detectionError)
         .putObjects("baseline", tuning.baseline(), TuningJson::routine)
-        .put("notes", tuning.notes());
+        .put("notes", tuning.notes().stream().map(Tuning.Note::text).toList());
     score(json.putObject("paged"), tuning.paged());
     score(json.putObject("told"), tuning.notified());
     JsonObject receivers = json.putObject("receivers");

@@ -154,6 +154,16 @@ public record Experiment(
       List<TimelineEntry> timeline,
       Duration duration,
       List<Workload> workloads) {
+    return variant(scenario, scenario.machinery(), timeline, duration, workloads);
+  }
+
+  /** The same with other settings of its systems. */
+  public static Scenario variant(
+      Scenario scenario,
+      Scenario.Machinery machinery,
+      List<TimelineEntry> timeline,
+      Duration duration,
+      List<Workload> workloads) {
     return new Scenario(
             scenario.name(),
             scenario.description(),
@@ -161,7 +171,7 @@ public record Experiment(
             scenario.start(),
             duration,
             scenario.topology(),
-            scenario.machinery(),
+            machinery,
             workloads,
             timeline,
             List.of(),

@@ -7,6 +7,7 @@ import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.metrics.Traffic;
 import dev.skew.rehearse.meter.Units;
+import dev.skew.rehearse.scenario.QueueProduct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -145,12 +146,7 @@ final class GraphText {
       case INGRESS -> service.put("ingress", ingress(node));
       case CACHE -> service.put("cache", Entries.of("hitRatio", "90%"));
       case EXTERNAL -> service.put("external", Map.of());
-      case QUEUE -> {
-        Node consumer = node.calls.get(0).to;
-        int partitions = Load.size(load.rate(node) * load.seconds(consumer), 1, MAX_PARTITIONS);
-        service.put(
-            "messageQueue", Entries.of("consumer", consumer.name, "partitions", partitions));
-      }
+      case QUEUE -> service.put("messageQueue", queue(node));
       case APPLICATION -> service.putAll(Entries.of("endpoints", endpoints(node, callees)));
       case STAND_IN, SYSTEM -> {}
     }
@@ -223,5 +219,19 @@ final class GraphText {
         needsTimeout ? timeoutSeconds() + "s" : null,
         "pool",
         pools.of(call));
+  }
+
+  private Map<String, Object> queue(Node node) {
+    Node consumer = node.calls.get(0).to;
+    int partitions = Load.size(load.rate(node) * load.seconds(consumer), 1, MAX_PARTITIONS);
+    Map<String, Object> queue = Entries.of("consumer", consumer.name, "partitions", partitions);
+    node.product
+        .flatMap(each -> QueueProduct.named(each.title()))
+        .ifPresent(
+            product -> {
+              queue.put("onFailure", product.onFailure().label());
+              queue.put(product.retries().getKey(), product.retries().getValue());
+            });
+    return queue;
   }
 }
