@@ -2,7 +2,7 @@ name: cache-stampede
 teaches: "an origin that is sized for a warm cache cannot refill a cold one until load is shed"
 description: >
   The catalog can answer 100 requests/s, and the cache spares it 95% of 400. After a flush, its
-  queue is so long that every answer comes too late, so nothing fills the cache. With a fifth of
+  queue is so long that every answer comes too late, so nothing fills the cache. With 15% of
   the users admitted, the queue drains and the cache fills, and then it can serve them all.
 duration: 9m
 
@@ -32,7 +32,7 @@ workloads:
 
 timeline:
   - { at: 1m, fault: chaos service flush --service cache }
-  - { at: 4m30s, for: 3m, fault: chaos service admit --share 20% }
+  - { at: 4m30s, for: 3m, fault: chaos service admit --share 15% }
 
 expect:
   - { measure: request-success, comparator: at-least, value: 99%, end: 1m }

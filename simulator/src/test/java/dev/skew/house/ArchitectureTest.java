@@ -71,6 +71,7 @@ class ArchitectureTest {
       packages(
           "kernel",
           "world.meter",
+          "world.sampling",
           "world.topology",
           "world.clock",
           "world.network",

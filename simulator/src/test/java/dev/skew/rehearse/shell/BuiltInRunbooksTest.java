@@ -120,7 +120,7 @@ class BuiltInRunbooksTest {
             "services/cache-stampede",
             170,
             List.of("service admit"),
-            "ENTRY=web SHARE=20%",
+            "ENTRY=web SHARE=15%",
             "cold without room"));
   }
 

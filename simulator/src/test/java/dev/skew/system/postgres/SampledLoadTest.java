@@ -26,6 +26,10 @@ class SampledLoadTest {
 
   private static final String FULL = "rate: 40/s";
   private static final String SAMPLED = "rate: 40/s, sample: 5/s";
+
+  /** Keeps to the sample near a limit, as traffic does that is too heavy to simulate in full. */
+  private static final String ONLY_SAMPLE = ", fullUpTo: 1/s";
+
   private static final String POOL = ", pool: { size: 8, wait: 1s }";
   private static final String LOCK = "postgres idle-transaction --rows 100%";
   private static final String LEAK =
@@ -43,7 +47,8 @@ class SampledLoadTest {
     SURGE + ",10,8"
   })
   void aSampleAgreesWithTheFullTraffic(String fault, int servers, int size) {
-    compare(fault, servers, ", pool: { size: " + size + ", wait: 1s }");
+    String pool = ", pool: { size: " + size + ", wait: 1s }";
+    compare(fault, servers, pool, SAMPLED, SAMPLED + ONLY_SAMPLE);
   }
 
   @Tag("soak")
@@ -56,17 +61,25 @@ class SampledLoadTest {
     "postgres bad-plan --takes 100ms,0"
   })
   void andUnderOtherFaults(String fault, int servers) {
-    compare(fault, servers, POOL);
+    compare(fault, servers, POOL, SAMPLED, SAMPLED + ONLY_SAMPLE);
+  }
+
+  /** The sample alone cannot show these, as docs/services.md says. */
+  @ParameterizedTest
+  @CsvSource({"3", "20"})
+  void andWithSlowStatementsBehindPgBouncer(int servers) {
+    compare("postgres bad-plan --takes 100ms", servers, POOL, SAMPLED);
   }
 
   @Test
   void andWithoutAFixedPool() {
-    compare(LOCK, 0, "");
+    compare(LOCK, 0, "", SAMPLED, SAMPLED + ONLY_SAMPLE);
   }
 
   @Test
   void aClientNeverExceedsItsLimit() {
-    try (LiveRun run = start(Store.scenario("rate: 400/s, sample: 20/s", "", POOL), LOCK)) {
+    try (LiveRun run =
+        start(Store.scenario("rate: 400/s, sample: 20/s" + ONLY_SAMPLE, "", POOL), LOCK)) {
       for (int second = 11; second < 30; second++) {
         run.advanceTo(second);
         assertThat(
@@ -81,7 +94,8 @@ class SampledLoadTest {
   @Test
   void theSessionsOfASampleCountTowardsMaxConnectionsAndEndWithIt() {
     String limited = "parameters: { max_connections: 30 }";
-    try (LiveRun run = start(Store.scenario(SAMPLED, limited, ""), "postgres migration")) {
+    try (LiveRun run =
+        start(Store.scenario(SAMPLED + ONLY_SAMPLE, limited, ""), "postgres migration")) {
       run.advanceTo(20);
       Postgres server = host(run).postgres().orElseThrow();
       assertThat(server.backends().all()).hasSize(27);
@@ -102,7 +116,7 @@ class SampledLoadTest {
     String waiting = "parameters: { synchronous_standby_names: '*' }";
     try (LiveRun run =
         start(
-            Store.scenario("rate: 40/s, sample: 2/s", waiting, POOL),
+            Store.scenario("rate: 40/s, sample: 2/s" + ONLY_SAMPLE, waiting, POOL),
             "network partition --nodes postgres-1 --peers postgres-0")) {
       run.advanceTo(20);
       assertThat(sessions(run))
@@ -114,8 +128,8 @@ class SampledLoadTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1,0", "2,0", "3,6", "4,6", "5,20"})
-  void noSessionStaysBusyAfterRandomFaults(int seed, int servers) {
+  @CsvSource({"1,0,1", "2,0,1", "3,6,1", "4,6,1", "5,20,1", "1,0,200", "3,6,200"})
+  void noSessionStaysBusyAfterRandomFaults(int seed, int servers, int fullUpTo) {
     List<String> faults =
         List.of(
             LOCK,
@@ -128,7 +142,10 @@ class SampledLoadTest {
             "clear");
     Random random = new Random(seed);
     try (LiveRun run =
-        start(Store.scenario("rate: 200/s, sample: 10/s", pooler(servers), POOL), LOCK)) {
+        start(
+            Store.scenario(
+                "rate: 200/s, sample: 10/s, fullUpTo: " + fullUpTo + "/s", pooler(servers), POOL),
+            LOCK)) {
       for (int second = 14; second < 130; second += 4) {
         run.advanceTo(second);
         List<Backend> sessions = sessions(run);
@@ -162,14 +179,24 @@ class SampledLoadTest {
     return servers == 0 ? "" : "pgbouncer: { enabled: true, poolSize: " + servers + " }";
   }
 
-  private static void compare(String fault, int servers, String pool) {
+  private static void compare(String fault, int servers, String pool, String... loads) {
     Map<String, Double> full = measure(Store.scenario(FULL, pooler(servers), pool), fault);
-    Map<String, Double> sampled = measure(Store.scenario(SAMPLED, pooler(servers), pool), fault);
-    full.forEach(
-        (name, value) ->
-            assertThat(sampled.get(name))
-                .as(name)
-                .isCloseTo(value, within(Math.max(1, 0.2 * value))));
+    for (String load : loads) {
+      Map<String, Double> sampled = measure(Store.scenario(load, pooler(servers), pool), fault);
+      full.forEach(
+          (name, value) ->
+              assertThat(sampled.get(name))
+                  .as("%s with %s", name, load)
+                  .isCloseTo(value, within(Math.max(chanceIn(name), 0.2 * value))));
+    }
+  }
+
+  /**
+   * How much a small quantity differs between two runs by chance. One coincidence of requests opens
+   * a session for good, but changes only one reading of the other quantities.
+   */
+  private static double chanceIn(String quantity) {
+    return quantity.equals("sessions") ? 1 : 0.1;
   }
 
   /** Means over a minute of the fault. */

@@ -75,10 +75,10 @@ final class ApplicationViews {
       }
     }
     if (!fault.equals(LEAK) && !fault.equals(FREEZE)) {
-      // With a sample, a freed connection stays unused for up to a quarter of a second.
+
       assertThat(busy)
           .as("busy sessions behind full pools until %d s", second)
-          .isGreaterThanOrEqualTo(0.6 * waitedOn);
+          .isGreaterThanOrEqualTo(0.7 * waitedOn);
     }
     second += 2;
     run.advanceTo(second);

@@ -66,7 +66,12 @@ class WeightedStoresTest {
           """)
   void sessionsAndStatementsOfMysqlAgree(String edge, String fault) {
     ScrapedScenario full = run("mysql", edge, FULL, fault);
-    ScrapedScenario sampled = run("mysql", edge, SAMPLED, fault);
+
+    assertAgreement(full, run("mysql", edge, SAMPLED, fault));
+    assertAgreement(full, run("mysql", edge, SAMPLED + ", fullUpTo: 1/s", fault));
+  }
+
+  private static void assertAgreement(ScrapedScenario full, ScrapedScenario sampled) {
 
     for (String name :
         "threads_connected threads_running innodb_row_lock_current_waits".split(" ", -1)) {

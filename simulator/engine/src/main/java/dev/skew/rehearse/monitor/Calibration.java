@@ -262,7 +262,8 @@ public record Calibration(
                 open.perSecond() * factor,
                 open.sessions(),
                 open.sample().map(each -> each * factor),
-                Optional.empty()));
+                Optional.empty(),
+                open.fullUpTo()));
   }
 
   /** Those of the times that have the lowest and the highest load. */

@@ -4,6 +4,7 @@ import dev.skew.kernel.Seed;
 import dev.skew.rehearse.cluster.ClientHost;
 import dev.skew.rehearse.cluster.ClientProcess;
 import dev.skew.rehearse.meter.WorkloadScope;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
@@ -80,7 +81,8 @@ final class ClientBuilder {
                 workload,
                 node,
                 new ConfiguredEndpoints(cluster, system.entryPoints(workload), node)),
-            counters);
+            counters,
+            cluster.sampling());
     ActorRef<ClientActor.Command> client =
         cluster.actors().spawn(ClientActor.create(setup, cluster.actors()), "client-" + name);
     host.bind(cluster.actors().target(client));
@@ -134,13 +136,21 @@ final class ClientBuilder {
       return new Arrival.OpenLoop(
           open.perSecond() / open.weight() / clientCount,
           sessions,
-          open.weight() > 1,
+          sample(open),
           open.daily().map(daily -> daily.curveFrom(scenario.start())).orElse(DailyCurve.FLAT));
     }
     if (arrival instanceof Workload.Arrival.Closed closed) {
       return new Arrival.ClosedLoop(sessions, closed.think().toNanos(), closed.pace().toNanos());
     }
     throw new AssertionError("unknown arrival " + arrival);
+  }
+
+  private Arrival.Sample sample(Workload.Arrival.Open open) {
+    double maxFullLoad =
+        ModelFeature.FULL_TRAFFIC_AT_LIMITS.isIn(scenario.model())
+            ? open.fullUpTo() / open.perSecond()
+            : Arrival.Sample.NEVER;
+    return new Arrival.Sample(open.weight(), maxFullLoad);
   }
 
   private static KeySkew skew(Workload.Skew skew) {

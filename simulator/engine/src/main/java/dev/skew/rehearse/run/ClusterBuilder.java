@@ -116,7 +116,8 @@ final class ClusterBuilder {
             software,
             cluster.seed().fork("machine", node.id().name()).random(),
             handle,
-            cluster::stepped);
+            cluster::stepped,
+            cluster.sampling());
     ActorRef<NodeActor.Command> actor =
         cluster.actors().spawn(NodeActor.create(setup), node.id().name());
     cluster.add(new Cluster.Host(node.id(), actor, handle, software));

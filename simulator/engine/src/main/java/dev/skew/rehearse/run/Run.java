@@ -25,6 +25,7 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.timeline.LastEvents;
 import dev.skew.rehearse.timeline.TimelineWriter;
@@ -436,7 +437,8 @@ public final class Run implements AutoCloseable {
         measures,
         timeline.entries(atNanos),
         scenario.model(),
-        scenario.assumptions());
+        scenario.assumptions(),
+        SampleWarnings.of(cluster));
   }
 
   /** The trace ID of the operator command with this index. */

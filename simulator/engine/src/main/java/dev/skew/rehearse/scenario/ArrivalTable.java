@@ -63,6 +63,12 @@ final class ArrivalTable {
               Shapes.optional(DAILY),
               Arrival.Open::daily,
               "Daily traffic curve (default: a constant rate).")
+          .field(
+              "fullUpTo",
+              Scalars.frequency(1_000_000),
+              Arrival.Open::fullUpTo,
+              "With sample, from model 5: the highest rate at which every request is simulated while"
+                  + " a resource is near its limit. At a higher rate, the result has a warning instead.")
           .check(ArrivalTable::checkSample, RATE, SAMPLE)
           .makeRecord();
 

@@ -105,7 +105,9 @@ public enum ModelFeature {
   /** A planned fault of a system starts at the same time whatever the ranges of the rules. */
   FIXED_WARM_UP(Model.V5),
   /** {@code chaos scrape drop} is refused for a job or a node without scrape targets. */
-  DROPS_NEED_TARGETS(Model.V5);
+  DROPS_NEED_TARGETS(Model.V5),
+  /** Sampled workloads send every request while a resource is near its limit. */
+  FULL_TRAFFIC_AT_LIMITS(Model.V5);
 
   private final Model first;
 

@@ -191,12 +191,25 @@ public record Workload(
      * @param perSecond the total rate across all clients, at the daily peak
      * @param sessions the sessions to which operations are assigned round-robin
      * @param sample the part of that rate to simulate, per second
+     * @param fullUpTo the highest rate, per second, at which the other requests are simulated too
+     *     while a resource is near its limit
      */
-    record Open(double perSecond, int sessions, Optional<Double> sample, Optional<Daily> daily)
+    record Open(
+        double perSecond,
+        int sessions,
+        Optional<Double> sample,
+        Optional<Daily> daily,
+        double fullUpTo)
         implements Arrival {
 
       /** Below this, too many simulated requests would stand for no real one. */
       private static final double MIN_WEIGHT = 5;
+
+      private static final double DEFAULT_FULL_UP_TO = 2_000;
+
+      public Open(double perSecond, int sessions, Optional<Double> sample, Optional<Daily> daily) {
+        this(perSecond, sessions, sample, daily, DEFAULT_FULL_UP_TO);
+      }
 
       /** A constant rate that is simulated in full. */
       public Open(double perSecond, int sessions) {

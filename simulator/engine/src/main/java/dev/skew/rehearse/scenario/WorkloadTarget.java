@@ -36,7 +36,9 @@ public record WorkloadTarget(
     /** Applications reach it through the connection pool of their runtime. */
     POOLED,
     /** Its servers count a sampled request with its weight. */
-    WEIGHTS
+    WEIGHTS,
+    /** Concurrent writes share one sync of the disk. */
+    GROUP_COMMIT
   }
 
   public WorkloadTarget(

@@ -28,6 +28,7 @@ import dev.skew.world.node.NodeProcess;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.node.StepObserver;
 import dev.skew.world.node.WalDisk;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.ClientActor;
 import dev.skew.world.workload.Completion;
@@ -76,6 +77,8 @@ public final class Cluster {
   private final LieWatch lies = new LieWatch();
   private final Tickets tickets = new Tickets();
   private final OperatorConsole console;
+  private final Sampling sampling;
+  private final StoreDiskLoads storeDisks = new StoreDiskLoads(this);
   private final Set<NodeId> writtenNodes = new TreeSet<>();
   private Supplier<List<Injection>> injections = List::of;
 
@@ -87,6 +90,8 @@ public final class Cluster {
     this.trace = trace;
     this.actors = actors;
     this.network = LinkProfiles.network(scenario.machinery().links(), queue, trace, seed);
+    this.sampling = SampledWorkloads.samplingOf(scenario, queue);
+    network.reportLoadTo(sampling);
     this.clocks = new ClusterClocks(queue, trace, scenario.start(), scenario.model());
     this.machines = new MachineProfiles(scenario.machinery().nodes(), seed);
     this.members = scenario.topology().members();
@@ -122,6 +127,14 @@ public final class Cluster {
 
   public VirtualNetwork network() {
     return network;
+  }
+
+  public Sampling sampling() {
+    return sampling;
+  }
+
+  StoreDiskLoads storeDisks() {
+    return storeDisks;
   }
 
   public ClusterClocks clocks() {

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  * @param timeline the notable events, in time order
  * @param model under which it ran
  * @param assumptions those of the scenario, on which the verdict rests
+ * @param warnings why sampled traffic may have made the result wrong
  */
 public record Report(
     String scenario,
@@ -38,7 +39,8 @@ public record Report(
     Map<String, Number> measures,
     List<TimelineEntry> timeline,
     Model model,
-    List<String> assumptions) {
+    List<String> assumptions,
+    List<String> warnings) {
 
   public Report {
     expectations = List.copyOf(expectations);
@@ -47,6 +49,43 @@ public record Report(
     measures = Collections.unmodifiableMap(new TreeMap<>(measures));
     timeline = List.copyOf(timeline);
     assumptions = List.copyOf(assumptions);
+    warnings = List.copyOf(warnings);
+  }
+
+  /** A report without warnings. */
+  public Report(
+      String scenario,
+      long seed,
+      Verdict verdict,
+      String traceHash,
+      long virtualNanos,
+      long events,
+      long queueEvents,
+      List<ExpectationResult> expectations,
+      long violationCount,
+      List<ViolationReport> violations,
+      List<Criterion> criteria,
+      Map<String, Number> measures,
+      List<TimelineEntry> timeline,
+      Model model,
+      List<String> assumptions) {
+    this(
+        scenario,
+        seed,
+        verdict,
+        traceHash,
+        virtualNanos,
+        events,
+        queueEvents,
+        expectations,
+        violationCount,
+        violations,
+        criteria,
+        measures,
+        timeline,
+        model,
+        assumptions,
+        List.of());
   }
 
   /** A report without assumptions. */

@@ -147,6 +147,9 @@ public final class StorePort {
       boolean critical,
       long timeoutNanos,
       Consumer<Completion> done) {
+    if (cluster.sampling().isUsed() && operation.isWrite() && login == Login.VALID) {
+      cluster.storeDisks().onWrites(target, count);
+    }
     Weight weight =
         weights == null || login == Login.WITHOUT_QUERY
             ? Weight.ONE

@@ -10,4 +10,9 @@ public interface Processor {
    * Starts a number of equal pieces of work, each on one thread, and returns how long they take.
    */
   long elapsedNanos(long nowNanos, long workNanos, int count);
+
+  /** The number of CPUs that are currently left for such work. */
+  default double cores() {
+    return Double.POSITIVE_INFINITY;
+  }
 }

@@ -1,15 +1,16 @@
 package dev.skew.world.application;
 
 import dev.skew.kernel.Seed;
+import dev.skew.world.sampling.Sampling;
 
 /** What an instance of a service gets from the place where it runs. */
-public record Surroundings(Directory directory, Processor cpu, Tracing tracing) {
+public record Surroundings(Directory directory, Processor cpu, Tracing tracing, Sampling sampling) {
 
   /** A machine of its own, among services that all have theirs. */
   public static final Surroundings ALONE = new Surroundings(Directory.NONE, Processor.UNLIMITED);
 
-  /** Without tracing. */
+  /** Without tracing or sampling. */
   public Surroundings(Directory directory, Processor cpu) {
-    this(directory, cpu, new Tracing(new Seed(0)));
+    this(directory, cpu, new Tracing(new Seed(0)), Sampling.NONE);
   }
 }

@@ -146,6 +146,13 @@ final class Link extends LinkCounters {
     return cutCount > 0 || !overlays.isEmpty();
   }
 
+  /** Its own profile, followed by those that faults have added. */
+  List<LinkProfile> profiles() {
+    List<LinkProfile> profiles = new ArrayList<>(List.of(profile));
+    overlays.forEach(overlay -> profiles.add(overlay.stage().profile()));
+    return profiles;
+  }
+
   TouchedLink describeFaults() {
     long delayNanos = 0;
     double deliveryRatio = 1;

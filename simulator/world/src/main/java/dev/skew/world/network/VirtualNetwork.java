@@ -9,6 +9,7 @@ import dev.skew.world.network.NetworkEvent.LinksChanged;
 import dev.skew.world.network.NetworkEvent.MessageDelivered;
 import dev.skew.world.network.NetworkEvent.PartitionHealed;
 import dev.skew.world.network.NetworkEvent.PartitionStarted;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import java.util.List;
@@ -29,6 +30,9 @@ public final class VirtualNetwork {
   private final EndpointDispatcher dispatcher;
   private final Datagrams datagrams;
   private final Streams streams;
+
+  /** Null unless the traffic is sampled. */
+  private @Nullable LinkLoads loads;
 
   /**
    * @param seed the run's seed, from which each link forks its streams
@@ -129,6 +133,9 @@ public final class VirtualNetwork {
     } else if (channel.isDatagram()) {
       datagrams.send(link, delivery);
     } else {
+      if (loads != null) {
+        loads.onSend(link, message);
+      }
       streams.stream(link, channel).send(delivery);
     }
   }
@@ -257,6 +264,11 @@ public final class VirtualNetwork {
   }
 
   // ---- observation
+
+  /** Reports the load on impaired links from now on. */
+  public void reportLoadTo(Sampling sampling) {
+    loads = sampling.isUsed() ? new LinkLoads(sampling) : null;
+  }
 
   /**
    * The current round-trip time between two machines, as {@code ping} measures it.

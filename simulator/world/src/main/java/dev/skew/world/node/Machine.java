@@ -7,6 +7,8 @@ import dev.skew.world.network.Channel;
 import dev.skew.world.network.Latency;
 import dev.skew.world.network.Traffic;
 import dev.skew.world.network.WireMessage;
+import dev.skew.world.sampling.LoadGauge;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
@@ -25,25 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Machine implements NodeContext {
 
-  /** The state of the process. */
-  enum Status {
-    DOWN("down"),
-    BOOTING("booting"),
-    RUNNING("running"),
-    PAUSED("paused");
-
-    private final String label;
-
-    Status(String label) {
-      this.label = label;
-    }
-
-    /** The name in traces. */
-    String label() {
-      return label;
-    }
-  }
-
   /** The cost of a message, including decoding and replying, relative to a bare wake-up. */
   private static final int MESSAGE_PER_WAKE_UP = 4;
 
@@ -53,6 +36,7 @@ final class Machine implements NodeContext {
   private final boolean isGuest;
   private final ArrayDeque<NodeActor.Command> backlog = new ArrayDeque<>();
   private final EventTarget disk;
+  private final LoadGauge cpuLoad;
   private final Set<NodeId> connected = new LinkedHashSet<>();
   private final @Nullable HostProcessors host;
   private final @Nullable Latency wakeUp;
@@ -63,7 +47,7 @@ final class Machine implements NodeContext {
   /** The work in progress on a shared CPU. */
   private NodeActor.@Nullable Command inProgress;
 
-  private Status status = Status.DOWN;
+  private ProcessStatus status = ProcessStatus.DOWN;
   private int incarnation;
   private boolean startsWithRun;
   private long busyUntilNanos;
@@ -90,6 +74,7 @@ final class Machine implements NodeContext {
     this.wakeUp = setup.service().wakeUp();
     this.gateway = ClientGateway.of(setup);
     this.self = self;
+    this.cpuLoad = setup.sampling().gauge("the CPU of " + setup.id().name());
     handle.setMachine(this);
     this.disk =
         token -> {
@@ -122,7 +107,7 @@ final class Machine implements NodeContext {
 
   /** Ends the process as a failure, which its unit may restart. */
   void fail(ServiceUnit.Exit exit) {
-    if (status == Status.DOWN) {
+    if (status == ProcessStatus.DOWN) {
       return;
     }
     setup.software().disk().processEnded();
@@ -138,7 +123,7 @@ final class Machine implements NodeContext {
   }
 
   private void start(boolean isAutomatic) {
-    if (status != Status.DOWN) {
+    if (status != ProcessStatus.DOWN) {
       return;
     }
     handle.unit().onStart(nowNanos(), isAutomatic);
@@ -147,14 +132,14 @@ final class Machine implements NodeContext {
     if (handle.unit().takeSkippedStart()) {
       return;
     }
-    setStatus(Status.BOOTING);
+    setStatus(ProcessStatus.BOOTING);
     startsWithRun = incarnation == 0 && nowNanos() == 0;
     Latency boot = incarnation == 0 ? setup.service().firstBoot() : setup.service().boot();
     setup.queue().schedule(nowNanos() + sampleNanos(boot), self, new NodeActor.Booted(incarnation));
   }
 
   void onBooted(int bootedIncarnation) {
-    if (status != Status.BOOTING || bootedIncarnation != incarnation) {
+    if (status != ProcessStatus.BOOTING || bootedIncarnation != incarnation) {
       return;
     }
     if (pausedAtBoot) {
@@ -166,7 +151,7 @@ final class Machine implements NodeContext {
     process = booted;
     handle.setProcess(booted);
     handle.onStarted(clock().monotonicNanos(nowNanos()), startsWithRun);
-    setStatus(Status.RUNNING);
+    setStatus(ProcessStatus.RUNNING);
     setup.network().processUp(self());
     booted.onStart();
     setup.observer().onStepped(self());
@@ -176,7 +161,7 @@ final class Machine implements NodeContext {
     if (powerLost) {
       handle.onPowerLost();
     }
-    if (status == Status.DOWN) {
+    if (status == ProcessStatus.DOWN) {
       if (handle.unit().isBackingOff()) {
         handle.unit().onExit(ServiceUnit.Exit.SIGNAL);
       } else if (handle.isRestarting()) {
@@ -197,17 +182,17 @@ final class Machine implements NodeContext {
   }
 
   void pause() {
-    if (status == Status.RUNNING) {
-      setStatus(Status.PAUSED);
+    if (status == ProcessStatus.RUNNING) {
+      setStatus(ProcessStatus.PAUSED);
       setup.network().processFrozen(self());
-    } else if (status == Status.BOOTING) {
+    } else if (status == ProcessStatus.BOOTING) {
       pausedAtBoot = true;
     }
   }
 
   void resume() {
-    if (status == Status.PAUSED) {
-      setStatus(Status.RUNNING);
+    if (status == ProcessStatus.PAUSED) {
+      setStatus(ProcessStatus.RUNNING);
       setup.network().processThawed(self());
       busyUntilNanos = nowNanos();
       serveNext();
@@ -230,7 +215,7 @@ final class Machine implements NodeContext {
 
   /** Runs work immediately if the CPU is free, and otherwise queues it. */
   void admit(NodeActor.Command work) {
-    if (status == Status.DOWN || status == Status.BOOTING || isStale(work)) {
+    if (status == ProcessStatus.DOWN || status == ProcessStatus.BOOTING || isStale(work)) {
       return;
     }
     if (!pressure.acceptsConnections()
@@ -241,7 +226,7 @@ final class Machine implements NodeContext {
     if (pressure.wakeUpNanos() > 0 && !hasWork() && busyUntilNanos <= nowNanos()) {
       busyUntilNanos = nowNanos() + pressure.wakeUpNanos();
     }
-    if (status == Status.RUNNING
+    if (status == ProcessStatus.RUNNING
         && backlog.isEmpty()
         && inProgress == null
         && busyUntilNanos <= nowNanos()) {
@@ -266,7 +251,7 @@ final class Machine implements NodeContext {
   /** Serves queued work once the CPU is free. */
   void serveNext() {
     wakeScheduled = false;
-    while (status == Status.RUNNING && hasWork() && busyUntilNanos <= nowNanos()) {
+    while (status == ProcessStatus.RUNNING && hasWork() && busyUntilNanos <= nowNanos()) {
       NodeActor.Command done = inProgress;
       if (done != null) {
         inProgress = null;
@@ -283,8 +268,12 @@ final class Machine implements NodeContext {
 
   /** The queueing delay of new work, assuming the median service time. */
   long waitNanos() {
-    double cost = setup.service().message().sampleNanos(0.5) * slowdown * pressure.cpuFactor();
-    return Math.max(0, busyUntilNanos - nowNanos()) + Math.round(backlog.size() * cost);
+    return Math.max(0, busyUntilNanos - nowNanos())
+        + Math.round(backlog.size() * medianCostNanos());
+  }
+
+  private double medianCostNanos() {
+    return setup.service().message().sampleNanos(0.5) * slowdown * pressure.cpuFactor();
   }
 
   private boolean hasWork() {
@@ -317,18 +306,31 @@ final class Machine implements NodeContext {
   @Override
   public void countMessages(int count) {
     if (count > 0) {
-      handle.useCpu(count * sampleNanos(setup.service().message()));
+      useCpu(count * sampleNanos(setup.service().message()));
     }
+  }
+
+  @Override
+  public void noteUnsimulatedMessages(int count) {
+    if (count > 0) {
+      cpuLoad.addWork(count * medianCostNanos());
+    }
+  }
+
+  @Override
+  public Sampling sampling() {
+    return setup.sampling();
   }
 
   /** Accounts for CPU time, and returns the elapsed time under contention. */
   private long useCpu(long nanos) {
     handle.useCpu(nanos);
+    cpuLoad.addWork(nanos * pressure.cpuFactor());
     return Math.round(nanos * pressure.cpuFactor());
   }
 
   private void wakeWhenFree() {
-    if (!wakeScheduled && status == Status.RUNNING && hasWork()) {
+    if (!wakeScheduled && status == ProcessStatus.RUNNING && hasWork()) {
       wakeScheduled = true;
       setup.queue().schedule(busyUntilNanos, self, NodeActor.Processor.FREE);
     }
@@ -368,15 +370,15 @@ final class Machine implements NodeContext {
     bootDue = false;
     busyUntilNanos = nowNanos();
     setup.network().processDown(self());
-    setStatus(Status.DOWN);
+    setStatus(ProcessStatus.DOWN);
   }
 
-  private void setStatus(Status next) {
+  private void setStatus(ProcessStatus next) {
     status = next;
     handle.setStatus(next);
     if (!isGuest) {
       trace(new MachineChanged(self(), next.label()));
-    } else if (next == Status.DOWN) {
+    } else if (next == ProcessStatus.DOWN) {
       trace(new GuestExited(self()));
     }
   }

@@ -6,6 +6,7 @@ import dev.skew.kernel.Trace;
 import dev.skew.kernel.pekko.VirtualActorSystem;
 import dev.skew.world.clock.NodeClock;
 import dev.skew.world.network.VirtualNetwork;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 
@@ -28,4 +29,5 @@ public record MachineSetup(
     ServerSoftware software,
     RandomSource random,
     NodeHandle handle,
-    StepObserver observer) {}
+    StepObserver observer,
+    Sampling sampling) {}

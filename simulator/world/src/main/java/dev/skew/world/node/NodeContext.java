@@ -6,6 +6,7 @@ import dev.skew.world.clock.NodeClock;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.Traffic;
 import dev.skew.world.network.WireMessage;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
@@ -55,6 +56,14 @@ public interface NodeContext {
 
   /** Accounts for the CPU time of messages that a sampled one stands for, without any delay. */
   default void countMessages(int count) {}
+
+  /** Tells {@link #sampling} about the CPU load of such messages, without accounting for them. */
+  default void noteUnsimulatedMessages(int count) {}
+
+  /** The run's sampling of traffic, which needs to know the load on each limited resource. */
+  default Sampling sampling() {
+    return Sampling.NONE;
+  }
 
   /** Exits the process with a panic message; the machine stays up. */
   void panic(String message);

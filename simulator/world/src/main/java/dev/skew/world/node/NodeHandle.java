@@ -10,7 +10,7 @@ public final class NodeHandle {
   private final ServiceUnit unit = new ServiceUnit();
   private Runnable onPowerOn = () -> {};
   private @Nullable Machine machine;
-  private Machine.Status status = Machine.Status.DOWN;
+  private ProcessStatus status = ProcessStatus.DOWN;
   private @Nullable NodeProcess process;
   private int life;
   private long startedNanos;
@@ -24,16 +24,16 @@ public final class NodeHandle {
 
   /** Whether the process is running or paused. */
   public boolean isUp() {
-    return status == Machine.Status.RUNNING || status == Machine.Status.PAUSED;
+    return status == ProcessStatus.RUNNING || status == ProcessStatus.PAUSED;
   }
 
   public boolean isPaused() {
-    return status == Machine.Status.PAUSED;
+    return status == ProcessStatus.PAUSED;
   }
 
   /** Whether no process is running or booting. */
   public boolean isDown() {
-    return status == Machine.Status.DOWN;
+    return status == ProcessStatus.DOWN;
   }
 
   /** Whether a supervisor is about to start the process again. */
@@ -160,7 +160,7 @@ public final class NodeHandle {
     cpuNanos += nanos;
   }
 
-  void setStatus(Machine.Status value) {
+  void setStatus(ProcessStatus value) {
     status = value;
   }
 

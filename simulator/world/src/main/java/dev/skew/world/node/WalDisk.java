@@ -146,6 +146,14 @@ public final class WalDisk<R> {
         new Sync(incarnation, NO_RECORD, nowNanos, readBytes, writeBytes, done, token));
   }
 
+  /** The median duration of a sync that waits for no other. */
+  public long typicalSyncNanos() {
+    return profile.append().sampleNanos(0.5)
+        + profile.fsync().sampleNanos(0.5)
+        + addedSyncNanos
+        + queueingNanos;
+  }
+
   /** Deletes old log files. */
   public void release(long bytes) {
     releasedBytes = Math.min(writtenBytes, releasedBytes + bytes);

@@ -149,7 +149,7 @@ final class Connections {
     if (duplicate != null) {
       release(duplicate, nowNanos);
     }
-    counters.raise(ServerCounter.MAX_RUNNING_STATEMENTS, running.size() + mirrors);
+    counters.raise(ServerCounter.MAX_RUNNING_STATEMENTS, busy());
     fill(client.name(), nowNanos);
     return connection;
   }
@@ -209,7 +209,7 @@ final class Connections {
       }
       awaitArrivals(each);
     }
-    counters.raise(ServerCounter.MAX_RUNNING_STATEMENTS, running.size() + mirrors);
+    counters.raise(ServerCounter.MAX_RUNNING_STATEMENTS, busy());
   }
 
   /** After a timeout the others time out too, which makes room in the pool for all of them. */
@@ -380,6 +380,14 @@ final class Connections {
 
   private long limit() {
     return context.variable(ServerVariable.MAX_CONNECTIONS);
+  }
+
+  int busy() {
+    return running.size() + mirrors;
+  }
+
+  long free() {
+    return limit() > 0 ? Math.max(0, limit() - open.size()) : Integer.MAX_VALUE;
   }
 
   private boolean isAtLimit() {

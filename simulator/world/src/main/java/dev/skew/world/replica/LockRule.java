@@ -43,7 +43,7 @@ final class LockRule {
 
   /** An open transaction that has only read is continued, and any other ends first. */
   void begin(double ratio) {
-    if (holder != null && rowRatio > 0) {
+    if (hasLockedRows()) {
       end(false);
     }
     Connection connection =
@@ -57,6 +57,10 @@ final class LockRule {
     rowRatio = ratio;
     context.record(new ReplicaEvent.TransactionBegan(context.self, connection.id, ratio > 0));
     context.setTimer(ReplicaTimer.Kind.WAIT_TIMEOUT, connection.id, connection.waitTimeoutNanos);
+  }
+
+  boolean hasLockedRows() {
+    return holder != null && rowRatio > 0;
   }
 
   /** Ends the transaction, if there is one, and runs the statements that waited for it. */

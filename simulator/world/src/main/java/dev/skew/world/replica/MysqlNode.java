@@ -355,6 +355,11 @@ public final class MysqlNode {
     context.startedNanos -= nanos;
   }
 
+  public Contention contention() {
+    return new Contention(
+        context.connections.busy(), context.connections.free(), locks.hasLockedRows());
+  }
+
   public NodeId self() {
     return context.self;
   }

@@ -36,9 +36,10 @@ final class ConnectionPool {
     this.connections =
         new WaitingLine<>(
             context,
+            "the pool from %s to %s".formatted(context.service().name(), peer),
             this::usable,
             () ->
-                context.isSampled()
+                context.conditions().sampled()
                     && context.conditions().detailed()
                     && attempts.getAsInt() >= usable());
     context.signals.add(Signal.POOL_TIMEOUTS, 0, peer);
@@ -142,7 +143,8 @@ final class ConnectionPool {
 
   /** Sampled traffic overshoots the number of workers for a moment when they all get stuck. */
   private int pending() {
-    int workers = context.isSampled() ? context.service().concurrency() : Integer.MAX_VALUE;
+    int workers =
+        context.conditions().sampled() ? context.service().concurrency() : Integer.MAX_VALUE;
     return Math.min(connections.reportedLength(), workers);
   }
 

@@ -2,6 +2,7 @@ package dev.skew.world.service;
 
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Pool;
+import dev.skew.world.sampling.LoadGauge;
 import dev.skew.world.service.CallCounters.Counter;
 import dev.skew.world.service.ServiceEvent.BreakerChanged;
 import dev.skew.world.topology.NodeId;
@@ -32,6 +33,9 @@ public final class Dependency {
   private final ProxyCounters proxy = new ProxyCounters();
   private final OutlierDetector outliers;
 
+  /** For the breaker and the outlier detector, which react to the order of single failures. */
+  private final LoadGauge failureLimit;
+
   /** By node index, the instances that have replied since their connection was last lost. */
   private final BitSet connected = new BitSet();
 
@@ -47,7 +51,9 @@ public final class Dependency {
     this.health = healthChecks(context, settings.name());
     this.balancer = new Balancer(context, settings.name().to(), outliers, health);
     this.resolver = new Resolver(context, settings.name().to());
-    this.inFlight = Occupancy.of(context);
+    String edge = "from %s to %s".formatted(settings.name().from(), settings.name().to());
+    this.inFlight = Occupancy.of(context, "the concurrent calls " + edge, this::bulkhead);
+    this.failureLimit = context.sampling.gauge("the failure threshold of calls " + edge);
     configurePool();
   }
 
@@ -257,6 +263,9 @@ public final class Dependency {
   /** How many of some calls the breaker permits. */
   int acquirePermits(int count) {
     CircuitBreaker.State before = breaker.state();
+    if (breaker.mode() == CircuitBreaker.Mode.AUTO && before != CircuitBreaker.State.CLOSED) {
+      failureLimit.markContended();
+    }
     int permitted = 0;
     while (permitted < count && breaker.tryAcquire(context.nowNanos())) {
       permitted = breaker.state() == CircuitBreaker.State.HALF_OPEN ? permitted + 1 : count;
@@ -282,6 +291,15 @@ public final class Dependency {
     boolean detectsOutliers = instance != null && settings.outliers().enabled();
     if (!detectsOutliers && breaker.mode() != CircuitBreaker.Mode.AUTO) {
       return;
+    }
+    if (total > 1 && failures == total) {
+      // The real requests would have alternated with those to other instances and endpoints.
+      failureLimit.markContended();
+      if (context.sampling.isSuspended()) {
+        releasePermits(total - 1);
+        recordResults(instance, 1, 1);
+        return;
+      }
     }
     CircuitBreaker.State before = breaker.state();
     int failuresLeft = failures;

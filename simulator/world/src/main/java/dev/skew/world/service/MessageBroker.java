@@ -5,6 +5,7 @@ import dev.skew.world.application.Kind;
 import dev.skew.world.application.Kind.MessageQueue.OnFailure;
 import dev.skew.world.meter.Signal;
 import dev.skew.world.meter.SignalSink;
+import dev.skew.world.sampling.LoadGauge;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,12 +28,17 @@ final class MessageBroker implements Behavior {
   private final OnFailure onFailure;
   private final Dependency consumer;
   private final String name;
+  private final LoadGauge consumerLoad;
   private final List<Courier> couriers = new ArrayList<>();
 
   /** The most messages that one publication has stood for. */
   private int sampleSize = 1;
 
   private double processingNanos;
+
+  /** How long the last delivery took, including the share of pauses for failed messages. */
+  private double lastDeliveryNanos;
+
   private int nextKey;
   private int nextPartition;
 
@@ -43,6 +49,7 @@ final class MessageBroker implements Behavior {
     this.onFailure = settings.onFailure().orElse(OnFailure.BLOCK);
     this.consumer = steps.dependency(settings.consumer());
     this.name = context.service().name();
+    this.consumerLoad = context.sampling.gauge("the consumers of " + name);
     for (int i = 0; i < settings.partitions(); i++) {
       if (durable.partitions.size() == i) {
         durable.partitions.add(new Partition());
@@ -67,6 +74,7 @@ final class MessageBroker implements Behavior {
       return;
     }
     sampleSize = Math.max(sampleSize, count);
+    consumerLoad.addWork(count * lastDeliveryNanos / couriers.size());
     int accepted = (int) Math.min(count, room());
     if (accepted > 0) {
       publish(accepted, false);
@@ -176,7 +184,8 @@ final class MessageBroker implements Behavior {
         resumeAfter(SimTime.SECOND);
         return;
       }
-      inDelivery = (int) Math.min(partition.headCount(), Math.min(window, sampleSize));
+      int together = context.sampling.isSuspended() ? 1 : Math.min(window, sampleSize);
+      inDelivery = (int) Math.min(partition.headCount(), together);
       pending = inDelivery;
       failed = 0;
       unreceived = 0;
@@ -200,6 +209,8 @@ final class MessageBroker implements Behavior {
         unreceived += result.isResponse() || result.equals(Result.TIMEOUT) ? 0 : count;
       }
       if (pending == 0) {
+        double failedShare = (double) failed / Math.max(1, inDelivery);
+        lastDeliveryNanos = elapsedNanos + failedShare * settings.redelivery().toNanos();
         long pauseNanos = inDelivery == 0 ? 0 : settle();
         inDelivery = 0;
         resumeAfter(pauseNanos);

@@ -2,14 +2,21 @@ package dev.skew.world.service;
 
 import static dev.skew.kernel.Checks.check;
 
+import java.util.function.IntSupplier;
+
 /**
  * The use of a limited resource, such as workers or connections. The limit is an argument, because
  * settings and leaks change it.
  */
 interface Occupancy {
 
-  static Occupancy of(ServiceContext context) {
-    return context.isSampled() ? new SampledOccupancy(context) : new Exact();
+  /**
+   * @param resource its name in a warning
+   */
+  static Occupancy of(ServiceContext context, String resource, IntSupplier limit) {
+    return context.conditions().sampled()
+        ? new SwitchingOccupancy(context, context.sampling.gauge(resource), limit)
+        : new Exact();
   }
 
   /**
@@ -41,6 +48,10 @@ interface Occupancy {
   /** Counts each request, for fully simulated traffic. */
   final class Exact implements Occupancy {
     private int held;
+
+    int held() {
+      return held;
+    }
 
     @Override
     public long onArrival(int count, int limit) {

@@ -19,7 +19,12 @@ final class RequestAdmission {
   RequestAdmission(ServiceContext context, ObjIntConsumer<Job> start) {
     this.context = context;
     this.start = start;
-    this.workers = new WaitingLine<>(context, () -> context.service().concurrency(), () -> false);
+    this.workers =
+        new WaitingLine<>(
+            context,
+            "the workers of " + context.service().name(),
+            () -> context.service().concurrency(),
+            () -> false);
   }
 
   int queueLength() {

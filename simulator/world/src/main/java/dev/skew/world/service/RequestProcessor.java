@@ -187,6 +187,7 @@ final class RequestProcessor {
       done.accept(count, Result.OK);
     } else if (context.service().stateful() && job.isWrite()) {
       context.save(
+          count,
           () -> {
             apply(job);
             behavior.handle(job, count, done);
@@ -202,7 +203,7 @@ final class RequestProcessor {
     return context.service().stateful()
         && job.isWrite()
         && job.request().id() >= 0
-        && !context.isSampled();
+        && !context.conditions().sampled();
   }
 
   private boolean isDuplicate(Job job) {

@@ -14,6 +14,7 @@ import dev.skew.world.application.Tracing;
 import dev.skew.world.clock.NodeClock;
 import dev.skew.world.kv.Login;
 import dev.skew.world.meter.Signals;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ final class ServiceContext {
   final Processor cpu;
   final Server server;
   final Tracing tracing;
+  final Sampling sampling;
   final RandomSource random;
   final ServiceCounters counters = new ServiceCounters();
   final Signals signals = new Signals();
@@ -51,6 +53,7 @@ final class ServiceContext {
     this.directory = surroundings.directory();
     this.cpu = surroundings.cpu();
     this.tracing = surroundings.tracing();
+    this.sampling = surroundings.sampling();
     this.configuredAs = directory.configuredAs(self);
     this.clock = clock;
     this.random = random;
@@ -133,8 +136,9 @@ final class ServiceContext {
     return graph.application().conditions();
   }
 
+  /** Whether the requests that arrive now can stand for several. */
   boolean isSampled() {
-    return conditions().sampled();
+    return conditions().sampled() && !sampling.isSuspended();
   }
 
   /** The defects that this instance runs. */
@@ -221,8 +225,8 @@ final class ServiceContext {
   }
 
   /** Writes to disk, then runs {@code done}, or {@code failed} if the disk is full. */
-  void save(Runnable done, Runnable failed) {
-    effects.add(new ServiceEffect.Save(new ServiceTimer(done), new ServiceTimer(failed)));
+  void save(int count, Runnable done, Runnable failed) {
+    effects.add(new ServiceEffect.Save(new ServiceTimer(done), new ServiceTimer(failed), count));
   }
 
   /** Schedules an action, unless its time stands for no limit. */

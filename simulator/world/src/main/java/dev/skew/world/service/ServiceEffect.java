@@ -40,8 +40,15 @@ public sealed interface ServiceEffect {
    *
    * @param done fires when the write is durable
    * @param failed fires immediately if the disk is full
+   * @param count the number of real writes that it stands for
    */
-  record Save(ServiceTimer done, ServiceTimer failed) implements ServiceEffect {}
+  record Save(ServiceTimer done, ServiceTimer failed, int count) implements ServiceEffect {
+
+    /** A single write. */
+    public Save(ServiceTimer done, ServiceTimer failed) {
+      this(done, failed, 1);
+    }
+  }
 
   /**
    * Add an event to the trace.

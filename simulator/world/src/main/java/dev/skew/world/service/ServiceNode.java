@@ -134,7 +134,9 @@ public final class ServiceNode {
 
   /** The requests that have been neither answered nor canceled. */
   public long unanswered() {
-    return context.isSampled() ? inHand() + queueLength() : context.counters.unanswered();
+    return context.conditions().sampled()
+        ? inHand() + queueLength()
+        : context.counters.unanswered();
   }
 
   /** The resident memory of the process without any work. */

@@ -41,13 +41,15 @@ final class WaitingLine<T extends WaitingLine.Waiter> {
   }
 
   /**
+   * @param resource its name in a warning
    * @param isExhausted whether nothing may start, whatever the occupancy estimates
    */
-  WaitingLine(ServiceContext context, IntSupplier limit, BooleanSupplier isExhausted) {
+  WaitingLine(
+      ServiceContext context, String resource, IntSupplier limit, BooleanSupplier isExhausted) {
     this.context = context;
     this.isExhausted = isExhausted;
     this.limit = limit;
-    this.occupancy = Occupancy.of(context);
+    this.occupancy = Occupancy.of(context, resource, limit);
   }
 
   /** The simulated requests in the line. */

@@ -2,6 +2,7 @@ package dev.skew.world.service;
 
 import dev.skew.kernel.Counts;
 import dev.skew.world.network.Latency;
+import dev.skew.world.sampling.LoadGauge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -10,6 +11,7 @@ import java.util.function.IntConsumer;
 final class Workbench {
   private final ServiceContext context;
   private final double backgroundErrorShare;
+  private final LoadGauge cpuLoad;
 
   /** A handler for each single failure that is still to come. */
   private final List<String> failing = new ArrayList<>(0);
@@ -18,6 +20,7 @@ final class Workbench {
 
   Workbench(ServiceContext context, double backgroundErrorShare) {
     this.context = context;
+    this.cpuLoad = context.sampling.gauge("the CPU of " + context.service().name());
     this.backgroundErrorShare = backgroundErrorShare;
   }
 
@@ -47,11 +50,13 @@ final class Workbench {
         context.service().trouble().slowness() * context.defects().slowdown(job.handler);
     long workNanos = Math.round(duration.sampleNanos(context.random.nextDouble()) * slowdown);
     // A scheduled job spends its time waiting, and would otherwise hold up the requests.
-    long elapsedNanos =
-        job.isInternal()
-            ? workNanos
-            : context.cpu.elapsedNanos(context.nowNanos(), workNanos, count);
+    long elapsedNanos = job.isInternal() ? workNanos : useCpu(workNanos, count);
     context.after(elapsedNanos, () -> onDone(job, count, workNanos, passed, failed));
+  }
+
+  private long useCpu(long workNanos, int count) {
+    cpuLoad.addWork((double) workNanos * count / context.cpu.cores());
+    return context.cpu.elapsedNanos(context.nowNanos(), workNanos, count);
   }
 
   private void onDone(Job job, int count, long workNanos, IntConsumer passed, Continuation failed) {

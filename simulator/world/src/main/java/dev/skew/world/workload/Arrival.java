@@ -7,16 +7,27 @@ public sealed interface Arrival {
   int sessions();
 
   /**
+   * The part of an open loop that is simulated.
+   *
+   * @param weight the mean number of real requests that an operation stands for
+   * @param maxFullLoad the highest multiple of the configured rate at which all of them may be
+   *     simulated; negative for never
+   */
+  record Sample(double weight, double maxFullLoad) {
+    public static final double NEVER = -1;
+    static final Sample ALL = new Sample(1, NEVER);
+  }
+
+  /**
    * Operations arrive as a Poisson process, regardless of earlier responses. This models many
    * independent users, whose load does not drop when the store slows down.
    *
    * @param ratePerSecond operations per second across all sessions
    * @param sessions the sessions to which operations are assigned round-robin
-   * @param evenlySpaced whether the intervals are equal instead, because each operation stands for
-   *     many
+   * @param sample if each operation stands for many, the intervals are equal instead
    * @param daily scales the rate, in virtual time
    */
-  record OpenLoop(double ratePerSecond, int sessions, boolean evenlySpaced, DailyCurve daily)
+  record OpenLoop(double ratePerSecond, int sessions, Sample sample, DailyCurve daily)
       implements Arrival {
 
     private static final double MAX_RATE_PER_SECOND = 1_000_000;
@@ -32,7 +43,16 @@ public sealed interface Arrival {
 
     /** A Poisson process with a constant rate. */
     public OpenLoop(double ratePerSecond, int sessions) {
-      this(ratePerSecond, sessions, false, DailyCurve.FLAT);
+      this(ratePerSecond, sessions, Sample.ALL, DailyCurve.FLAT);
+    }
+
+    boolean isSampled() {
+      return sample.weight() > 1;
+    }
+
+    /** Whether the current rate is low enough to simulate the requests outside the sample. */
+    boolean maySendAll(double loadFactor, long nowNanos) {
+      return loadFactor * daily.factorAt(nowNanos / NANOS_PER_SECOND) <= sample.maxFullLoad();
     }
 
     /** The time from now in which this many arrivals are expected. */

@@ -110,13 +110,13 @@ public final class ClientActor {
     } else if (command instanceof Resend message) {
       driver.onResend(message.operation());
     } else if (command instanceof Start) {
-      driver.start();
+      driver.load().start();
     } else if (command instanceof Stop) {
-      driver.stop();
+      driver.load().stop();
     } else if (command instanceof Silence message) {
-      driver.setSuspended(message.on());
+      driver.load().setSuspended(message.on());
     } else if (command instanceof ScaleLoad message) {
-      driver.scaleLoad(message.factor());
+      driver.load().scaleLoad(message.factor());
     } else if (command instanceof StretchTimeouts message) {
       driver.scaleTimeouts(message.factor());
     } else {

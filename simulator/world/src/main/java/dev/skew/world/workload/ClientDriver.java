@@ -23,9 +23,6 @@ final class ClientDriver {
 
   private static final int TIMEOUT_BYTES = 250;
 
-  /** The minimum duration of a local rejection; without it, a closed loop would stop the clock. */
-  private static final long LOOPBACK_NANOS = 100_000;
-
   /** clientv3's pause before it repeats a request. */
   private static final long REPEAT_NANOS = 25_000_000;
 
@@ -36,7 +33,7 @@ final class ClientDriver {
   private final RequestPolicy policy;
   private final ClientTimers timers;
   private final OperationGenerator generator;
-  private final RandomSource arrivals;
+  private final LoadSchedule load;
   private final RandomSource criticality;
   private final TargetChooser targets;
   private final @Nullable Failover failover;
@@ -47,11 +44,12 @@ final class ClientDriver {
 
   private long nextRequestId = 1;
   private int nextSession;
-  private double loadFactor = 1;
+  private int nextSessionOutsideSample;
+
   private double timeoutFactor = 1;
-  private boolean started;
-  private boolean suspended;
-  private boolean running;
+
+  /** The ID of the latest operation that is in the history. */
+  private long lastRecordedId;
 
   ClientDriver(ClientSetup setup, ClientTimers timers) {
     this.setup = setup;
@@ -61,71 +59,18 @@ final class ClientDriver {
     generator =
         new OperationGenerator(
             name, setup.profile(), setup.seed().fork("operations", name).random());
-    arrivals = setup.seed().fork("arrivals", name).random();
+
     criticality = setup.seed().fork("criticality", name).random();
     targets = new TargetChooser(setup.profile().targetPolicy(), setup.endpoints());
     failover = setup.endpoints().failover().orElse(null);
     connections = failover != null && targets.rotates() ? new Connections(failover) : null;
     sessions = new Session[setup.profile().arrival().sessions()];
     Arrays.setAll(sessions, number -> new Session());
+    load = new LoadSchedule(setup, timers, sessions);
   }
 
-  /** Starts the load, unless it is suspended. */
-  void start() {
-    started = true;
-    resume();
-  }
-
-  /** Stops starting operations; those in flight complete. */
-  void stop() {
-    started = false;
-    halt();
-  }
-
-  /** Suspends or resumes the load, independently of start and stop. */
-  void setSuspended(boolean on) {
-    suspended = on;
-    if (on) {
-      halt();
-    } else {
-      resume();
-    }
-  }
-
-  private void resume() {
-    if (running || !started || suspended) {
-      return;
-    }
-    running = true;
-    if (setup.profile().arrival() instanceof Arrival.OpenLoop open) {
-      scheduleFirstArrival(open);
-    } else if (setup.profile().arrival() instanceof Arrival.ClosedLoop closed) {
-      for (int i = 0; i < sessions.length; i++) {
-        // Staggers the sessions, which would otherwise stay synchronized.
-        double offset = arrivals.nextDouble() * Math.max(closed.paceNanos(), closed.thinkNanos());
-        if (!sessions[i].busy) {
-          long due = timers.nowNanos() + (long) (offset / loadFactor);
-          sessions[i].beginHandle = timers.beginAt(due, i);
-        }
-      }
-    }
-  }
-
-  private void halt() {
-    running = false;
-    for (Session session : sessions) {
-      session.cancelBegin(timers);
-    }
-  }
-
-  /** Multiplies the profile's rate; 1 restores it. */
-  void scaleLoad(double factor) {
-    loadFactor = factor;
-    if (running && setup.profile().arrival() instanceof Arrival.OpenLoop open) {
-      // A new draw can replace the cancelled one without a bias.
-      sessions[0].cancelBegin(timers);
-      scheduleFirstArrival(open);
-    }
+  LoadSchedule load() {
+    return load;
   }
 
   /** Multiplies the timeout of all later attempts; 1 restores the policy's. */
@@ -135,14 +80,19 @@ final class ClientDriver {
 
   /** Starts the operation that is due. */
   void onBegin(int sessionNumber) {
-    if (!running) {
+    if (!load.isRunning()) {
+      return;
+    }
+    if (sessionNumber == LoadSchedule.OUTSIDE_SAMPLE) {
+      begin(Invocation.idOutsideSample(lastRecordedId), nextSessionOutsideSample, generator.next());
+      nextSessionOutsideSample = (nextSessionOutsideSample + 1) % sessions.length;
       return;
     }
     sessions[sessionNumber].beginHandle = Session.NONE;
     if (setup.profile().arrival() instanceof Arrival.OpenLoop open) {
       begin(nextSession, generator.next());
       nextSession = (nextSession + 1) % sessions.length;
-      scheduleArrival(open, open.evenlySpaced() ? 1 : arrivals.nextExponential());
+      load.scheduleAfterBegin(open);
     } else {
       begin(sessionNumber, generator.next());
     }
@@ -274,7 +224,10 @@ final class ClientDriver {
 
   /** Starts another attempt after the backoff. */
   void onRetry(PendingOperation operation) {
-    setup.history().retried(timers.nowNanos(), operation.invocation, operation.attempts++);
+    if (operation.isInHistory()) {
+      setup.history().retried(timers.nowNanos(), operation.invocation, operation.attempts);
+    }
+    operation.attempts++;
     // A retried write keeps its original context, or it would overwrite versions that its value is
     // not based on.
     if (!operation.invocation.operation().isWrite()) {
@@ -296,7 +249,7 @@ final class ClientDriver {
     NodeId leader =
         login == Login.WITHOUT_QUERY && operation.isWrite() ? targets.awaitedLeader() : null;
     NodeId node = leader == null ? choose(operation, null) : leader;
-    Invocation invocation = invoke(0, operation, critical, node);
+    Invocation invocation = invoke(setup.history().nextId(), 0, operation, critical, node);
     PendingOperation submitted =
         new PendingOperation(invocation, contextOf(invocation), timeoutNanos, done);
     submitted.weight = weight;
@@ -320,20 +273,25 @@ final class ClientDriver {
   }
 
   private void begin(int sessionNumber, Operation operation) {
+    lastRecordedId = setup.history().nextId();
+    begin(lastRecordedId, sessionNumber, operation);
+  }
+
+  private void begin(long id, int sessionNumber, Operation operation) {
     boolean critical = criticality.nextBoolean(policy.criticalShare());
     NodeId node = choose(operation, null);
-    Invocation invocation = invoke(sessionNumber, operation, critical, node);
+    Invocation invocation = invoke(id, sessionNumber, operation, critical, node);
     begin(
         new PendingOperation(invocation, contextOf(invocation), policy.timeoutNanos(), null), node);
   }
 
   private Invocation invoke(
-      int sessionNumber, Operation operation, boolean critical, @Nullable NodeId node) {
+      long id, int sessionNumber, Operation operation, boolean critical, @Nullable NodeId node) {
     Session session = sessions[sessionNumber];
     session.lastBeginNanos = timers.nowNanos();
     session.busy = true;
     return new Invocation(
-        setup.history().nextId(),
+        id,
         setup.id(),
         sessionNumber,
         nextRequestId++,
@@ -418,12 +376,12 @@ final class ClientDriver {
     session.busy = false;
     if (operation.done != null) {
       operation.done.accept(completion);
-    } else if (running && foundSiblings(operation, completion)) {
+    } else if (load.isRunning() && foundSiblings(operation, completion)) {
       begin(
           operation.invocation.session(),
           generator.merge(operation.invocation.operation().keys().get(0)));
-    } else if (running && setup.profile().arrival() instanceof Arrival.ClosedLoop closed) {
-      scheduleNext(closed, operation.invocation.session());
+    } else if (load.isRunning() && setup.profile().arrival() instanceof Arrival.ClosedLoop closed) {
+      load.scheduleNext(closed, operation.invocation.session());
     }
   }
 
@@ -460,28 +418,5 @@ final class ClientDriver {
       setup.counters().retain(TIMEOUT_BYTES);
     }
     timedOut.put(operation.requestId, operation.invocation);
-  }
-
-  /** An evenly spaced sequence starts at a random phase, so that clients do not coincide. */
-  private void scheduleFirstArrival(Arrival.OpenLoop open) {
-    scheduleArrival(open, open.evenlySpaced() ? arrivals.nextDouble() : arrivals.nextExponential());
-  }
-
-  /** Schedules the next operation after a multiple of the mean interval. */
-  private void scheduleArrival(Arrival.OpenLoop open, double intervals) {
-    long nowNanos = timers.nowNanos();
-    sessions[0].beginHandle =
-        timers.beginAt(nowNanos + open.nanosFor(intervals, loadFactor, nowNanos), 0);
-  }
-
-  private void scheduleNext(Arrival.ClosedLoop closed, int sessionNumber) {
-    double thinkNanos =
-        closed.thinkNanos() == 0 ? 0 : arrivals.nextExponential() * closed.thinkNanos();
-    Session session = sessions[sessionNumber];
-    long paced = session.lastBeginNanos + (long) (closed.paceNanos() / loadFactor);
-    boolean tookNoTime = timers.nowNanos() == session.lastBeginNanos;
-    long afterThinkTime =
-        timers.nowNanos() + (tookNoTime ? LOOPBACK_NANOS : 0) + (long) (thinkNanos / loadFactor);
-    session.beginHandle = timers.beginAt(Math.max(paced, afterThinkTime), sessionNumber);
   }
 }

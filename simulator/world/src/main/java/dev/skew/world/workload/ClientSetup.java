@@ -2,6 +2,7 @@ package dev.skew.world.workload;
 
 import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.Seed;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 
 /**
@@ -20,4 +21,19 @@ public record ClientSetup(
     History history,
     ClientPort port,
     Endpoints endpoints,
-    ClientCounters counters) {}
+    ClientCounters counters,
+    Sampling sampling) {
+
+  /** For a client whose load is not sampled. */
+  public ClientSetup(
+      NodeId id,
+      WorkloadProfile profile,
+      Seed seed,
+      EventQueue queue,
+      History history,
+      ClientPort port,
+      Endpoints endpoints,
+      ClientCounters counters) {
+    this(id, profile, seed, queue, history, port, endpoints, counters, Sampling.NONE);
+  }
+}

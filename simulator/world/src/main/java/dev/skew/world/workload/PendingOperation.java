@@ -58,6 +58,6 @@ final class PendingOperation {
 
   /** A login alone is no operation on the store. */
   boolean isInHistory() {
-    return login != Login.WITHOUT_QUERY;
+    return login != Login.WITHOUT_QUERY && !invocation.isOutsideSample();
   }
 }

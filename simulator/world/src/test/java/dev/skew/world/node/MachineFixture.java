@@ -16,6 +16,7 @@ import dev.skew.world.network.Latency;
 import dev.skew.world.network.LinkProfile;
 import dev.skew.world.network.VirtualNetwork;
 import dev.skew.world.network.WireMessage;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.topology.Region;
 import java.time.Duration;
@@ -103,7 +104,8 @@ final class MachineFixture implements ServerSoftware {
             this,
             new Seed(1).random(),
             handle,
-            node -> {});
+            node -> {},
+            Sampling.NONE);
     machine = actors.spawn(NodeActor.create(setup), SELF.name());
     actors.runReady();
   }

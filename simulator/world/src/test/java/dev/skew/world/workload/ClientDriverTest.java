@@ -29,7 +29,7 @@ class ClientDriverTest {
         new LoadRig(
             LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(20 * SECOND);
 
     int count = rig.invocations.size();
@@ -54,7 +54,7 @@ class ClientDriverTest {
     LoadRig rig =
         new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), request -> null);
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(10 * SECOND);
 
     assertThat(rig.invocations.size()).isCloseTo(5_000, within(250));
@@ -68,11 +68,11 @@ class ClientDriverTest {
         new LoadRig(
             LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
-    rig.driver().setSuspended(true);
-    rig.driver().start();
+    rig.driver().load().setSuspended(true);
+    rig.driver().load().start();
     rig.runFor(5 * SECOND);
     int whileSuspended = rig.invocations.size();
-    rig.driver().setSuspended(false);
+    rig.driver().load().setSuspended(false);
     rig.runFor(5 * SECOND);
 
     assertThat(whileSuspended).isZero();
@@ -86,13 +86,13 @@ class ClientDriverTest {
         new LoadRig(
             LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
-    rig.driver().setSuspended(false);
+    rig.driver().load().setSuspended(false);
     rig.runFor(5 * SECOND);
     int early = rig.invocations.size();
-    rig.driver().start();
-    rig.driver().setSuspended(true);
-    rig.driver().stop();
-    rig.driver().setSuspended(false);
+    rig.driver().load().start();
+    rig.driver().load().setSuspended(true);
+    rig.driver().load().stop();
+    rig.driver().load().setSuspended(false);
     rig.runFor(5 * SECOND);
 
     assertThat(early).isZero();
@@ -105,12 +105,12 @@ class ClientDriverTest {
     LoadRig rig =
         new LoadRig(
             LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
-    rig.driver().start();
+    rig.driver().load().start();
 
-    rig.driver().scaleLoad(5);
+    rig.driver().load().scaleLoad(5);
     rig.runFor(5 * SECOND);
     int fast = rig.invocations.size();
-    rig.driver().scaleLoad(1);
+    rig.driver().load().scaleLoad(1);
     rig.runFor(5 * SECOND);
 
     assertThat(fast).isCloseTo(5_000, within(250));
@@ -125,7 +125,7 @@ class ClientDriverTest {
             LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT),
             request -> request.id() % 10 == 0 ? null : Reply.ok(request.id() % 7 * MILLI));
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(30 * SECOND);
 
     assertThat(rig.maxInFlight).isEqualTo(8);
@@ -139,7 +139,7 @@ class ClientDriverTest {
         new LoadRig(
             LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(10 * SECOND);
 
     assertThat(rig.invocations.size()).isBetween(99, 101);
@@ -152,10 +152,10 @@ class ClientDriverTest {
         new LoadRig(
             LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT),
             r -> Reply.ok(200 * MILLI));
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(SECOND);
 
-    rig.driver().stop();
+    rig.driver().load().stop();
     int started = rig.invocations.size();
     rig.runFor(5 * SECOND);
 
@@ -172,7 +172,7 @@ class ClientDriverTest {
             LoadRig.profile(arrival, LoadRig.halfReads(), shortTimeout),
             request -> request.id() == 1 ? Reply.ok(80 * MILLI) : null);
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(120 * MILLI);
 
     LoadRig.Entry first = rig.completions.get(0);
@@ -191,7 +191,7 @@ class ClientDriverTest {
     LoadRig rig =
         new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), retrying), request -> null);
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(170 * MILLI);
 
     assertThat(rig.retries).containsExactly("retry 1 of 0 at 60 ms", "retry 2 of 0 at 130 ms");
@@ -207,7 +207,7 @@ class ClientDriverTest {
             LoadRig.profile(arrival, LoadRig.halfReads(), retrying),
             request -> request.id() == 1 ? null : new Reply(MILLI, Outcome.FAILED, List.of()));
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(2 * SECOND);
 
     assertThat(rig.completions).isNotEmpty();
@@ -221,7 +221,7 @@ class ClientDriverTest {
         new LoadRig(
             LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(10 * SECOND);
 
     Set<String> values = new HashSet<>();
@@ -254,7 +254,7 @@ class ClientDriverTest {
               return isLost ? null : new Reply(MILLI, Outcome.OK, List.of(), seen);
             });
 
-    rig.driver().start();
+    rig.driver().load().start();
     rig.runFor(SECOND);
 
     List<List<String>> twice = contexts.values().stream().filter(c -> c.size() == 2).toList();

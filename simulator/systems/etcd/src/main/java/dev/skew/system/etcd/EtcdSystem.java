@@ -115,7 +115,8 @@ public final class EtcdSystem implements SimulatedSystem, ByzantineSystem, EtcdS
             Feature.LEADER_ROUTE,
             Feature.TRANSACTIONS,
             Feature.DELETE,
-            Feature.WEIGHTS));
+            Feature.WEIGHTS,
+            Feature.GROUP_COMMIT));
   }
 
   @Override

@@ -90,7 +90,8 @@ public final class PostgresSystem
             WorkloadTarget.Feature.DELETE,
             WorkloadTarget.Feature.SPLIT_READS,
             WorkloadTarget.Feature.POOLED,
-            WorkloadTarget.Feature.WEIGHTS));
+            WorkloadTarget.Feature.WEIGHTS,
+            WorkloadTarget.Feature.GROUP_COMMIT));
   }
 
   @Override

@@ -280,7 +280,7 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
         image -> cluster.newDisk(id, none, none, image),
         cluster.seed().fork("service", id.name()),
         new StorePorts(cluster, node),
-        new Surroundings(pods, Processor.UNLIMITED, pods.tracing()),
+        new Surroundings(pods, Processor.UNLIMITED, pods.tracing(), cluster.sampling()),
         new DurableState());
   }
 
@@ -337,7 +337,7 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
 
   @Override
   public ClientProtocol protocol(Workload workload, RandomSource random) {
-    return new ServiceProtocol(workload.weight(), random);
+    return new ServiceProtocol(workload.weight(), random, cluster.sampling());
   }
 
   @Override

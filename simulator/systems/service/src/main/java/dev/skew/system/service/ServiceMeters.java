@@ -109,8 +109,8 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
       @Override
       public void onTrace(long atNanos, TraceEvent event) {
         if (event instanceof ServiceEvent.AttemptSent attempt
-            && attempt.request() >= 0
-            && isInScope.test(attempt.request())
+            && Invocation.recordedId(attempt.request()) >= 0
+            && isInScope.test(Invocation.recordedId(attempt.request()))
             && services.graph().isBottom(attempt.edge().to())) {
           sent += attempt.count();
         }

@@ -92,7 +92,7 @@ final class ServicePods implements Directory {
             image -> cluster.newDisk(address, none, none, image),
             cluster.seed().fork("service", address.name() + "#" + address.index()),
             new StorePorts(cluster, seat.node(), standIn),
-            new Surroundings(this, seat.cpu(), tracing),
+            new Surroundings(this, seat.cpu(), tracing, cluster.sampling()),
             shared
                 .computeIfAbsent(seat.program(), name -> new DurableState())
                 .forInstance(seat.isEstablished()));

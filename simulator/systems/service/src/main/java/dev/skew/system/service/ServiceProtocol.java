@@ -8,6 +8,7 @@ import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Outcome;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.service.Envelope;
 import dev.skew.world.service.ServiceMessage;
 import dev.skew.world.service.ServiceRequest;
@@ -24,11 +25,13 @@ final class ServiceProtocol implements ClientProtocol {
 
   private final double weight;
   private final RandomSource random;
+  private final Sampling sampling;
 
   /**
    * @param weight the mean number of real requests that an attempt stands for
    */
-  ServiceProtocol(double weight, RandomSource random) {
+  ServiceProtocol(double weight, RandomSource random, Sampling sampling) {
+    this.sampling = sampling;
     this.weight = weight;
     this.random = random;
   }
@@ -53,8 +56,9 @@ final class ServiceProtocol implements ClientProtocol {
             invocation.operation().isWrite(),
             invocation.critical());
     int attempt = request.id() == invocation.requestId() ? 1 : 2;
+    boolean standsForMany = weight > 1 && !sampling.isSuspended() && !invocation.isOutsideSample();
     // Sampled attempts are evenly spaced, so their counts carry the noise of the real rate.
-    int count = weight > 1 ? Math.max(1, Counts.poisson(random, weight)) : 1;
+    int count = standsForMany ? Math.max(1, Counts.poisson(random, weight)) : 1;
     return new ServiceMessage.Call(id, serviceRequest, attempt, 0, Envelope.of(count));
   }
 

@@ -6,6 +6,7 @@ import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.node.ProcessUsage;
 import dev.skew.world.node.WalDisk;
+import dev.skew.world.sampling.LoadGauge;
 import dev.skew.world.service.Dependency;
 import dev.skew.world.service.Envelope;
 import dev.skew.world.service.ServiceEffect;
@@ -41,6 +42,7 @@ final class ServiceServer implements NodeProcess {
   private final NodeContext context;
   private final ServiceNode node;
   private final WalDisk<Long> disk;
+  private final LoadGauge diskLoad;
   private final Connections connections;
   private final StoreQueries queries;
   private final Map<Long, IntConsumer> probes = new HashMap<>(); // never iterated
@@ -61,6 +63,7 @@ final class ServiceServer implements NodeProcess {
     this.context = context;
     this.node = node;
     this.disk = disk;
+    this.diskLoad = context.sampling().gauge("the disk of " + node.service());
     this.queries = queries;
     this.connections = new Connections(node::serviceOf);
     this.startedNanos = monotonicNanos() - context.priorUptimeNanos();
@@ -125,8 +128,16 @@ final class ServiceServer implements NodeProcess {
       } else {
         connections.onRequestReceived(from, message.sizeBytes(), context.nowNanos());
       }
+      context.noteUnsimulatedMessages(requestsIn(serviceMessage) - 1);
       step(new ServiceInput.Received(from, serviceMessage));
     }
+  }
+
+  private static int requestsIn(ServiceMessage message) {
+    if (message instanceof ServiceMessage.Call call) {
+      return call.envelope().count();
+    }
+    return message instanceof ServiceMessage.Reply reply ? reply.count() : 1;
   }
 
   @Override
@@ -184,8 +195,10 @@ final class ServiceServer implements NodeProcess {
       connections.onReplySent(answer.reply().sizeBytes());
       context.send(answer.to(), Channel.SERVICE_REPLY, answer.reply());
     } else if (effect instanceof ServiceEffect.Query query) {
+      context.noteUnsimulatedMessages(query.count() - 1); // their responses
       queries.send(query, this::step);
     } else if (effect instanceof ServiceEffect.Save save) {
+      diskLoad.addWork((double) save.count() * disk.typicalSyncNanos());
       if (!disk.write(0L, ROW_BYTES, context.disk(), save.done())) {
         step(new ServiceInput.TimerFired(save.failed()));
       }

@@ -51,5 +51,6 @@ workloads:
   - name: shop
     target: services
     start: 5s
-    open: { rate: "${1*rate}/s", sample: 4/s, sessions: 40 }
+    # This system only has to produce symptoms, so their exact size is not worth simulating more.
+    open: { rate: "${1*rate}/s", sample: 4/s, fullUpTo: 1/s, sessions: 40 }
     requests: { timeout: 65s }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A sample of the traffic gives the results of a full simulation. */
+/** Even if only the sample is simulated, it gives the results of a full simulation. */
 class SampledTrafficTest {
   private static final int SECONDS = 20;
 
@@ -71,7 +71,7 @@ class SampledTrafficTest {
           """)
   void errorRatioLatencyAndSaturationAgree(String name, String web, String api, String edge) {
     Outcome full = run(web, api, edge, "rate: 500/s");
-    Outcome sampled = run(web, api, edge, "rate: 500/s, sample: 50/s");
+    Outcome sampled = run(web, api, edge, "rate: 500/s, sample: 50/s, fullUpTo: 1/s");
 
     assertThat(sampled.requests()).isCloseTo(full.requests(), withinPercentage(4));
     assertThat(full.errorRatio()).isGreaterThan(0.05);
@@ -108,7 +108,7 @@ class SampledTrafficTest {
     String services =
         "graph: [{ name: web, work: 2s, concurrency: 100, queue: %d }]".formatted(queue);
     try (ApplicationRun run =
-        new ApplicationRun("web", services, "open: { rate: 150/s, sample: 30/s }")) {
+        new ApplicationRun("web", services, "open: { rate: 150/s, sample: 30/s, fullUpTo: 1/s }")) {
       assertThat(run.advanceTo(10).increase(50, "web", REQUEST_DURATION, "200"))
           .isCloseTo(40 * 100 / 2.0, withinPercentage(10));
     }
@@ -122,7 +122,8 @@ class SampledTrafficTest {
         edges: [{ from: web, to: api, timeout: 3s, retry: { attempts: 0 } }]
         """;
     try (ApplicationRun run =
-        new ApplicationRun("web api", services, "open: { rate: 100/s, sample: 10/s }")) {
+        new ApplicationRun(
+            "web api", services, "open: { rate: 100/s, sample: 10/s, fullUpTo: 1/s }")) {
       assertThat(run.advanceTo(30).increase(120, "web", REQUEST_DURATION, "500"))
           .isCloseTo(90 * 200 / 3.0, withinPercentage(5));
     }

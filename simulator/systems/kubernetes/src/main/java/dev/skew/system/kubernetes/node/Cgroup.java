@@ -50,6 +50,11 @@ public final class Cgroup implements Processor {
   }
 
   @Override
+  public double cores() {
+    return budgetMicros() * 1_000.0 / PERIOD_NANOS;
+  }
+
+  @Override
   public long elapsedNanos(long nowNanos, long workNanos, int count) {
     long budget = budgetMicros();
     long left = workNanos * count / 1_000;

@@ -42,7 +42,7 @@ final class PodServer {
                 container.program(),
                 new Topology.Node(address, provider.role(), node.region(), node.version(), false),
                 container.tag(),
-                (nowNanos, workNanos, count) -> cpu.elapsedNanos(nowNanos, workNanos, count),
+                new CurrentProcessor(),
                 services.isBeforeRun()));
     ServiceProfile shared = cluster.machines().service(node.id(), 0, 1);
     Latency boot = Latency.constant(image.startup());
@@ -73,7 +73,8 @@ final class PodServer {
                 instance.software(),
                 cluster.seed().fork("machine", address.name() + "#" + address.index()).random(),
                 handle,
-                stepped -> {}));
+                stepped -> {},
+                cluster.sampling()));
   }
 
   void start(Processor processor) {
@@ -94,5 +95,18 @@ final class PodServer {
     instance.remove();
     cluster.network().removeGuest(host.id());
     cluster.guests().setServer(host.id(), null);
+  }
+
+  /** The CPUs of the current container, which each restart replaces. */
+  private final class CurrentProcessor implements Processor {
+    @Override
+    public long elapsedNanos(long nowNanos, long workNanos, int count) {
+      return cpu.elapsedNanos(nowNanos, workNanos, count);
+    }
+
+    @Override
+    public double cores() {
+      return cpu.cores();
+    }
   }
 }

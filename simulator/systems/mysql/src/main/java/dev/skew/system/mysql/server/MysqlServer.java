@@ -12,6 +12,7 @@ import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.node.ProcessUsage;
 import dev.skew.world.node.WalDisk;
+import dev.skew.world.replica.Contention;
 import dev.skew.world.replica.MysqlNode;
 import dev.skew.world.replica.ReplicaEffect;
 import dev.skew.world.replica.ReplicaEvent;
@@ -21,6 +22,7 @@ import dev.skew.world.replica.ReplicaOrder;
 import dev.skew.world.replica.ReplicaStatus;
 import dev.skew.world.replica.ReplicaTimer;
 import dev.skew.world.replica.ServerOrder;
+import dev.skew.world.sampling.LoadGauge;
 import dev.skew.world.topology.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +43,8 @@ public final class MysqlServer implements NodeProcess {
   private final MysqlNode node;
   private final WalDisk<Long> disk;
   private final LogSpace space;
+  private final LoadGauge connectionLoad;
+  private final LoadGauge rowLoad;
 
   /** The latest request of each replica, and the requests that are scheduled for a retry. */
   private final Map<NodeId, DumpAttempt> attempts = new HashMap<>(); // never iterated
@@ -66,6 +70,8 @@ public final class MysqlServer implements NodeProcess {
     this.node = node;
     this.disk = disk;
     this.space = space;
+    this.connectionLoad = context.sampling().gauge("the connections on " + node.self().name());
+    this.rowLoad = context.sampling().gauge("the row locks on " + node.self().name());
   }
 
   /** The server's full state, for external observers. */
@@ -114,6 +120,7 @@ public final class MysqlServer implements NodeProcess {
       step(new ReplicaInput.Received(from, replicaMessage));
     } else if (message instanceof ClientRequest request) {
       context.countMessages(request.weight().count() - 1);
+      reportContention(request);
       step(new ReplicaInput.Asked(from, request));
     } else if (message instanceof CancelRequest cancel) {
       step(new ReplicaInput.Cancelled(from, cancel.id()));
@@ -123,6 +130,14 @@ public final class MysqlServer implements NodeProcess {
       step(new ReplicaInput.Ordered(command));
     } else if (message instanceof ServerOrder command) {
       step(new ReplicaInput.Administered(command));
+    }
+  }
+
+  private void reportContention(ClientRequest request) {
+    Contention contention = node.contention();
+    connectionLoad.checkConnections(contention.busyConnections(), contention.freeConnections());
+    if (contention.hasLockedRows() && request.operation().isWrite()) {
+      rowLoad.markContended();
     }
   }
 

@@ -67,6 +67,16 @@ public final class Backends {
     return byPid.size() >= limit - reserved ? Optional.of(Errors.SLOTS_RESERVED) : Optional.empty();
   }
 
+  /** How many more connections the application can open. */
+  public long freeForApplication() {
+    long free =
+        server.parameters().amount(Parameter.MAX_CONNECTIONS)
+            - server.parameters().amount(Parameter.SUPERUSER_RESERVED_CONNECTIONS)
+            - byPid.size();
+    long roleLimit = server.data().database.login(Role.APP).connectionLimit();
+    return Math.max(0, roleLimit < 0 ? free : Math.min(free, roleLimit - count(Role.APP)));
+  }
+
   /** Opens a session; null if there is a {@link #refusal}. */
   public @Nullable Backend connect(Role role, String application, @Nullable NodeId client) {
     Optional<String> refusal = refusal(role);

@@ -7,6 +7,7 @@ import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
+import dev.skew.world.sampling.LoadGauge;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -50,6 +51,7 @@ public final class DirectConnections implements Frontend {
   private final ServerControl control;
   private final long lifetimeNanos;
   private final Samples<Pool> samples;
+  private final LoadGauge connectionLoad;
   private final Map<NodeId, Pool> pools = new HashMap<>(); // never iterated
   private final Map<Call, Backend> active = new LinkedHashMap<>();
 
@@ -61,6 +63,7 @@ public final class DirectConnections implements Frontend {
     this.control = control;
     this.lifetimeNanos = lifetimeNanos;
     this.samples = new Samples<>(program, this::connectOther);
+    this.connectionLoad = program.gauge("the connections");
   }
 
   @Override
@@ -73,6 +76,10 @@ public final class DirectConnections implements Frontend {
     if (server != null && request.login().isWrong()) {
       refuse(client, request, server.backends().reject(request.login()));
       return;
+    }
+    if (server != null) {
+      connectionLoad.checkConnections(
+          active.size() + samples.others(), server.backends().freeForApplication());
     }
     Backend backend = server == null ? null : takeOver(server, pool);
     if (server == null || backend == null) {

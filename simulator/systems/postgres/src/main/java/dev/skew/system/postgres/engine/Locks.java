@@ -4,6 +4,7 @@ import static dev.skew.kernel.Checks.check;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.log.LogLine.Level;
+import dev.skew.world.sampling.LoadGauge;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,6 +54,7 @@ public final class Locks {
   private record RowWait(String key, Runnable next) {}
 
   private final Postgres server;
+  private final LoadGauge rowLoad;
   private final Map<Backend, Mode> granted = new LinkedHashMap<>();
   private final Map<Backend, Request> queue = new LinkedHashMap<>();
   private final Map<String, Backend> rowHolders = new HashMap<>(); // never iterated
@@ -64,6 +66,7 @@ public final class Locks {
 
   Locks(Postgres server) {
     this.server = server;
+    this.rowLoad = server.program().gauge("the row locks");
   }
 
   /** The locks on the table: those that are held, then the queue. */
@@ -125,6 +128,11 @@ public final class Locks {
   }
 
   void lockRow(Backend backend, String key, Runnable next) {
+    for (double lockedShare : rangeHolders.values()) {
+      if (lockedShare > 0) {
+        rowLoad.markContended();
+      }
+    }
     Backend holder = rowHolder(key);
     if (holder == null) {
       rowHolders.put(key, backend);
@@ -137,6 +145,11 @@ public final class Locks {
           Backend.Wait.ROW_LOCK,
           "ShareLock on transaction " + (holder.xid & 0xFFFF_FFFFL));
     }
+  }
+
+  /** Notes how long some writes have held their rows, of which the most popular saturates first. */
+  void onRowsWritten(int count, long heldNanos) {
+    rowLoad.addWork(server.program().sampling().traffic().hottestKeyShare() * count * heldNanos);
   }
 
   /** Locks a fraction of all rows. */

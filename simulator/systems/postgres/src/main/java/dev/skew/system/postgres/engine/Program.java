@@ -6,6 +6,8 @@ import dev.skew.observe.log.LogLine.Level;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.node.NodeContext;
+import dev.skew.world.sampling.LoadGauge;
+import dev.skew.world.sampling.Sampling;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -31,6 +33,18 @@ public final class Program {
 
   public NodeId self() {
     return context.self();
+  }
+
+  /**
+   * A gauge for the load of sampled traffic on a resource of this host, such as {@code the row
+   * locks}.
+   */
+  public LoadGauge gauge(String resource) {
+    return sampling().gauge(resource + " on " + self().name());
+  }
+
+  Sampling sampling() {
+    return context.sampling();
   }
 
   /** The time on the host's monotonic clock. */

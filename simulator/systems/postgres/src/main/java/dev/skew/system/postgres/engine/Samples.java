@@ -18,6 +18,12 @@ public final class Samples<C> {
   /** The others do not arrive during a statement that is shorter. */
   private static final long BRIEF_NANOS = 10 * SimTime.MILLISECOND;
 
+  /**
+   * The others end with the first, so a sample shows too few busy sessions. For statements that are
+   * longer than this, monitoring would notice.
+   */
+  private static final long LONG_NANOS = 50 * SimTime.MILLISECOND;
+
   /** A simulated request. */
   public static final class Sample<C> {
     public final C client;
@@ -86,6 +92,9 @@ public final class Samples<C> {
     sample.isOver = true;
     wasSlow = ageOf(sample) > BRIEF_NANOS;
     open.remove(sample);
+    if (ageOf(sample) > LONG_NANOS) {
+      program.sampling().suspendIfAllowed();
+    }
   }
 
   /** Gives free connections to the requests that have arrived and lack one. */
@@ -107,6 +116,15 @@ public final class Samples<C> {
       }
     }
     return null;
+  }
+
+  /** The connections that the other requests of all samples have. */
+  public int others() {
+    int others = 0;
+    for (Sample<C> each : open) {
+      others += each.others;
+    }
+    return others;
   }
 
   /** Oldest first. */

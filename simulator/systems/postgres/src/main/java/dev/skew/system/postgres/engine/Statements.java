@@ -165,13 +165,20 @@ public final class Statements {
     server.statistics().add(Stat.TUP_UPDATED, others);
     server.statistics().add(Stat.DEAD_TUPLES, (long) old.size() + others);
     countCalls(backend, value == null ? old.size() : 1, RECORD_BYTES + request.valueBytes());
+    long lockedNanos = server.program().nowNanos();
     server
         .commits()
         .commit(
             backend,
             new WalRecord.Row(key, value),
             RECORD_BYTES + request.valueBytes(),
-            () -> done.accept(new ClientResponse(request.id(), Outcome.OK, List.of(), "", 0, "")));
+            () -> {
+              server
+                  .locks()
+                  .onRowsWritten(
+                      request.weight().count(), server.program().nowNanos() - lockedNanos);
+              done.accept(new ClientResponse(request.id(), Outcome.OK, List.of(), "", 0, ""));
+            });
   }
 
   private List<String> valueOf(String key) {

@@ -20,6 +20,7 @@ import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Login;
 import dev.skew.world.kv.PoolOpened;
 import dev.skew.world.network.Channel;
+import dev.skew.world.sampling.LoadGauge;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,6 +79,8 @@ public final class PgBouncer implements Frontend {
   private final Map<Call, Backend> active = new LinkedHashMap<>();
   private final ArrayDeque<Backend> idle = new ArrayDeque<>();
   private final Samples<Client> samples;
+  private final LoadGauge clientLoad;
+  private final LoadGauge serverLoad;
   private final Overlap overlap = new Overlap();
   private PoolerSettings settings;
   private Totals totals = new Totals(0, 0, 0, 0, 0);
@@ -85,6 +88,9 @@ public final class PgBouncer implements Frontend {
 
   /** The server connections of the other requests of samples. */
   private int followers;
+
+  /** The real requests that the active statements stand for. */
+  private long executing;
 
   private long reconnectedNanos;
   private boolean isPaused;
@@ -100,6 +106,8 @@ public final class PgBouncer implements Frontend {
     this.control = control;
     this.settings = settings;
     this.samples = new Samples<>(program, this::connectOther);
+    this.clientLoad = program.gauge("PgBouncer's client connections");
+    this.serverLoad = program.gauge("PgBouncer's pool");
     program.every(SimTime.SECOND, this::onSecond);
   }
 
@@ -109,6 +117,9 @@ public final class PgBouncer implements Frontend {
       refuse(from, request, request.login() == Login.WRONG_PASSWORD ? WRONG_PASSWORD : NO_DATABASE);
       return;
     }
+    clientLoad.checkConnections(
+        waiting.size() + active.size() + samples.others(), settings.maxClientConn() - clientCount);
+    reportServerLoad();
     Client client = clients.computeIfAbsent(from, Client::new);
     Sample<Client> other = client.isFull() ? samples.displace(client) : null;
     if (other != null) {
@@ -295,6 +306,8 @@ public final class PgBouncer implements Frontend {
     long count = sample.weight.count();
     sample.first = backend;
     active.put(call, backend);
+    executing += count;
+    reportServerLoad();
     server
         .statements()
         .execute(
@@ -309,6 +322,8 @@ public final class PgBouncer implements Frontend {
                       totals.queryNanos() + count * (program.nowNanos() - startNanos),
                       totals.waitNanos() + count * (startNanos - sample.sinceNanos));
               active.remove(call, backend);
+              executing -= count;
+              reportServerLoad();
               release(sample);
               program.send(call.client(), Channel.CLIENT_REPLY, response);
               giveBack(backend);
@@ -319,6 +334,12 @@ public final class PgBouncer implements Frontend {
               }
             });
     seat(sample, sample.others);
+  }
+
+  /** The pool cannot grow beyond the connections that the server accepts. */
+  private void reportServerLoad() {
+    long free = control.running().map(server -> server.backends().freeForApplication()).orElse(0L);
+    serverLoad.setHeld(executing, Math.min(settings.serverLimit(), serverCount() + free));
   }
 
   private void grow(Sample<Client> sample, long tookNanos) {

@@ -166,6 +166,7 @@ public final class DatabaseHost implements NodeProcess {
   @Override
   public void onMessage(NodeId from, Channel channel, WireMessage message) {
     if (message instanceof ClientRequest request) {
+      context.noteUnsimulatedMessages(request.weight().count() - 1);
       frontend.onRequest(from, request);
     } else if (message instanceof ReplicationMessage replication) {
       control.onMessage(from, replication);
