@@ -4639,7 +4639,7 @@ components:
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
         outcome: { type: string, enum: [gap, pages, harmless, not-tested, skipped] }
-        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, aborted, no-requests] }
+        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, aborted, sampled, no-requests] }
         reasonText: { type: string }
         instead: { type: [string, "null"], description: The fault that ran in its place. }
     MapComponent:
@@ -5900,6 +5900,7 @@ components:
         wallSeconds: { type: number, description: Wall-clock duration of the run. }
         events: { type: integer }
         queueEvents: { type: integer }
+        warnings: { type: array, items: { type: string }, description: Why sampled traffic may have made the result wrong; absent if there is no such reason. }
         assumptions: { type: array, items: { type: string }, description: The unconfirmed assumptions of the scenario; absent if there are none. }
         expectations:
           type: array

@@ -19,7 +19,8 @@ record Check(
     LongFunction<String> time = nanos -> incident.time(Documents.seconds(nanos));
     List<String> open = incident.facts().stream().filter(Fact::open).map(Fact::topic).toList();
     ReplayCheck check = ReplayCheck.of(run.impact(), !incident.hasNoFault(), time).given(open);
-    return new Check(check.result().label(), check.summary(), check.rows(), incident.assumptions());
+    String summary = (check.summary() + " " + String.join(" ", run.report().warnings())).strip();
+    return new Check(check.result().label(), summary, check.rows(), incident.assumptions());
   }
 
   /** Whether the run is known to be unlike the incident. */

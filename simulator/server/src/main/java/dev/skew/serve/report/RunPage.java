@@ -5,6 +5,7 @@ import dev.skew.rehearse.review.HtmlPage;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.serve.result.DisplayText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -46,6 +47,8 @@ public final class RunPage {
     values.put("description", description);
     values.put("assumptionsHeading", Assumptions.HEADING);
     values.put("assumptions", report.assumptions());
+    values.put("warningsHeading", SampleWarnings.HEADING);
+    values.put("warnings", report.warnings());
     values.put("passed", report.verdict() == Report.Verdict.PASSED);
     values.put("verdict", ReportText.verdict(report) + ReportText.reasons(report));
     values.put("duration", DisplayText.shortClock(report.virtualNanos()));

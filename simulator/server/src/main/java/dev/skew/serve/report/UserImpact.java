@@ -3,6 +3,7 @@ package dev.skew.serve.report;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
 import dev.skew.rehearse.simulation.Criterion;
@@ -28,12 +29,17 @@ public final class UserImpact {
   /** A period ends after this many steps that have requests and do not add to its excess. */
   private static final int QUIET_STEPS = 30;
 
+  /** The margin of error of a sample is shown from this many percentage points. */
+  private static final int MIN_MARGIN_POINTS = 4;
+
   private final long stepNanos;
+  private final boolean isSampled;
   private final boolean hasStore;
   private final int steps;
   private final RequestCounts requests;
 
-  UserImpact(long durationNanos, boolean hasStore) {
+  UserImpact(long durationNanos, boolean hasStore, boolean isSampled) {
+    this.isSampled = isSampled;
     this.stepNanos = (1 + durationNanos / SimTime.SECOND / MAX_STEPS) * SimTime.SECOND;
     this.hasStore = hasStore;
     this.steps = (int) (durationNanos / stepNanos + 1);
@@ -54,7 +60,11 @@ public final class UserImpact {
             .filter(target -> !target.has(Feature.APPLICATION))
             .anyMatch(target -> !scenario.topology().withRole(target.role()).isEmpty());
     return isApplication(scenario)
-        ? Optional.of(new UserImpact(request.endNanos(), hasStore))
+        ? Optional.of(
+            new UserImpact(
+                request.endNanos(),
+                hasStore,
+                scenario.workloads().stream().anyMatch(Workload::isSampled)))
         : Optional.empty();
   }
 
@@ -114,9 +124,22 @@ public final class UserImpact {
     RequestCounts.Count count = count(from, to);
     return count.total() == 0
         ? "no requests completed"
-        : "%s of requests failed, %s took over 1 s"
+        : "%s of requests failed, %s took over 1 s%s"
             .formatted(
-                percent(count.failed(), count.total()), percent(count.slow(), count.total()));
+                percent(count.failed(), count.total()),
+                percent(count.slow(), count.total()),
+                margin(count));
+  }
+
+  /** Two standard errors of the less certain share, if the sample is so small that they matter. */
+  private String margin(RequestCounts.Count count) {
+    double failed = (double) count.failed() / count.total();
+    double slow = (double) count.slow() / count.total();
+    double variance = Math.max(failed * (1 - failed), slow * (1 - slow)) / count.total();
+    long points = Math.round(100 * 2 * Math.sqrt(variance));
+    return isSampled && points >= MIN_MARGIN_POINTS
+        ? " (sample: +/-%d points)".formatted(points)
+        : "";
   }
 
   private static String percent(long part, long all) {

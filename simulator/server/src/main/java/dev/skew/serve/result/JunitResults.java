@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.rehearse.simulation.SampleWarnings;
 import java.io.PrintStream;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -173,7 +174,13 @@ public final class JunitResults implements ResultWriter {
           run.wallNanos(),
           "seed " + report.seed() + ", trace hash " + report.traceHash(),
           cases,
-          String.join("\n", Assumptions.lines(report.assumptions())).strip());
+          caveats(report));
+    }
+
+    private static String caveats(Report report) {
+      List<String> lines = new ArrayList<>(Assumptions.lines(report.assumptions()));
+      lines.addAll(SampleWarnings.lines(report.warnings()));
+      return String.join("\n", lines).strip();
     }
 
     static Suite ofSomeSeeds(SweepSummary summary) {

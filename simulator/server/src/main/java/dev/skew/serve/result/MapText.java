@@ -112,6 +112,7 @@ public final class MapText {
       case RARE_JOB -> "its job runs less than hourly";
       case REFUSED -> "it found nothing to change";
       case ABORTED -> "a run ended early, or did not inject it";
+      case SAMPLED -> "only a sample ran near a limit, which can hide harm";
       case NO_REQUESTS -> "no requests to harm; " + response(result.failure().orElseThrow());
     };
   }

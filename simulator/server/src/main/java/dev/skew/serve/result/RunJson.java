@@ -35,6 +35,7 @@ public final class RunJson {
         .put("events", report.events())
         .put("queueEvents", report.queueEvents())
         .putUnlessEmpty("assumptions", report.assumptions())
+        .putUnlessEmpty("warnings", report.warnings())
         .putObjects("expectations", report.expectations(), RunJson::expectation)
         .putObjects("violations", report.violations(), RunJson::violation);
     JsonObject criteria = json.putObject("criteria");

@@ -17,6 +17,7 @@ public final class SweepSummary {
   private final Map<String, CriterionCounts> criteria = new LinkedHashMap<>();
   private List<ExpectationResult> firstFailures = List.of();
   private List<String> assumptions = List.of();
+  private List<String> warnings = List.of();
   private int untested;
   private int passed;
   private int failed;
@@ -31,6 +32,9 @@ public final class SweepSummary {
 
   public void add(FinishedRun run) {
     assumptions = run.report().assumptions();
+    if (run.report().warnings().size() > warnings.size()) {
+      warnings = run.report().warnings();
+    }
     if (run.passed()) {
       passed++;
     } else {
@@ -59,6 +63,11 @@ public final class SweepSummary {
   /** Those of the scenario. */
   public List<String> assumptions() {
     return assumptions;
+  }
+
+  /** Those of the first run that has the most. */
+  public List<String> warnings() {
+    return warnings;
   }
 
   public int runs() {

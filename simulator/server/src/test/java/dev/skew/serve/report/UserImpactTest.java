@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.entry;
 import org.junit.jupiter.api.Test;
 
 class UserImpactTest {
-  private final UserImpact impact = new UserImpact(600 * SECOND, false);
+  private final UserImpact impact = new UserImpact(600 * SECOND, false, false);
 
   @Test
   void periodsSpanShortPausesAndIgnoreBackgroundErrors() {
@@ -25,6 +25,18 @@ class UserImpactTest {
             entry("1:00-2:51 (2 min)", "10.9 % of requests failed, 0 % took over 1 s"),
             entry("6:00-6:30 (30 s)", "0 % of requests failed, 25.0 % took over 1 s"),
             entry("whole run", "2.1 % of requests failed, 1.3 % took over 1 s"));
+  }
+
+  @Test
+  void aSmallSampleStatesItsMarginOfError() {
+    UserImpact sampled = new UserImpact(600 * SECOND, false, true);
+    for (int i = 0; i < 100; i++) {
+      sampled.requests().add(i * 1_000L, i % 2 == 0, false);
+    }
+
+    assertThat(sampled.rows())
+        .containsEntry(
+            "whole run", "50.0 % of requests failed, 0 % took over 1 s (sample: +/-10 points)");
   }
 
   @Test

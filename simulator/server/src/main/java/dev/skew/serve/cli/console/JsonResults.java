@@ -40,7 +40,8 @@ public record JsonResults(PrintStream out, String replayCommand) implements Resu
     json.put("runs", summary.runs())
         .put("passed", summary.passed())
         .put("failed", summary.failed())
-        .putUnlessEmpty("assumptions", summary.assumptions());
+        .putUnlessEmpty("assumptions", summary.assumptions())
+        .putUnlessEmpty("warnings", summary.warnings());
     if (summary.untested() > 0) {
       json.put("notTested", summary.untested());
     }

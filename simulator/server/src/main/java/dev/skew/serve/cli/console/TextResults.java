@@ -15,6 +15,7 @@ import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
+import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.report.ReportText;
 import dev.skew.serve.report.UserImpact;
@@ -48,6 +49,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
     measures(ReportText.measures(report));
     criteria(report.criteria());
     Assumptions.lines(report.assumptions()).forEach(console::println);
+    SampleWarnings.lines(report.warnings()).forEach(console::println);
     verdict(run);
   }
 
@@ -73,6 +75,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
             .filter(each -> isFull || each.judgement() == Judgement.NOT_MET)
             .toList());
     Assumptions.lines(report.assumptions()).forEach(console::println);
+    SampleWarnings.lines(report.warnings()).forEach(console::println);
     verdict(run);
   }
 
@@ -91,6 +94,7 @@ public record TextResults(Console console, String replayCommand) implements Resu
     OptionalLong failing = summary.firstFailingSeed();
     failing.ifPresent(seed -> expectations("Failures of seed " + seed, summary.firstFailures()));
     Assumptions.lines(summary.assumptions()).forEach(console::println);
+    SampleWarnings.lines(summary.warnings()).forEach(console::println);
     console.println();
     if (!summary.isComplete()) {
       console.printf(

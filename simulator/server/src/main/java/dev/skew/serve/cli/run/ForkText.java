@@ -5,6 +5,7 @@ import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.whatif.EventDifference;
 import dev.skew.rehearse.whatif.MeasureDifference;
@@ -51,6 +52,7 @@ record ForkText(Console console) {
       criteria(base.criteria(), forked.criteria());
     }
     Assumptions.lines(base.assumptions()).forEach(console::println);
+    SampleWarnings.lines(SampleWarnings.ofBoth(base, forked)).forEach(console::println);
     console.paragraph("baseline   " + verdict(base));
     console.println("branch     " + verdict(forked));
     printTally(comparison.measures());

@@ -382,7 +382,8 @@ public final class ImportCommand extends CliCommand {
     json.put("scenario", report.scenario())
         .put("seed", report.seed())
         .put("traceHash", report.traceHash())
-        .putUnlessEmpty("assumptions", report.assumptions());
+        .putUnlessEmpty("assumptions", report.assumptions())
+        .putUnlessEmpty("warnings", report.warnings());
     json.putObject("check", check, (out, each) -> each.write(out));
     json.putObjects(
         "moments",

@@ -9,6 +9,7 @@ import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.incident.ActionItems.Outcome;
@@ -66,6 +67,7 @@ record ImportText(Console console) {
       console.println("  " + each.summary());
     }
     Assumptions.lines(report.assumptions()).forEach(console::println);
+    SampleWarnings.lines(report.warnings()).forEach(console::println);
     console.println();
     console.printf(
         "%s, seed %d, trace hash %s%n", report.scenario(), report.seed(), report.traceHash());

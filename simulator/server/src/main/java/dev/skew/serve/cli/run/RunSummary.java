@@ -7,6 +7,7 @@ import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
+import dev.skew.rehearse.simulation.SampleWarnings;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.report.Detection;
@@ -75,6 +76,9 @@ final class RunSummary {
     sections.addAll(List.of(availability(), expectations(), next));
     if (!report.assumptions().isEmpty()) {
       sections.add(sections.size() - 1, assumptions());
+    }
+    if (!report.warnings().isEmpty()) {
+      sections.add(1, warnings());
     }
     while (sections.stream().flatMap(Section::lines).skip(1).count() > MAX_LINES) {
       Section longest =
@@ -260,6 +264,12 @@ final class RunSummary {
         addFailure(section, "success criterion not met: " + each.title(), each.detail());
       }
     }
+    return section;
+  }
+
+  private Section warnings() {
+    Section section = section(SampleWarnings.HEADING);
+    report.warnings().forEach(each -> addWrapped(section, "  -", each));
     return section;
   }
 

@@ -107,6 +107,9 @@ final class TuningAnalysis {
         new GroupAnalysis(judged, old, results, outcomes, setup.plan(), advisor(map)).groups();
     List<Addition> additions = groups.stream().flatMap(each -> each.additions().stream()).toList();
     List<String> notes = new ArrayList<>(notes(overall));
+    if (map.isPresent() || setup.plan().isEmpty()) { // a built-in system reports no harm
+      notes.addAll(SampleNotes.of(simulated));
+    }
     setup.history().ifPresent(each -> notes.addAll(historyNotes(each, results, additions)));
     return new Tuning(
         scenario,

@@ -53,6 +53,10 @@ public record FailureReader(
       return FaultResult.unmeasured(fault, FaultResult.Reason.ABORTED);
     }
     Failure failure = failure(fault, runs, alike);
+    if (!failure.hurts()
+        && runs.stream().anyMatch(run -> !run.outcome().unresolvedInFault().isEmpty())) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.SAMPLED);
+    }
     return healthy().total() > 0
         ? FaultResult.measured(failure)
         : new FaultResult(

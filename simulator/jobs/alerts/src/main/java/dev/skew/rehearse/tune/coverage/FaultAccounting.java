@@ -54,23 +54,26 @@ public final class FaultAccounting {
     if (!representative.name().equals(fault.name())) {
       return resultOf(representative).standingFor(fault);
     }
-    return new FaultResult(
-        fault,
-        FaultResult.Reason.SMALLER,
-        Optional.empty(),
-        Optional.of(harmlessLargerSize(fault)));
+    FaultResult larger = largerSizeWithoutHarm(fault);
+    return larger.reason() == FaultResult.Reason.SAMPLED
+        ? larger.standingFor(fault)
+        : new FaultResult(
+            fault, FaultResult.Reason.SMALLER, Optional.empty(), Optional.of(larger.fault()));
   }
 
   /** Nothing else justifies that a fault did not run. */
-  private ApplicableFault harmlessLargerSize(ApplicableFault fault) {
+  private FaultResult largerSizeWithoutHarm(ApplicableFault fault) {
     return ran.values().stream()
-        .flatMap(each -> each.failure().stream())
-        .filter(each -> each.harm().level() == Harm.Level.NONE)
-        .map(Failure::fault)
-        .filter(each -> each.fault().family().equals(fault.fault().family()))
-        .filter(each -> each.fault().size() > fault.fault().size())
+        .filter(FaultAccounting::showedNoHarm)
+        .filter(each -> each.fault().fault().family().equals(fault.fault().family()))
+        .filter(each -> each.fault().fault().size() > fault.fault().size())
         .findFirst()
         .orElseThrow(() -> new IllegalStateException(fault.name() + " was planned, but never ran"));
+  }
+
+  private static boolean showedNoHarm(FaultResult result) {
+    return result.reason() == FaultResult.Reason.SAMPLED
+        || result.failure().filter(each -> each.harm().level() == Harm.Level.NONE).isPresent();
   }
 
   private List<ApplicableFault> representedBy(ApplicableFault fault) {

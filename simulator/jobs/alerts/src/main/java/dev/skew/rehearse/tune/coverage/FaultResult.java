@@ -44,6 +44,8 @@ public record FaultResult(
     REFUSED,
     /** The system violated an invariant, or refused the fault in only some runs. */
     ABORTED,
+    /** It showed no lasting harm, but near a limit that a sample of the requests can hide. */
+    SAMPLED,
     /** It ran, but there were no requests that it could harm. */
     NO_REQUESTS;
 
@@ -85,7 +87,7 @@ public record FaultResult(
     return switch (reason) {
       case MEASURED, EQUIVALENT -> outcomeOf(failure.orElseThrow());
       case SMALLER, REFUSED -> Outcome.SKIPPED;
-      case RARE_JOB, ABORTED, NO_REQUESTS -> Outcome.NOT_TESTED;
+      case RARE_JOB, ABORTED, SAMPLED, NO_REQUESTS -> Outcome.NOT_TESTED;
     };
   }
 

@@ -5,6 +5,7 @@ import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.monitor.RunTelemetry;
 import dev.skew.rehearse.tune.trial.TrialOutcome.FaultWindow;
+import dev.skew.world.sampling.UnresolvedLimit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -15,7 +16,8 @@ record SimulatedRun(
     long nanos,
     List<FaultWindow> faultWindows,
     Optional<String> defect,
-    RequestCounts requests) {
+    RequestCounts requests,
+    List<UnresolvedLimit> unresolved) {
 
   static final long PERIOD_MILLIS = 10_000;
 
@@ -32,7 +34,8 @@ record SimulatedRun(
             in.number(),
             in.list(() -> new FaultWindow(in.number(), in.number(), in.number())),
             in.list(in::text).stream().findFirst(),
-            new RequestCounts(PERIOD_MILLIS));
+            new RequestCounts(PERIOD_MILLIS),
+            in.list(() -> new UnresolvedLimit(in.text(), in.number(), in.number())));
     for (long at = 0; at <= run.millis(); at += PERIOD_MILLIS) {
       run.requests.add(at, new RequestCounts.Count(in.number(), in.number(), in.number()));
     }
@@ -50,6 +53,9 @@ record SimulatedRun(
                 .number(each.clearedMillis())
                 .number(each.recoveredMillis()));
     out.list(defect.stream().toList(), out::text);
+    out.list(
+        unresolved,
+        each -> out.text(each.resource()).number(each.firstNanos()).number(each.lastNanos()));
     for (long at = 0; at <= millis(); at += PERIOD_MILLIS) {
       RequestCounts.Count count = requests.between(at, at + PERIOD_MILLIS);
       out.number(count.total()).number(count.failed()).number(count.slow());

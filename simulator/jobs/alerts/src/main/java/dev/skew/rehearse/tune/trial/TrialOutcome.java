@@ -1,7 +1,9 @@
 package dev.skew.rehearse.tune.trial;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.CatalogEvent;
+import dev.skew.world.sampling.UnresolvedLimit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Optional;
  * @param faultWindows when the fault was present; empty if the run ended before it
  * @param results one per rule set, in order
  * @param defect why a routine run is not evidence of normal operation
+ * @param unresolved the limits near which only a sample of the requests was simulated
  */
 public record TrialOutcome(
     Optional<TuningTrial> trial,
@@ -24,7 +27,8 @@ public record TrialOutcome(
     List<FaultWindow> faultWindows,
     List<RuleSetResult> results,
     Optional<String> defect,
-    RequestCounts requests) {
+    RequestCounts requests,
+    List<UnresolvedLimit> unresolved) {
   /** An outcome without the requests of users. */
   public TrialOutcome(
       Optional<TuningTrial> trial,
@@ -33,7 +37,15 @@ public record TrialOutcome(
       List<FaultWindow> faultWindows,
       List<RuleSetResult> results,
       Optional<String> defect) {
-    this(trial, durationMillis, isComplete, faultWindows, results, defect, new RequestCounts(1));
+    this(
+        trial,
+        durationMillis,
+        isComplete,
+        faultWindows,
+        results,
+        defect,
+        new RequestCounts(1),
+        List.of());
   }
 
   /** Without the firings, if its routine event only shows whether rules evaluate. */
@@ -49,7 +61,7 @@ public record TrialOutcome(
                         each.rules.stream().map(Observation::onlyFailure).toList(), List.of()))
             .toList();
     return new TrialOutcome(
-        trial, durationMillis, isComplete, faultWindows, failures, defect, requests);
+        trial, durationMillis, isComplete, faultWindows, failures, defect, requests, unresolved);
   }
 
   /** Pairs a fault run with the idle run that is identical up to the fault. */
@@ -121,6 +133,11 @@ public record TrialOutcome(
       return isOpen() ? endMillis : Math.min(endMillis, recoveredMillis + LOOKBACK_MILLIS);
     }
 
+    private boolean overlaps(UnresolvedLimit limit) {
+      return limit.lastNanos() / SimTime.MILLISECOND >= startMillis
+          && limit.firstNanos() / SimTime.MILLISECOND < clearedMillis;
+    }
+
     boolean isOpen() {
       return recoveredMillis == Long.MAX_VALUE;
     }
@@ -155,6 +172,13 @@ public record TrialOutcome(
       long activeMillis,
       long firedMillis,
       boolean isPaging) {}
+
+  /** Those of the unresolved limits that can have changed the effect of the fault. */
+  public List<UnresolvedLimit> unresolvedInFault() {
+    return unresolved.stream()
+        .filter(limit -> faultWindows.stream().anyMatch(window -> window.overlaps(limit)))
+        .toList();
+  }
 
   /** The longest time from the start of a fault to the recovery or the end of the run. */
   public long longestFaultMillis() {

@@ -21,6 +21,7 @@ import dev.skew.rehearse.tune.trial.TrialOutcome.FaultWindow;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
+import dev.skew.world.sampling.Sampling;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -135,7 +136,12 @@ public record TrialRunner(
             ? trial.event().flatMap(each -> listener.defect(each, nanos))
             : trial.event().map(each -> "an invariant was violated");
     return new SimulatedRun(
-        recorder.finish(), nanos, listener.faultWindows(), defect, listener.requests);
+        recorder.finish(),
+        nanos,
+        listener.faultWindows(),
+        defect,
+        listener.requests,
+        listener.sampling.unresolved());
   }
 
   private TrialOutcome evaluate(TuningTrial trial, SimulatedRun run) {
@@ -164,7 +170,8 @@ public record TrialRunner(
         run.faultWindows(),
         results,
         run.defect(),
-        run.requests());
+        run.requests(),
+        run.unresolved());
   }
 
   /** Adds ground truth to monitoring: when faults were present, and whether an event was benign. */
@@ -177,6 +184,7 @@ public record TrialRunner(
     private final Map<String, Long> clearedNanos = new HashMap<>();
     private final RequestCounts requests = new RequestCounts(SimulatedRun.PERIOD_MILLIS);
     private @Nullable HealthSampler signs;
+    private Sampling sampling = Sampling.NONE;
 
     TrialListener(TuningTrial trial, Monitoring monitoring) {
       this.trial = trial;
@@ -203,6 +211,7 @@ public record TrialRunner(
     @Override
     public List<Onlooker> onlookers(Cluster cluster) {
       List<Onlooker> all = new ArrayList<>(monitoring.onlookers(cluster));
+      sampling = cluster.sampling();
       cluster.observeCompletions(requests::onCompleted);
       if (trial.fault().isPresent()) {
         all.addAll(truth.onlookers(cluster));

@@ -85,7 +85,7 @@ class MapGateTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"ABORTED", "RARE_JOB"})
+  @EnumSource(names = {"ABORTED", "RARE_JOB", "SAMPLED"})
   void aFaultWithoutAResultDoesNotPass(Reason reason) {
     CoverageMap map = map(failure(OUTAGE, 60), FaultResult.unmeasured(fault("b"), reason));
 
