@@ -102,7 +102,7 @@ class SampledBottlenecksTest {
 
     assertThat(result.failed()).isCloseTo(0.27, within(0.03));
     assertThat(result.requests().total()).as("the counted sample").isBetween(2_800L, 3_200L);
-    assertThat(result.report().measures().get("goodput").doubleValue())
+    assertThat(result.report().measures().getOrDefault("goodput", 0).doubleValue())
         .isCloseTo(295, within(15.0));
     assertThat(result.report().warnings()).isEmpty();
   }

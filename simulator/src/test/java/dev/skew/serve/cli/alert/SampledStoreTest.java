@@ -49,6 +49,35 @@ class SampledStoreTest {
         .containsOnlyOnce("only the sampled requests reach mysql");
   }
 
+  /** At three times the rate, the machine needs 1.5 s for the messages of each second. */
+  @ParameterizedTest
+  @CsvSource({"2000, gap, measured", "50, not-tested, sampled"})
+  void aMapDoesNotCallAHiddenOverloadHarmless(int fullUpTo, String outcome, String reason)
+      throws IOException {
+    skew.write(
+        "busy.yaml",
+        """
+        name: busy
+        duration: 1m
+        topology: { nodes: [{ role: service, service: web }] }
+        nodes: { default: { service: 25ms } }
+        services: { graph: [{ name: web }] }
+        workloads: [{ name: users, target: services, open: { rate: 20/s, sample: 2/s, fullUpTo: %d/s } }]
+        """
+            .formatted(fullUpTo));
+    skew.rules("rules.yml", "alert: Full, expr: node_filesystem_avail_bytes < 1");
+
+    var report =
+        skew.json(
+            "tune rules.yml --system busy.yaml --routine off --seeds 1..1 --faults app-traffic-high");
+
+    var fault = report.findParent("reasonText");
+    assertThat(fault.path("outcome").asText()).isEqualTo(outcome);
+    assertThat(fault.path("reason").asText()).isEqualTo(reason);
+    assertThat(report.path("notes").toString().contains("the CPU of web-0"))
+        .isEqualTo(reason.equals("sampled"));
+  }
+
   @Test
   void aStoreThatCountsWeightsNeedsNoWarning() throws IOException {
     writeScenario(4);

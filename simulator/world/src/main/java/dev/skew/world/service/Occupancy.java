@@ -11,6 +11,8 @@ import java.util.function.IntSupplier;
 interface Occupancy {
 
   /**
+   * The occupancy that suits the traffic of a run.
+   *
    * @param resource its name in a warning
    */
   static Occupancy of(ServiceContext context, String resource, IntSupplier limit) {
