@@ -63,11 +63,18 @@ class JournalOutageTest {
     server.runTo(sandbox, 5, "");
     JsonNode before = RunningServer.json(command(server, sandbox, "before"));
 
+    String maps =
+        "/api/sandboxes/"
+            + server.sandboxAt("kubernetes/stuck-rollout", 1, "").get("id").asText()
+            + "/kubernetes/api/v1/namespaces/default/configmaps";
+    String map = "{\"metadata\": {\"name\": \"a\"}}";
+
     shell(server, sandbox, "x=stored");
     startOutage.run();
     shell(server, sandbox, "y=unstored");
     JsonNode diagnosis = shell(server, sandbox, "echo $x $y; kubectl get pods");
     HttpResponse<String> rejected = command(server, sandbox, "during");
+    HttpResponse<String> unstored = server.send("POST", maps, map, "");
     int readiness = server.send("GET", "/readyz", "", "").statusCode();
     String metrics = server.send("GET", "/metrics", "", "").body();
     endOutage.run();
@@ -81,8 +88,12 @@ class JournalOutageTest {
     assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(503);
     assertThat(rejected.headers().firstValue("Content-Type")).hasValue("application/problem+json");
     assertThat(rejected.body()).contains("retry, using the same id for a command");
+    assertThat(unstored.statusCode()).as(unstored.body()).isEqualTo(503);
+    assertThat(RunningServer.json(unstored).get("reason").asText()).isEqualTo("ServiceUnavailable");
     Poll.until(() -> server.send("GET", "/readyz", "", "").statusCode() == 200);
     Poll.until(() -> command(server, sandbox, "during").statusCode() != 503);
+    Poll.until(() -> server.send("GET", maps, "", "").statusCode() == 200);
+    assertThat(server.send("POST", maps, map, "").statusCode()).isEqualTo(201);
     HttpResponse<String> retried = command(server, sandbox, "during");
     assertThat(retried.statusCode()).as(retried.body()).isEqualTo(200);
     assertThat(RunningServer.json(command(server, sandbox, "before"))).isEqualTo(before);

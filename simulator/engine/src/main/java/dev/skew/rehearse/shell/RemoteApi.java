@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The HTTP API of a simulated program, which real clients call from outside a sandbox. It only
@@ -46,10 +47,33 @@ public interface RemoteApi {
 
   sealed interface Answer {}
 
-  record Response(int status, String contentType, String body) implements Answer {}
+  /**
+   * A complete response.
+   *
+   * @param warnings messages that clients show to their user
+   */
+  record Response(int status, String contentType, String body, List<String> warnings)
+      implements Answer {
 
-  /** A line to run in the caller's name, and the response after it. */
-  record Change(String line, Function<ShellAnswer, Response> then) implements Answer {}
+    public Response(int status, String contentType, String body) {
+      this(status, contentType, body, List.of());
+    }
+
+    public Response withWarnings(List<String> more) {
+      return new Response(
+          status, contentType, body, Stream.concat(warnings.stream(), more.stream()).toList());
+    }
+  }
+
+  /**
+   * A line to run in the caller's name. If the server itself fails, it responds with {@link
+   * #error}.
+   *
+   * @param onMade the response once the change is recorded, or was not needed
+   * @param onRefused the response if the line has changed nothing, given its error message
+   */
+  record Change(String line, Supplier<Response> onMade, Function<String, Response> onRefused)
+      implements Answer {}
 
   /**
    * A response that grows with the run.
@@ -80,7 +104,8 @@ public interface RemoteApi {
 
   /** The value of the header {@code Warning} with which its clients show a message. */
   static String warning(String message) {
-    return "299 - \"" + message + "\"";
+    String printable = message.strip().replaceAll("\\s+", " ").replaceAll("[^ -~]", "?");
+    return "299 - \"" + printable.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
   }
 
   static List<RemoteApi> all() {

@@ -18,13 +18,14 @@ public final class InvalidDataException extends IllegalArgumentException {
     this.problem = problem;
   }
 
-  private static String format(List<Object> path) {
+  /** A path as in {@code spec.containers[0].name}. */
+  public static String format(List<Object> path) {
     StringBuilder text = new StringBuilder();
     for (Object step : path) {
       text.append(
           step instanceof Integer ? "[" + step + "]" : "." + YamlNodes.shorten(step.toString()));
     }
-    return text.substring(text.charAt(0) == '.' ? 1 : 0);
+    return text.substring(text.indexOf(".") == 0 ? 1 : 0);
   }
 
   public List<Object> path() {

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Watches, and the limits that they share with event streams. */
 class WatchingTest {
 
+  static final String INITIAL_EVENTS =
+      "sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true";
+
   private static RunningServer server;
 
   @BeforeAll
@@ -68,7 +71,7 @@ class WatchingTest {
   @Test
   void aWatchCanBeginWithTheCurrentObjectsAndEndsAtItsTimeout() throws Exception {
     List<String> lines =
-        Cluster.on(server).stream("api/v1/nodes?watch=1&sendInitialEvents=true&timeoutSeconds=1")
+        Cluster.on(server).stream("api/v1/nodes?watch=1&timeoutSeconds=1&" + INITIAL_EVENTS)
             .body()
             .toList();
     Iterator<String> events = lines.iterator();
@@ -91,6 +94,12 @@ class WatchingTest {
       assertThat(
               next(cluster.stream(PODS + "?watch=true&resourceVersion=" + each).body().iterator()))
           .isEqualTo("ERROR Expired");
+      assertThat(
+              cluster
+                  .get(PODS + "?resourceVersionMatch=Exact&resourceVersion=" + each)
+                  .get("code")
+                  .asInt())
+          .isEqualTo(410);
     }
   }
 

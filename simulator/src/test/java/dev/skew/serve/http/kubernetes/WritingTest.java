@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.serve.http.RunningServer;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
@@ -66,11 +67,15 @@ class WritingTest {
       textBlock =
           """
           PATCH  | WEB       | {'spec': {'selector': {'matchLabels': {'a': 'b'}}}} | Invalid | does not match template
-          PATCH  | WEB       | {'spec': {'replica': 1}}                 | BadRequest | did you mean replicas
+          PATCH  | WEB?fieldValidation=Strict | {'spec': {'replica': 1}} | Invalid   | did you mean replicas
+          PATCH  | WEB?fieldValidation=Ignore | {'spec': {'template': {'spec': {'hostUsers': false}}}} | Invalid | hostUsers: is not simulated
           PATCH  | WEB       | {'spec':                                 | BadRequest | not valid
           PATCH  | WEB       | {'metadata': {'resourceVersion': '1'}}   | Conflict   | has been modified
           PATCH  | WEB/scale | {'spec': {'replicas': -1}}               | Invalid    | greater than or equal to 0
-          PATCH  | WEB/scale | {'spec': {'replicas': 5000}}             | BadRequest | limited to 1000 replicas
+          PATCH  | WEB/scale | {'spec': {'replicas': 5000}}             | Invalid    | limited to 1000 replicas
+          PATCH  | WEB/scale | {'spec': {'replicas': 2000000000}}       | Invalid    | limited to 1000 replicas
+          PATCH  | WEB/scale | {'spec': {'replicas': 1.5}}              | Invalid    | an integer from 0 to 1000
+          PUT    | WEB/scale | {'spec': 3}                              | BadRequest | must be objects
           PUT    | WEB/status | {}                                      | MethodNotAllowed | not supported
           DELETE | WEB       | {'propagationPolicy': 'Orphan'}          | MethodNotAllowed | orphans
           DELETE | api/v1/namespaces/shop/pods | {}                     | MethodNotAllowed | not supported
@@ -112,6 +117,38 @@ class WritingTest {
   }
 
   @Test
+  void machinesCanBeRolledBackAndRestarted() throws Exception {
+    String scenario = Files.readString(Path.of("src/test/resources/kubernetes-api/machines.yaml"));
+    Cluster machines = Cluster.on(server, Map.of("scenario", scenario), "");
+    String web = "apis/apps/v1/namespaces/default/deployments/web";
+    JsonNode template =
+        machines
+            .get("apis/apps/v1/replicasets")
+            .get("items")
+            .valueStream()
+            .filter(each -> each.at("/metadata/ownerReferences/0/name").asText().equals("web"))
+            .findFirst()
+            .orElseThrow()
+            .at("/spec/template");
+    machines.runTo(110);
+
+    machines.write(
+        "PATCH",
+        web,
+        "application/json-patch+json",
+        "[{'op': 'replace', 'path': '/spec/template', 'value': " + template + "}]");
+    machines.send(
+        "PATCH",
+        web,
+        "{'spec': {'template': {'metadata': {'annotations': {'kubectl.kubernetes.io/restartedAt': 'now'}}}}}");
+
+    assertThat(machines.commands())
+        .satisfiesExactly(
+            rollback -> assertThat(rollback).startsWith("chaos service rollback --service web"),
+            restart -> assertThat(restart).startsWith("chaos unit restart --nodes web-0"));
+  }
+
+  @Test
   void aComputedPatchOrdersListsAndDropsKeys() throws Exception {
     JsonNode web =
         Cluster.on(server)
@@ -150,12 +187,24 @@ class WritingTest {
         Cluster.on(server)
             .write(
                 "PATCH",
-                "api/v1/namespaces/shop/configmaps/settings",
+                "api/v1/namespaces/shop/configmaps/settings?fieldManager=test",
                 "application/apply-patch+yaml",
                 "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: settings }\ndata: { size: big }");
 
     assertThat(RunningServer.json(response).get("data"))
         .hasToString("{\"mode\":\"fast\",\"size\":\"big\"}");
+  }
+
+  @Test
+  void aNumberThatIsServedAsTextIsNoChange() throws Exception {
+    Cluster cluster = Cluster.on(server);
+    String patch =
+        "{'spec': {'template': {'spec': {'containers': [{'name': 'main', 'image': 'shop/web:%s'}]}}}}";
+
+    cluster.send("PATCH", WEB, patch.formatted("v2"));
+    cluster.send("PATCH", WEB, patch.formatted("v1"));
+
+    assertThat(cluster.get("apis/apps/v1/replicasets").get("items")).hasSize(2);
   }
 
   @Test

@@ -38,9 +38,10 @@ public final class HttpConfiguration {
             defaults
                 .getParserSettings()
                 .withMaxUriLength(MAX_URI_BYTES)
-                // kubectl sends values that the grammar of these headers does not allow.
+                // Kubernetes clients send values that the grammar of these headers does not allow.
                 .withIgnoreIllegalHeaderFor(
-                    CollectionConverters.asScala(List.of("accept", "sec-websocket-protocol"))
+                    CollectionConverters.asScala(
+                            List.of("accept", "sec-websocket-protocol", "user-agent"))
                         .toList())
                 // Prometheus accepts unescaped brackets, braces and quotes.
                 .withUriParsingMode(Uri.RELAXED))

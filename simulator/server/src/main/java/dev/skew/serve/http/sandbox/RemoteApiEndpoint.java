@@ -1,6 +1,7 @@
 package dev.skew.serve.http.sandbox;
 
 import dev.skew.rehearse.shell.RemoteApi;
+import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.HttpProblem;
@@ -11,11 +12,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -23,7 +28,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** Serves the API of a simulated program to its real clients. */
-record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams)
+record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams, ChangeQueue changes)
     implements Endpoint.Handler {
 
   /** A stream asks the run for more this often, and only while its client reads. */
@@ -33,6 +38,9 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams)
 
   private static final String STEPPED =
       "this drill is stepped: time advances with each change, and with sleep or wait in the drill's shell, but not while you read or watch";
+
+  private static final String RELOADED =
+      "the sandbox was reloaded during the request and the outcome is unknown; read the object before you retry";
 
   /** An answer, and the server that has given it. */
   private record Reply(RemoteApi.Server server, RemoteApi.Answer answer) {}
@@ -55,7 +63,13 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams)
         .thenApply(body -> request(call, body))
         .thenCompose(
             request ->
-                query(call, run -> new Reply(run.remote(api), run.remote(api).handle(request))))
+                request.method().equals("GET")
+                    ? serve(call, request)
+                    : changes.submit(call.id(), () -> serve(call, request)));
+  }
+
+  private CompletionStage<HttpResponse> serve(Call call, RemoteApi.Request request) {
+    return query(call, run -> new Reply(run.remote(api), run.remote(api).handle(request)))
         .thenCompose(reply -> respond(call, reply));
   }
 
@@ -78,10 +92,7 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams)
 
   private CompletionStage<HttpResponse> respond(Call call, Reply reply) {
     if (reply.answer() instanceof RemoteApi.Change change) {
-      return shells
-          .session(call, null, null, false)
-          .execute(change.line())
-          .thenCompose(done -> query(call, run -> change.then().apply(done.output())))
+      return perform(call, reply.server(), change)
           .thenApply(result -> withTimeNote(call, response(result)));
     }
     if (reply.answer() instanceof RemoteApi.Feed feed) {
@@ -91,6 +102,53 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams)
       return Responses.completed(withTimeNote(call, response));
     }
     return Responses.completed(response((RemoteApi.Response) reply.answer()));
+  }
+
+  private CompletionStage<RemoteApi.Response> perform(
+      Call call, RemoteApi.Server server, RemoteApi.Change change) {
+    ShellSession session = shells.session(call, null, null, false);
+    return session
+        .execute(change.line())
+        .thenApply(ShellSession.ShellReply::output)
+        .exceptionally(
+            failure -> {
+              session.effects().onFailure(failure);
+              return ShellAnswer.NOTHING;
+            })
+        .thenApply(output -> outcome(change, session.effects(), output))
+        .thenCompose(
+            outcome ->
+                query(
+                    call,
+                    run ->
+                        run.remote(api).equals(server) ? outcome.get() : api.error(503, RELOADED)));
+  }
+
+  /**
+   * Clients take a 4xx status to mean that nothing has changed, so a problem after the change is
+   * only a warning.
+   *
+   * @throws CompletionException if the server has failed before any change, for the same status as
+   *     on other routes
+   */
+  private static Supplier<RemoteApi.Response> outcome(
+      RemoteApi.Change change, LineEffects effects, ShellAnswer output) {
+    Optional<String> error = output.exitCode() == 0 ? Optional.empty() : Optional.of(output.err());
+    if (effects.hasChangedCluster()) {
+      List<String> warnings =
+          effects
+              .failure()
+              .map(ShellSession::reason)
+              .or(() -> error)
+              .map(problem -> "the change is recorded, but has not completed: " + problem)
+              .stream()
+              .toList();
+      return () -> change.onMade().get().withWarnings(warnings);
+    }
+    if (effects.failure().isPresent()) {
+      throw new CompletionException(effects.failure().get());
+    }
+    return () -> error.map(change.onRefused()).orElseGet(change.onMade());
   }
 
   /** The stream ends if the run is unloaded; clients then connect again. */
@@ -112,8 +170,12 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams)
 
   private static HttpResponse withTimeNote(Call call, HttpResponse response) {
     return DrillPacer.isStepped(call) && !call.isTrainer()
-        ? response.addHeader(RawHeader.create("Warning", RemoteApi.warning(STEPPED)))
+        ? response.addHeader(warning(STEPPED))
         : response;
+  }
+
+  private static HttpHeader warning(String message) {
+    return RawHeader.create("Warning", RemoteApi.warning(message));
   }
 
   private <T> CompletionStage<T> query(Call call, Function<SandboxRun, T> function) {
@@ -123,6 +185,7 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams)
   private static HttpResponse response(RemoteApi.Response result) {
     return HttpResponse.create()
         .withStatus(result.status())
+        .addHeaders(result.warnings().stream().map(RemoteApiEndpoint::warning).toList())
         .withEntity(ContentTypes.parse(result.contentType()), ByteString.fromString(result.body()));
   }
 }

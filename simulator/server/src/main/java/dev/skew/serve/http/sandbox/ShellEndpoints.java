@@ -49,7 +49,7 @@ public record ShellEndpoints(
   public List<Endpoint> all(Streams streams) {
     List<Endpoint> all = new ArrayList<>(own());
     for (RemoteApi api : RemoteApi.all()) {
-      all.addAll(new RemoteApiEndpoint(api, this, streams).all());
+      all.addAll(new RemoteApiEndpoint(api, this, streams, new ChangeQueue()).all());
     }
     return all;
   }

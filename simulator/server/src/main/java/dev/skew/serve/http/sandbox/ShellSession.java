@@ -15,6 +15,7 @@ import dev.skew.serve.http.telemetry.SqlQueue;
 import dev.skew.serve.sandbox.CommandResult;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxAlertmanager;
+import dev.skew.serve.sandbox.SandboxException;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
@@ -69,6 +70,7 @@ final class ShellSession {
   private final @Nullable ShellSessionId id;
   private final boolean isInteractive;
   private final long startWallNanos = System.nanoTime();
+  private final LineEffects effects = new LineEffects();
   private ResponderActivity activity;
   private int waitsAfterEnd;
   private @Nullable ShellSessionState session;
@@ -137,6 +139,11 @@ final class ShellSession {
             })
         .thenCompose(Function.identity())
         .thenCompose(this::handleTurn);
+  }
+
+  /** What the line of this request has done so far. */
+  LineEffects effects() {
+    return effects;
   }
 
   /** A line that cannot finish at once is first stored as running. */
@@ -216,7 +223,12 @@ final class ShellSession {
     return !run.shells().contains(terminal(run));
   }
 
+  private void onInterrupted(String reason) {
+    effects.onFailure(new SandboxException(SandboxException.Kind.UNAVAILABLE, reason));
+  }
+
   private Turn abandon(SandboxRun run) {
+    onInterrupted("the sandbox was unloaded during the request");
     return Turn.done(
         terminal(run).shell().output().then(ShellAnswer.failure(Jump.INTERRUPTED, UNLOADED)));
   }
@@ -318,11 +330,14 @@ final class ShellSession {
         .handle(
             (result, failure) -> {
               if (failure != null) {
+                effects.onFailure(failure);
                 return step(run -> act.then().apply(Outcome.refused(reason(failure))));
               }
+              Outcome outcome = Outcome.of(result.outcome());
+              effects.onPerformed(act, outcome);
               return act.isAnswered()
                   ? await(waitForResponse(act, result))
-                  : step(run -> act.then().apply(Outcome.of(result.outcome())));
+                  : step(run -> act.then().apply(outcome));
             })
         .thenCompose(Function.identity());
   }
@@ -354,12 +369,14 @@ final class ShellSession {
         new ShellWait(
             result.atNanos() + RESPONSE_TIMEOUT_NANOS,
             run -> run.responseTo(result.index()).isPresent(),
-            run ->
-                act.then()
-                    .apply(
-                        run.responseTo(result.index())
-                            .map(answer -> Outcome.of(List.of(answer)))
-                            .orElseGet(() -> Outcome.of(result.outcome()))));
+            run -> {
+              Outcome outcome =
+                  run.responseTo(result.index())
+                      .map(answer -> Outcome.of(List.of(answer)))
+                      .orElseGet(() -> Outcome.of(result.outcome()));
+              effects.onAnswered(act, outcome);
+              return act.then().apply(outcome);
+            });
     return stepped(
         wait,
         now ->
@@ -414,6 +431,7 @@ final class ShellSession {
     long wallNanos = System.nanoTime();
     if ((run.isOver() && ++waitsAfterEnd > MAX_WAITS_AFTER_END)
         || wallNanos - startWallNanos > MAX_REQUEST_NANOS) {
+      onInterrupted("the request timed out while it waited for virtual time to pass");
       return new PollResult(interrupt(run), null, run.nowNanos());
     }
     if (isInteractive && wallNanos - startWallNanos > SLICE_NANOS) {
@@ -425,6 +443,7 @@ final class ShellSession {
       return new PollResult(null, partial, run.nowNanos());
     }
     if (isPaused && wallNanos - sinceWallNanos > PAUSE_TIMEOUT_NANOS) {
+      onInterrupted("the clock is paused until the trainer resumes it");
       ShellAnswer answer =
           terminal(run).shell().cancel().then(ShellAnswer.failure(Jump.INTERRUPTED, PAUSED));
       return new PollResult(Turn.done(answer), null, run.nowNanos());

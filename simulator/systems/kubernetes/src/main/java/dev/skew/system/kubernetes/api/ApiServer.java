@@ -101,7 +101,8 @@ public final class ApiServer {
     ObjectKey key = object.key();
     if (store.find(key).isPresent()) {
       throw new ApiException(
-          "AlreadyExists", "%s \"%s\" already exists".formatted(key.kind().resource(), key.name()));
+          StatusReason.AlreadyExists,
+          "%s \"%s\" already exists".formatted(key.kind().resource(), key.name()));
     }
     if (store.size() >= MAX_OBJECTS) {
       throw ApiException.forbidden(key, "the simulation is limited to " + MAX_OBJECTS + " objects");
@@ -127,31 +128,33 @@ public final class ApiServer {
     ObjectKey key = object.key();
     Manifest old = object.manifest();
     if (object instanceof Scalable && differs(old, next, "spec", "selector")) {
-      throw ApiException.invalid(key, "spec.selector: field is immutable");
+      throw ApiException.invalid(key, "spec.selector", "field is immutable");
     }
     if (object instanceof Job && differs(old, next, "spec", "template")) {
-      throw ApiException.invalid(key, "spec.template: field is immutable");
+      throw ApiException.invalid(key, "spec.template", "field is immutable");
     }
     if (object instanceof Pod && differs(old, next, "spec")) {
       throw ApiException.invalid(
-          key, "spec: in the simulation, a pod's spec is immutable; change its workload");
+          key, "spec", "in the simulation, a pod's spec is immutable; change its workload");
     }
     if (object instanceof ConfigData
         && Boolean.TRUE.equals(old.get("immutable"))
         && differs(old, next, "data")) {
       throw ApiException.invalid(
-          key, "data: Forbidden: field is immutable when `immutable` is set");
+          key, "data", "Forbidden: field is immutable when `immutable` is set");
     }
     if (object instanceof Claim claim
         && ((Claim) next.preview()).spec().capacityBytes() < claim.spec().capacityBytes()) {
       throw ApiException.invalid(
           key,
-          "spec.resources.requests.storage: Forbidden: field can not be less than status.capacity");
+          "spec.resources.requests.storage",
+          "Forbidden: field can not be less than status.capacity");
     }
     if (object instanceof StatefulSet && !fixedFields(old).equals(fixedFields(next))) {
       throw ApiException.invalid(
           key,
-          "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
+          "spec",
+          "Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
               + " 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and"
               + " 'minReadySeconds' are forbidden");
     }
@@ -203,7 +206,7 @@ public final class ApiServer {
         store.all(DisruptionBudget.class).stream().filter(each -> each.selects(pod)).toList();
     if (budgets.size() > 1) {
       throw new ApiException(
-          "InternalError",
+          StatusReason.InternalError,
           "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.");
     }
     for (DisruptionBudget budget : budgets) {
@@ -212,7 +215,8 @@ public final class ApiServer {
       if (status.disruptionsAllowed() == 0
           && (pod.isReady() || !(isMet || budget.spec().alwaysEvictsUnhealthy()))) {
         throw new ApiException(
-            "TooManyRequests", "Cannot evict pod as it would violate the pod's disruption budget.");
+            StatusReason.TooManyRequests,
+            "Cannot evict pod as it would violate the pod's disruption budget.");
       }
     }
   }

@@ -57,6 +57,16 @@ public record Manifest(ObjectKey key, Map<String, Object> tree) {
     return manifest;
   }
 
+  /**
+   * Checks data that has only real fields of Kubernetes, some of which {@link #read} would call
+   * unknown.
+   *
+   * @throws InvalidDataException if Skew does not simulate one of them
+   */
+  public static void requireSimulated(ObjectKind kind, Object data) {
+    Schema.of(kind).requireListed(new Fields(data, List.of()));
+  }
+
   /** A manifest that a controller derives from a valid one. */
   public static Manifest of(
       ObjectKey key, Map<String, String> labels, Map<String, String> annotations, Object spec) {
@@ -97,6 +107,11 @@ public record Manifest(ObjectKey key, Map<String, Object> tree) {
   /** A copy with one value set or, for null, removed. It is not validated. */
   public Manifest with(List<String> path, @Nullable Object value) {
     return new Manifest(key, Trees.with(tree, path, value));
+  }
+
+  /** A copy with the defaults that {@link #read} adds, which the manifest of a machine lacks. */
+  public Manifest withDefaults() {
+    return replacedBy(tree);
   }
 
   /** A copy after a strategic merge patch. */

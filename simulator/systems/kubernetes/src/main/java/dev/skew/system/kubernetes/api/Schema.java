@@ -21,6 +21,7 @@ final class Schema {
       Pattern.compile("(!)?([\\w.-]+)(?::(\\[)?(\\w+)(?:@(\\w+))?]?)?(?:=(.+))?");
   private static final Map<String, Schema> TYPES = load();
   private static final Schema ANY = new Schema();
+  private static final String NOT_SIMULATED = "is not simulated; remove it";
 
   private final Map<String, Field> fields = new LinkedHashMap<>();
 
@@ -72,6 +73,20 @@ final class Schema {
     return fields.containsKey(key) ? fields.get(key).mergeKey() : "";
   }
 
+  /** Rejects the fields that are not listed, in an object that has no misspelled ones. */
+  void requireListed(Fields object) {
+    for (String key : object.map().keySet()) {
+      Fields value = object.at(key);
+      Field field = fields.get(key);
+      if (field == null) {
+        throw value.invalid(NOT_SIMULATED);
+      }
+      if (!field.type().isEmpty() && value.value() != YamlData.Null.VALUE) {
+        (field.isList() ? value.items() : List.of(value)).forEach(child(key)::requireListed);
+      }
+    }
+  }
+
   /** Rejects unknown fields, drops nulls and adds defaults. */
   Map<String, Object> normalize(Fields object) {
     Map<String, Object> result = new TreeMap<>();
@@ -85,7 +100,7 @@ final class Schema {
         continue;
       }
       if (field.isRefused()) {
-        throw value.invalid("is not simulated; remove it");
+        throw value.invalid(NOT_SIMULATED);
       }
       result.put(key, normalize(key, field, value));
     }

@@ -36,6 +36,11 @@ public final class Trees {
     return value;
   }
 
+  /** An item of a list; null if there is none. */
+  public static @Nullable Object item(@Nullable Object list, int index) {
+    return list instanceof List<?> items && index < items.size() ? items.get(index) : null;
+  }
+
   /** A copy with a value at a path of keys; null removes it. */
   public static Map<String, Object> with(
       @Nullable Object tree, List<String> path, @Nullable Object value) {

@@ -34,8 +34,7 @@ public interface ContainerLog {
   }
 
   static KubectlException noPreviousRun(String pod, String container) {
-    return new KubectlException(
-        "Error from server (BadRequest): previous terminated container \"%s\" in pod \"%s\" not found"
-            .formatted(container, pod));
+    return KubectlException.badRequest(
+        "previous terminated container \"%s\" in pod \"%s\" not found".formatted(container, pod));
   }
 }

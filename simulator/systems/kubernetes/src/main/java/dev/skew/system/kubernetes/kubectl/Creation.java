@@ -11,6 +11,7 @@ import dev.skew.system.kubernetes.api.ApiObject;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.fault.Configurations;
 import dev.skew.system.kubernetes.fault.KubeAction;
@@ -126,7 +127,7 @@ record Creation(ApiClient client) {
                 "created");
       };
     } catch (ApiException e) {
-      throw e.reason().equals("Invalid")
+      throw e.reason() == StatusReason.Invalid
           ? e
           : KubectlException.error(
               "failed to create " + key.kind().singular() + ": " + e.getMessage());

@@ -8,6 +8,7 @@ import dev.skew.system.kubernetes.api.ApiException;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.fault.KubeAction;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -156,7 +157,7 @@ final class Drain {
           ? client.perform(new KubeAction.Delete(address, grace), "")
           : client.perform(new KubeAction.Evict(address, grace), evicting(pod));
     } catch (ApiException e) {
-      boolean retries = e.reason().equals("TooManyRequests");
+      boolean retries = e.reason() == StatusReason.TooManyRequests;
       pending.put(pod, request.nowNanos() + RETRY_NANOS);
       String error =
           evictionError(pod) + (retries ? " (will retry after 5s): " : ": ") + e.getMessage();

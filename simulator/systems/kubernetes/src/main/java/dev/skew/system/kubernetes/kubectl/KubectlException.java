@@ -2,6 +2,7 @@ package dev.skew.system.kubernetes.kubectl;
 
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.kubernetes.api.ApiException;
+import dev.skew.system.kubernetes.api.StatusReason;
 import java.util.function.Supplier;
 
 /** A failed call, with the message that kubectl prints. */
@@ -13,12 +14,36 @@ public final class KubectlException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
+  private final StatusReason reason;
+  private final String detail;
+
   KubectlException(String message) {
-    super(message);
+    this(StatusReason.BadRequest, "", message);
+  }
+
+  private KubectlException(StatusReason reason, String prefix, String detail) {
+    super(prefix + detail);
+    this.reason = reason;
+    this.detail = detail;
+  }
+
+  /** The reason with which the API reports the same failure. */
+  public StatusReason reason() {
+    return reason;
+  }
+
+  /** The message without the prefix of kubectl. */
+  public String detail() {
+    return detail;
   }
 
   static KubectlException error(String message) {
-    return new KubectlException("error: " + message);
+    return new KubectlException(StatusReason.BadRequest, "error: ", message);
+  }
+
+  static KubectlException badRequest(String message) {
+    return new KubectlException(
+        StatusReason.BadRequest, "Error from server (BadRequest): ", message);
   }
 
   static KubectlException unsupported(String what) {
@@ -28,7 +53,9 @@ public final class KubectlException extends RuntimeException {
   /** The kubelet at an address does not answer. */
   public static KubectlException unreachable(String ip) {
     return new KubectlException(
-        "Error from server: error dialing backend: dial tcp " + ip + ":10250: i/o timeout");
+        StatusReason.InternalError,
+        "Error from server: ",
+        "error dialing backend: dial tcp " + ip + ":10250: i/o timeout");
   }
 
   static KubectlException notRunning(String container) {
@@ -44,8 +71,8 @@ public final class KubectlException extends RuntimeException {
     } catch (ApiException e) {
       String prefix =
           switch (e.reason()) {
-            case "Invalid" -> "";
-            case "BadRequest" -> "error: ";
+            case Invalid -> "";
+            case BadRequest -> "error: ";
             default -> "Error from server (" + e.reason() + "): ";
           };
       return Turn.fail(1, prefix + e.getMessage());

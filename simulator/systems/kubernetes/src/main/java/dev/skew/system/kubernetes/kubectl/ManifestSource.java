@@ -12,6 +12,7 @@ import dev.skew.rehearse.shell.VirtualFiles;
 import dev.skew.system.kubernetes.api.ApiException;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.fault.KubeAction;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ record ManifestSource(String file, YamlValue document, List<Object> path, Object
    * @param doing such as {@code creating}
    */
   String refusal(String doing, ApiException cause) {
-    return cause.reason().equals("Invalid")
+    return cause.reason() == StatusReason.Invalid
         ? cause.getMessage()
         : "Error from server (%s): error when %s \"%s\": %s"
             .formatted(cause.reason(), doing, file, cause.getMessage());

@@ -95,8 +95,8 @@ record PodLog(KubernetesCluster cluster, Times times, Pod pod, String container)
           case "ImagePullBackOff" -> "trying and failing to pull image";
           default -> reason;
         };
-    return new KubectlException(
-        "Error from server (BadRequest): container \"%s\" in pod \"%s\" is waiting to start: %s"
+    return KubectlException.badRequest(
+        "container \"%s\" in pod \"%s\" is waiting to start: %s"
             .formatted(container, pod.name(), cause));
   }
 

@@ -49,8 +49,7 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
   /** The kubelet that can start a program in a pod. */
   static Kubelet kubeletOf(KubernetesCluster cluster, Pod pod) {
     if (pod.node().isEmpty()) {
-      throw new KubectlException(
-          "Error from server (BadRequest): pod " + pod.name() + " does not have a host assigned");
+      throw KubectlException.badRequest("pod " + pod.name() + " does not have a host assigned");
     }
     if (pod.hasEnded()) {
       throw KubectlException.error(

@@ -72,8 +72,7 @@ public final class Selectors {
           default -> "";
         };
     if (!term.group(1).matches("metadata.(name|namespace)" + own)) {
-      throw new KubectlException(
-          "Error from server (BadRequest): field label not supported: " + term.group(1));
+      throw KubectlException.badRequest("field label not supported: " + term.group(1));
     }
     return resource -> {
       String value = resource.text(term.group(1));

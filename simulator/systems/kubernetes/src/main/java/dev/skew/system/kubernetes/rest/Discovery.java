@@ -98,7 +98,15 @@ record Discovery(ObjectView view) {
                 all.put("apis/" + apiVersion.replaceFirst("/.*", ""), group(apiVersion));
               }
             });
-    all.put("api", map("kind", "APIVersions", "versions", List.of("v1")));
+    all.put(
+        "api",
+        Trees.map(
+            "kind",
+            "APIVersions",
+            "versions",
+            List.of("v1"),
+            "serverAddressByClientCIDRs",
+            List.of()));
     all.put("apis", map("kind", "APIGroupList", "apiVersion", "v1", "groups", groups));
     all.put("openapi/v3", map("paths", schemas));
     all.put("version", version());

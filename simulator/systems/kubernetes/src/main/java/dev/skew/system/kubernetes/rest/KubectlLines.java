@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class KubectlLines {
 
+  private static final List<String> TEMPLATE = List.of("spec", "template");
   private static final List<String> RESTARTED =
       List.of("spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt");
 
@@ -84,8 +85,8 @@ final class KubectlLines {
    * @param given the patch of the client; empty if it has sent the whole object
    */
   static String update(
-      Target target, ApiObject<?> stored, Manifest result, Optional<Object> given) {
-    Manifest old = stored.manifest();
+      Target target, ApiObject<?> stored, Manifest old, Manifest result, Optional<Object> given) {
+
     Object replicas = result.get("spec", "replicas");
     if (replicas != null && differsOnlyAt(old, result, List.of("spec", "replicas"))) {
       return scale(target, replicas);
@@ -154,14 +155,14 @@ final class KubectlLines {
     return Revisions.of(workload).descendingMap().values().stream()
         .filter(
             each ->
-                meaning(each.deployed())
-                    .equals(meaning(Trees.copy(result.get("spec", "template")))))
+                meaning(result.with(TEMPLATE, each.deployed()).withDefaults())
+                    .equals(meaning(result)))
         .map(Revisions.Revision::number)
         .findFirst();
   }
 
-  private static List<Object> meaning(Map<String, Object> tree) {
-    Template template = Template.of(tree);
+  private static List<Object> meaning(Manifest workload) {
+    Template template = Template.of(Trees.copy(workload.get("spec", "template")));
     return List.of(template.labels(), template.annotations(), template.spec());
   }
 

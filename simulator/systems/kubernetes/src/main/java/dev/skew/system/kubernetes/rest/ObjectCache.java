@@ -8,6 +8,7 @@ import dev.skew.system.kubernetes.kubectl.Kind;
 import dev.skew.system.kubernetes.kubectl.ObjectView;
 import dev.skew.system.kubernetes.kubectl.Resource;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -144,6 +145,26 @@ final class ObjectCache {
     return new Resource(object.kind(), object.name(), body, object.cells());
   }
 
+  /** The objects as they were at a version, found by undoing the later changes. */
+  List<Resource> listAt(Kind kind, long wanted) {
+    List<Revision> later = after(kind, wanted);
+    Map<String, Resource> objects =
+        new LinkedHashMap<>(Objects.requireNonNull(snapshots.get(kind)).objects());
+    for (int i = later.size() - 1; i >= 0; i--) {
+      Revision change = later.get(i);
+      objects.compute(change.after().text("metadata.uid"), (uid, object) -> change.before());
+    }
+    return objects.values().stream()
+        .sorted(Comparator.comparing(Resource::namespace).thenComparing(Resource::name))
+        .toList();
+  }
+
+  void requireReached(long wanted) {
+    if (wanted > version) {
+      throw StatusException.futureVersion(wanted, version);
+    }
+  }
+
   /** The changes of a kind after a version, up to {@link #version}. */
   List<Revision> after(Kind kind, long since) {
     Snapshot last = snapshots.get(kind);
@@ -151,7 +172,8 @@ final class ObjectCache {
       list(kind);
     }
     long oldest = Objects.requireNonNull(snapshots.get(kind)).knownSince();
-    if (since < oldest || since > version) {
+    requireReached(since);
+    if (since < oldest) {
       throw StatusException.withCode(
           410, "too old resource version: %d (%d)".formatted(since, oldest));
     }

@@ -2,10 +2,13 @@ package dev.skew.system.kubernetes.rest;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.RemoteApi.Request;
+import java.math.BigInteger;
 import java.util.OptionalLong;
 
 /** Reads the typed parameters of a request. */
 final class Parameters {
+
+  private static final BigInteger MAX_COUNT = BigInteger.valueOf(Long.MAX_VALUE);
 
   private Parameters() {}
 
@@ -15,10 +18,12 @@ final class Parameters {
 
   static OptionalLong count(Request request, String name) {
     String text = request.parameter(name);
-    if (!text.matches("\\d{0,18}")) {
+    if (!text.matches("\\d{0,20}")) {
       throw StatusException.badRequest(name + " must be a whole number of at least 0, got " + text);
     }
-    return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
+    return text.isEmpty()
+        ? OptionalLong.empty()
+        : OptionalLong.of(new BigInteger(text).min(MAX_COUNT).longValue());
   }
 
   /** A number of seconds in nanoseconds, at most 30 years. */

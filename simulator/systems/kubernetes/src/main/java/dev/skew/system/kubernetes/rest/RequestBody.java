@@ -5,28 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.rehearse.shell.RemoteApi.Request;
 import dev.skew.system.kubernetes.api.Trees;
-import io.kubernetes.client.proto.Meta;
 import io.kubernetes.client.proto.Runtime.Unknown;
-import io.kubernetes.client.proto.V1;
-import io.kubernetes.client.proto.V1Apps;
-import io.kubernetes.client.proto.V1Authorization;
-import io.kubernetes.client.proto.V1Autoscaling;
-import io.kubernetes.client.proto.V1Batch;
-import io.kubernetes.client.proto.V1Policy;
-import io.kubernetes.client.proto.V2Autoscaling;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -37,10 +27,6 @@ final class RequestBody {
   private static final int MAX_BYTES = 65_536;
 
   private static final byte[] MAGIC = {'k', '8', 's', 0};
-
-  /** The fields that JSON writes as a part of their parent. */
-  private static final Set<String> INLINE =
-      Set.of("handler", "volumeSource", "localObjectReference");
 
   /** Go sends most zeros in protobuf, but leaves them out of JSON. In these fields, they count. */
   private static final Pattern OPTIONAL =
@@ -74,28 +60,10 @@ final class RequestBody {
     String apiVersion = String.valueOf(Trees.get(field(envelope, "typeMeta"), "apiVersion"));
     String kind = String.valueOf(Trees.get(field(envelope, "typeMeta"), "kind"));
     ByteString raw = (ByteString) envelope.getField(wrapper.findFieldByName("raw"));
-    Descriptor type =
-        (kind.equals("DeleteOptions") ? Meta.getDescriptor() : schema(apiVersion))
-            .findMessageTypeByName(kind);
-    if (type == null) {
-      throw StatusException.withCode(
-          415, "the kind %s of %s is not simulated".formatted(kind, apiVersion));
-    }
+    Descriptor type = ProtobufTypes.of(apiVersion, kind);
     Map<String, Object> tree = Trees.copy(tree(DynamicMessage.parseFrom(type, raw)));
     tree.putAll(map("apiVersion", apiVersion, "kind", kind));
     return tree;
-  }
-
-  private static FileDescriptor schema(String apiVersion) {
-    return switch (apiVersion) {
-      case "apps/v1" -> V1Apps.getDescriptor();
-      case "batch/v1" -> V1Batch.getDescriptor();
-      case "policy/v1" -> V1Policy.getDescriptor();
-      case "autoscaling/v1" -> V1Autoscaling.getDescriptor();
-      case "autoscaling/v2" -> V2Autoscaling.getDescriptor();
-      case Reviews.API_VERSION -> V1Authorization.getDescriptor();
-      default -> V1.getDescriptor();
-    };
   }
 
   /** The JSON form of a protobuf value. */
@@ -131,7 +99,7 @@ final class RequestBody {
         .forEach(
             (field, given) -> {
               Object value = field.isMapField() ? entries((List<?>) given) : tree(given);
-              if (INLINE.contains(field.getName())) {
+              if (ProtobufTypes.isInline(field)) {
                 fields.putAll(Trees.copy(value));
               } else if (OPTIONAL.matcher(field.getName()).matches()
                   || !List.of("", 0L, false, Map.of()).contains(value)) {

@@ -39,7 +39,7 @@ final class RestServer implements RemoteApi.Server {
     } catch (ApiException e) {
       return onFailure.apply(StatusException.of(e));
     } catch (KubectlException e) {
-      return onFailure.apply(StatusException.printed(String.valueOf(e.getMessage())));
+      return onFailure.apply(StatusException.of(e));
     } catch (InvalidDataException e) {
       return onFailure.apply(StatusException.badRequest(String.valueOf(e.getMessage())));
     }
@@ -95,17 +95,28 @@ final class RestServer implements RemoteApi.Server {
     }
   }
 
+  private Answer list(Request request, Target target, Formats format) {
+    ListOptions options = new ListOptions(request);
+    List<Resource> all =
+        options.isExact()
+            ? cache.listAt(target.kind(), options.version())
+            : cache.list(target.kind());
+    cache.requireReached(options.version());
+    List<Resource> found = all.stream().filter(target.selector(request)).toList();
+    return Formats.json(
+        200, format.list(found, options.isExact() ? options.version() : cache.version()));
+  }
+
   private Answer read(Request request, Target target) {
     Formats format = Formats.of(request, target.kind());
     if (Parameters.flag(request, "watch")) {
       return new Feed(Formats.JSON, new Watch(cache, request, target, format));
     }
     if (target.name().isEmpty()) {
-      List<Resource> found =
-          cache.list(target.kind()).stream().filter(target.selector(request)).toList();
-      return Formats.json(200, format.list(found, cache.version()));
+      return list(request, target, format);
     }
     Resource object = cache.get(target);
+    cache.requireReached(Parameters.count(request, "resourceVersion").orElse(0));
     return switch (target.subresource()) {
       case "log" -> new LogReader(cache, request, object).answer();
       case "scale" -> Formats.json(200, Formats.scale(object));

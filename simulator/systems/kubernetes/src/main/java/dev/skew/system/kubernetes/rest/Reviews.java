@@ -24,6 +24,14 @@ final class Reviews {
       throw StatusException.unknownPath(resource);
     }
     Object review = RequestBody.read(request);
+    if (Trees.get(review, "spec") == null) {
+      throw StatusException.invalid(
+          KIND,
+          "",
+          StatusException.Cause.FieldValueRequired,
+          "spec",
+          "Required value: name the action in resourceAttributes");
+    }
     String subresource =
         String.valueOf(Trees.get(review, "spec", "resourceAttributes", "subresource"));
     Map<String, Object> reply = Trees.copy(review);

@@ -14,38 +14,17 @@ import dev.skew.system.kubernetes.kubectl.Resource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 /** Completes an object with what real clients rely on, and the simulated kubectl does not. */
 final class ServedObjects {
 
-  /** A scenario can have numbers in these fields, but typed clients accept only text. */
-  private static final Set<String> TEXTS =
-      Set.of(
-          "labels",
-          "annotations",
-          "selector",
-          "nodeSelector",
-          "command",
-          "args",
-          "value",
-          "values");
+  private static final String CPU_TARGET = "targetCPUUtilizationPercentage";
 
   private ServedObjects() {}
 
   static Resource of(ObjectView view, Resource object) {
-    Map<String, Object> body = Trees.copy(typed(object.body(), false));
-    if (object.kind() == Kind.CONFIG_MAP) {
-      body.computeIfPresent("data", (key, data) -> typed(data, true));
-    }
-    if (object.kind() == Kind.POD && Trees.get(body, "spec", "securityContext") == null) {
-      body =
-          Trees.with(
-              body,
-              List.of("spec", "securityContext"),
-              Map.of()); // kubectl debug crashes without it
-    }
+    Map<String, Object> body = complete(object.kind(), object.body());
     if (object.text("metadata.uid").isEmpty()) {
       String identity = object.namespace() + "/" + object.reference();
       body =
@@ -59,16 +38,43 @@ final class ServedObjects {
     return new Resource(object.kind(), object.name(), body, object.cells());
   }
 
-  private static Object typed(Object value, boolean isText) {
-    if (value instanceof List<?> items) {
-      return items.stream().map(item -> typed(item, isText)).toList();
+  /** An object as the schema of its kind requires it. */
+  static Map<String, Object> complete(Kind kind, Object object) {
+    Map<String, Object> body = FieldForms.served(kind, object);
+    return switch (kind) {
+      case POD -> withDefault(body, Map.of(), "spec", "securityContext"); // for kubectl debug
+      case STATEFUL_SET -> withDefault(body, "", "spec", "serviceName");
+      case ENDPOINT_SLICE -> withDefault(body, List.of(), "endpoints");
+      case GROUPED_EVENT -> withDefault(body, eventTime(body), "eventTime");
+      case AUTOSCALER -> inVersion2(body);
+      default -> body;
+    };
+  }
+
+  private static Map<String, Object> withDefault(
+      Map<String, Object> body, Object value, String... path) {
+    return Trees.get(body, path) == null ? Trees.with(body, List.of(path), value) : body;
+  }
+
+  /** Clients parse this time only with microseconds. */
+  private static String eventTime(Map<String, Object> event) {
+    return String.valueOf(event.get("deprecatedFirstTimestamp")).replace("Z", ".000000Z");
+  }
+
+  /** A manifest can have the CPU target of autoscaling/v1, which is a metric in v2. */
+  private static Map<String, Object> inVersion2(Map<String, Object> autoscaler) {
+    Object percent = Trees.get(autoscaler, "spec", CPU_TARGET);
+    if (percent == null) {
+      return autoscaler;
     }
-    if (!(value instanceof Map<?, ?>)) {
-      return isText ? value.toString() : value;
-    }
-    Map<String, Object> fields = Trees.copy(value);
-    fields.replaceAll((key, field) -> typed(field, isText || TEXTS.contains(key)));
-    return fields;
+    Object target = Trees.map("type", "Utilization", "averageUtilization", percent);
+    Object metric =
+        Trees.map("type", "Resource", "resource", Trees.map("name", "cpu", "target", target));
+    return withDefault(
+        Trees.with(autoscaler, List.of("spec", CPU_TARGET), null),
+        List.of(metric),
+        "spec",
+        "metrics");
   }
 
   /** The configuration from which kubectl computes what to remove, as it would have written it. */

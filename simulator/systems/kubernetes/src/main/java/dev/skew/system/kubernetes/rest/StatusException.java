@@ -4,66 +4,39 @@ import static dev.skew.system.kubernetes.kubectl.Resource.map;
 
 import dev.skew.rehearse.shell.RemoteApi.Response;
 import dev.skew.system.kubernetes.api.ApiException;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.kubectl.Kind;
+import dev.skew.system.kubernetes.kubectl.KubectlException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A failed request, which clients receive as an object of the kind Status. */
 final class StatusException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** The first reason with a code is the usual one. */
-  private enum Reason {
-    BadRequest(400),
-    Unauthorized(401),
-    Forbidden(403),
-    NotFound(404),
-    MethodNotAllowed(405),
-    Conflict(409),
-    AlreadyExists(409),
-    Expired(410),
-    RequestEntityTooLarge(413),
-    UnsupportedMediaType(415),
-    Invalid(422),
-    TooManyRequests(429),
-    InternalError(500),
-    ServiceUnavailable(503);
-
-    private final int code;
-
-    Reason(int code) {
-      this.code = code;
-    }
+  /** How a field is invalid, spelled as in a Status. */
+  enum Cause {
+    FieldValueInvalid,
+    FieldValueRequired,
+    FieldValueForbidden,
+    FieldValueNotSupported,
+    FieldValueTooLong
   }
 
-  private static final Pattern PRINTED =
-      Pattern.compile("(?s)(?:Error from server(?: \\((\\w+)\\))?: |error: )?(.*)");
-  private static final Pattern INVALID =
-      Pattern.compile("(?s)The (\\w+) \"(.*?)\" is invalid: (?:(\\S+): )?(.*)");
-
-  private final Reason reason;
+  private final StatusReason reason;
   private final transient Map<String, Object> details;
 
-  private StatusException(Reason reason, String message, Map<String, Object> details) {
+  private StatusException(StatusReason reason, String message, Map<String, Object> details) {
     super(message, null, false, false);
     this.reason = reason;
     this.details = details;
   }
 
   static StatusException withCode(int code, String message) {
-    Reason reason =
-        Stream.of(Reason.values())
-            .filter(each -> each.code == code)
-            .findFirst()
-            .orElse(code < 500 ? Reason.BadRequest : Reason.InternalError);
-    return new StatusException(reason, message, Map.of());
+    return new StatusException(StatusReason.of(code), message, Map.of());
   }
 
   static StatusException badRequest(String message) {
@@ -83,7 +56,7 @@ final class StatusException extends RuntimeException {
 
   static StatusException notFound(Kind kind, String name) {
     return new StatusException(
-        Reason.NotFound,
+        StatusReason.NotFound,
         "%s \"%s\" not found".formatted(kind.resource(), name),
         map(
             "name",
@@ -95,42 +68,41 @@ final class StatusException extends RuntimeException {
   }
 
   static StatusException of(ApiException refusal) {
-    return of(Reason.valueOf(refusal.reason()), refusal.getMessage());
+    return refusal
+        .violation()
+        .map(
+            each ->
+                invalid(
+                    each.object().kind().title(),
+                    each.object().name(),
+                    Cause.FieldValueInvalid,
+                    each.field().isEmpty() ? "object" : each.field(),
+                    each.problem()))
+        .orElseGet(() -> new StatusException(refusal.reason(), refusal.getMessage(), Map.of()));
   }
 
-  /** Converts an error as the simulated kubectl prints it. */
-  static StatusException printed(String error) {
-    Matcher parts = PRINTED.matcher(error.strip());
-    String name = parts.matches() ? parts.group(1) : null;
-    Reason reason =
-        name != null
-            ? Reason.valueOf(name)
-            : error.startsWith("Error from server") ? Reason.InternalError : Reason.BadRequest;
-    return of(reason, parts.group(2));
+  static StatusException of(KubectlException refusal) {
+    return new StatusException(refusal.reason(), refusal.detail(), Map.of());
   }
 
   /** Clients build the message about an invalid object from the details. */
-  private static StatusException of(Reason reason, String message) {
-    Matcher invalid = INVALID.matcher(message);
-    if (!invalid.matches()) {
-      return new StatusException(reason, message, Map.of());
-    }
-    String field = Objects.requireNonNullElse(invalid.group(3), "object");
+  static StatusException invalid(
+      String kind, String name, Cause cause, String field, String problem) {
+    List<?> causes = List.of(map("reason", cause.name(), "field", field, "message", problem));
     return new StatusException(
-        Reason.Invalid,
-        message.substring("The ".length()),
-        map(
-            "kind", invalid.group(1),
-            "name", invalid.group(2),
-            "causes",
-                List.of(
-                    map(
-                        "reason",
-                        "FieldValueInvalid",
-                        "field",
-                        field,
-                        "message",
-                        invalid.group(4)))));
+        StatusReason.Invalid,
+        "%s \"%s\" is invalid: %s: %s".formatted(kind, name, field, problem),
+        map("kind", kind, "name", name, "causes", causes));
+  }
+
+  /** Clients recognize the cause, and list again without a version. */
+  static StatusException futureVersion(long requested, long current) {
+    Object cause =
+        map("reason", "ResourceVersionTooLarge", "message", "Too large resource version");
+    return new StatusException(
+        StatusReason.Timeout,
+        "Timeout: Too large resource version: %d, current: %d".formatted(requested, current),
+        map("causes", List.of(cause), "retryAfterSeconds", 1));
   }
 
   /** The reply to a deletion or an eviction. */
@@ -152,11 +124,11 @@ final class StatusException extends RuntimeException {
             "details",
             details,
             "code",
-            reason.code));
+            reason.code()));
     return status;
   }
 
   Response response() {
-    return Formats.json(reason.code, status());
+    return Formats.json(reason.code(), status());
   }
 }

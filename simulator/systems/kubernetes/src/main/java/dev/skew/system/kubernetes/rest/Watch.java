@@ -7,6 +7,7 @@ import dev.skew.rehearse.shell.RemoteApi.Part;
 import dev.skew.rehearse.shell.RemoteApi.Request;
 import dev.skew.system.kubernetes.kubectl.Documents;
 import dev.skew.system.kubernetes.kubectl.Resource;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -33,17 +34,21 @@ final class Watch implements Supplier<Part> {
     this.cache = cache;
     this.format = format;
     this.selector = target.selector(request);
-    this.hasBookmarks = Parameters.flag(request, "allowWatchBookmarks");
+    ListOptions options = new ListOptions(request);
+    this.hasBookmarks = options.allowsBookmarks();
     this.sentNanos = cache.clock().nowNanos();
     long timeoutNanos = Parameters.nanos(request, "timeoutSeconds").orElse(0);
     this.endNanos = sentNanos + (timeoutNanos == 0 ? MAX_NANOS : Math.min(timeoutNanos, MAX_NANOS));
-    this.version = Parameters.count(request, "resourceVersion").orElse(0);
-    boolean isList = Parameters.flag(request, "sendInitialEvents");
-    if (version == 0 || isList) {
-      cache.list(target.kind()).stream().filter(selector).forEach(each -> add("ADDED", each));
+    this.version = options.version();
+    if (version == 0 || options.sendsInitialEvents()) {
+      List<Resource> current = cache.list(target.kind());
+      cache.requireReached(version);
       version = cache.version();
+      if (options.sendsInitialEvents()) {
+        current.stream().filter(selector).forEach(each -> add("ADDED", each));
+      }
     }
-    if (isList) {
+    if (options.marksEndOfInitialEvents()) {
       addBookmark(map("k8s.io/initial-events-end", "true"));
     }
   }
@@ -55,8 +60,8 @@ final class Watch implements Supplier<Part> {
     try {
       cache.after(format.kind(), version).forEach(this::add);
       version = cache.version();
-    } catch (StatusException expired) {
-      write("ERROR", expired.status());
+    } catch (StatusException unknownVersion) {
+      write("ERROR", unknownVersion.status());
       isLast = true;
     }
     if (unsent.isEmpty() && nowNanos - sentNanos >= IDLE_NANOS) {

@@ -11,8 +11,10 @@ import dev.skew.system.kubernetes.api.ApiServer;
 import dev.skew.system.kubernetes.api.JsonPatch;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
+import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.Patches;
 import dev.skew.system.kubernetes.api.Pod;
+import dev.skew.system.kubernetes.api.Scalable;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.system.kubernetes.kubectl.Kind;
@@ -28,17 +30,38 @@ import org.jspecify.annotations.Nullable;
  * A request that changes an object. It is checked here, so that a refusal has its real status, and
  * then performed by the shell's kubectl, so that it is recorded and scored in the same way.
  */
-record Writes(ObjectCache cache, Request request, Target target) {
+final class Writes {
+
+  private static final List<String> REPLICAS = List.of("spec", "replicas");
+
+  private final ObjectCache cache;
+  private final Request request;
+  private final Target target;
+  private final WriteOptions options;
+  private final FieldValidation fields;
+
+  Writes(ObjectCache cache, Request request, Target target) {
+    this.cache = cache;
+    this.request = request;
+    this.target = target;
+    this.options = WriteOptions.of(request);
+    this.fields = new FieldValidation(options);
+  }
 
   Answer handle() {
+    Answer answer = RestServer.guard(this::plan, StatusException::response);
+    return answer instanceof Response response ? response.withWarnings(fields.warnings()) : answer;
+  }
+
+  private Answer plan() {
     String operation =
         request.method() + " " + (target.name().isEmpty() ? "collection" : target.subresource());
     Object body = RequestBody.read(request);
     try {
       return switch (operation.strip()) {
         case "POST collection" -> create(body);
-        case "POST eviction" -> delete(Trees.copy(Trees.get(body, "deleteOptions")), true);
-        case "DELETE" -> delete(body, false);
+        case "POST eviction" -> evict(body);
+        case "DELETE" -> delete(body);
         case "PUT" -> replace(body);
         case "PATCH" -> patch(body);
         case "PUT scale", "PATCH scale" -> scale(body);
@@ -46,14 +69,7 @@ record Writes(ObjectCache cache, Request request, Target target) {
       };
     } catch (InvalidDataException e) {
       String name = Objects.toString(Trees.get(body, "metadata", "name"), target.name());
-      if (e.problem().startsWith("unknown field")) {
-        throw StatusException.badRequest(
-            "%1$s in version \"%2$s\" cannot be handled as a %1$s: strict decoding error: %3$s"
-                .formatted(
-                    target.kind().title(),
-                    target.kind().apiVersion().replaceFirst(".*/", ""),
-                    e.getMessage()));
-      }
+
       throw ApiException.invalid(target.named(name).key(), e);
     }
   }
@@ -68,8 +84,14 @@ record Writes(ObjectCache cache, Request request, Target target) {
         .map(KubernetesCluster::api);
   }
 
+  private ApiServer requireCluster(String action) {
+    return api()
+        .orElseThrow(() -> StatusException.unsupported(action + " without a simulated cluster"));
+  }
+
   private Answer create(Object given) {
-    Object body = given;
+    ApiServer api = requireCluster("creating an object");
+    Object body = decode(given, null);
     if (Trees.get(body, "metadata", "name") == null
         && Trees.get(body, "metadata", "generateName") instanceof String prefix) {
       String suffix = Long.toString(cache.clock().nowNanos() / 1_000, Character.MAX_RADIX);
@@ -79,56 +101,71 @@ record Writes(ObjectCache cache, Request request, Target target) {
     }
     String name = Objects.toString(Trees.get(body, "metadata", "name"), "");
     Manifest manifest = manifest(body, target.name().isEmpty() ? name : target.name());
-    api().ifPresent(api -> api.checkCreate(manifest));
-    api().ifPresent(api -> api.checkPut(manifest));
+    api.checkCreate(manifest);
+    api.checkPut(manifest);
     Target created = target.named(manifest.key().name());
     return perform(
         KubectlLines.create(created, body),
-        manifest.tree(),
-        () -> Formats.json(201, cache.get(created).body()));
+        201,
+        ServedObjects.complete(target.kind(), manifest.tree()),
+        () -> cache.find(created).map(Resource::body));
+  }
+
+  /**
+   * A whole object without its unknown fields. Its type is by default that of the path.
+   *
+   * @param live null if it is new
+   */
+  private Object decode(Object given, @Nullable Object live) {
+    ObjectKind kind = target.key().kind();
+    if (!(given instanceof Map<?, ?>)) {
+      throw StatusException.badRequest("the request body must be an object");
+    }
+    Map<String, Object> object = Trees.copy(given);
+    object.putIfAbsent("apiVersion", kind.apiVersion());
+    object.putIfAbsent("kind", kind.title());
+    if (!kind.title().equals(object.get("kind"))) {
+      throw otherObject();
+    }
+    Object known = fields.check(ProtobufTypes.of(kind.apiVersion(), kind.title()), object, live);
+    Manifest.requireSimulated(kind, known);
+    return known;
   }
 
   /** Validates an object, and that it is the one in the path. */
   private Manifest manifest(Object body, String name) {
-
-    ObjectKey key = target.named(name).key();
     Manifest manifest = Manifest.read(body, target.namespace());
-    if (!manifest.key().equals(key)) {
-      throw StatusException.badRequest(
-          "the kind, name or namespace of the provided object does not match the URL of the request");
+    if (!manifest.key().equals(target.named(name).key())) {
+      throw otherObject();
     }
     return manifest;
   }
 
-  private Answer replace(Object body) {
+  private static StatusException otherObject() {
+    return StatusException.badRequest(
+        "the kind, name or namespace of the provided object does not match the URL of the request");
+  }
+
+  private Answer replace(Object given) {
     Resource live = cache.get(target);
+    Object body = decode(given, live.body());
     manifest(body, target.name());
     return update(live, body, Optional.empty());
   }
 
   /** Fields have no managers, so a server-side apply adds and changes fields, but removes none. */
   private Answer patch(Object patch) {
-    if (patchType().equals("apply") && cache.find(target).isEmpty()) {
+    if (options.operation() == WriteOptions.Operation.APPLY && cache.find(target).isEmpty()) {
       return create(patch);
     }
     Resource live = cache.get(target);
-    return update(live, patched(live.body(), patch), Optional.of(patch));
-  }
-
-  private String patchType() {
-    String type = request.contentType().replaceFirst("application/([a-z-]+)-patch\\+.*", "$1");
-    if (!type.matches("json|merge|strategic-merge|apply")) {
-      throw StatusException.withCode(
-          415,
-          "the body of the request was in an unknown format - accepted media types include: application/json-patch+json, application/merge-patch+json, application/strategic-merge-patch+json, application/apply-patch+yaml");
-    }
-    return type;
+    return update(live, decode(patched(live.body(), patch), live.body()), Optional.of(patch));
   }
 
   private Object patched(Object object, Object patch) {
-    return switch (patchType()) {
-      case "json" -> JsonPatch.apply(object, patch);
-      case "merge" -> Patches.merge(object, patch);
+    return switch (options.operation()) {
+      case JSON_PATCH -> JsonPatch.apply(object, patch);
+      case MERGE_PATCH -> Patches.merge(object, patch);
       default -> Patches.computed(target.key().kind(), object, patch);
     };
   }
@@ -137,8 +174,9 @@ record Writes(ObjectCache cache, Request request, Target target) {
   private Answer update(Resource live, Object desired, Optional<Object> patch) {
     requireUnchanged(live, Trees.get(desired, "metadata"));
     ApiObject<?> stored = cache.view().store().find(target.key()).orElseThrow();
-    Manifest old = stored.manifest();
-    Map<String, Object> changes = Patches.between(live.body(), desired);
+    Manifest old = stored.isMirror() ? stored.manifest().withDefaults() : stored.manifest();
+    Map<String, Object> changes =
+        Patches.between(live.body(), FieldForms.served(target.kind(), desired));
     if (Trees.get(changes, "spec", "taints") instanceof List<?> taints) {
       changes =
           Trees.with(
@@ -150,17 +188,18 @@ record Writes(ObjectCache cache, Request request, Target target) {
                           !String.valueOf(Trees.get(each, "key")).startsWith("node.kubernetes.io/"))
                   .toList());
     }
-    Manifest result = old.replacedBy(Patches.merge(old.tree(), changes));
+    Manifest result =
+        old.replacedBy(FieldForms.asStored(Patches.merge(old.tree(), changes), old.tree()));
     api().ifPresent(api -> api.checkPut(result));
     if (result.equals(old)) {
-      return current();
+      return Formats.json(200, live.body());
     }
     Object preview = Patches.merge(live.body(), Patches.between(old.tree(), result.tree()));
-    return perform(KubectlLines.update(target, stored, result, patch), preview, this::current);
-  }
-
-  private Response current() {
-    return Formats.json(200, cache.get(target).body());
+    return perform(
+        KubectlLines.update(target, stored, old, result, patch),
+        200,
+        ServedObjects.complete(target.kind(), preview),
+        () -> cache.find(target).map(Resource::body));
   }
 
   /** Checks the preconditions of a request. */
@@ -178,49 +217,86 @@ record Writes(ObjectCache cache, Request request, Target target) {
 
   private Answer scale(Object body) {
     Resource live = cache.get(target);
-    Object desired = request.method().equals("PUT") ? body : patched(Formats.scale(live), body);
+    Object scale = Formats.scale(live);
+    Object desired =
+        fields.check(
+            ProtobufTypes.of("autoscaling/v1", "Scale"),
+            options.operation().isPatch() ? patched(scale, body) : body,
+            scale);
     requireUnchanged(live, Trees.get(desired, "metadata"));
-    Object replicas = Objects.requireNonNullElse(Trees.get(desired, "spec", "replicas"), 0L);
-    if (!replicas.toString().matches("\\d{1,9}")) {
-      throw new InvalidDataException(
-          List.of("spec", "replicas"),
-          "Invalid value: " + replicas + ": must be greater than or equal to 0");
-    }
+    long replicas = replicas(desired);
     return perform(
         KubectlLines.scale(target, replicas),
-        desired,
-        () -> Formats.json(200, Formats.scale(cache.get(target))));
+        200,
+        Trees.with(scale, REPLICAS, replicas),
+        () -> cache.find(target).map(Formats::scale));
   }
 
-  private Answer delete(Object options, boolean isEviction) {
+  /** Clients leave out a zero, but a malformed body must not scale a workload down. */
+  private static long replicas(Object scale) {
+    Object spec = Trees.get(scale, "spec");
+    if (!(scale instanceof Map<?, ?>) || (spec != null && !(spec instanceof Map<?, ?>))) {
+      throw StatusException.badRequest("a Scale and its spec must be objects");
+    }
+    Object given = Objects.requireNonNullElse(Trees.get(spec, "replicas"), 0L);
+    if (!(given instanceof Long || given instanceof Integer)) {
+      throw invalidReplicas(
+          "\"" + given + "\"", "must be an integer from 0 to " + Scalable.MAX_REPLICAS);
+    }
+    long count = ((Number) given).longValue();
+    if (count < 0) {
+      throw invalidReplicas(count, "must be greater than or equal to 0");
+    }
+    if (count > Scalable.MAX_REPLICAS) {
+      throw invalidReplicas(
+          count, "the simulation is limited to " + Scalable.MAX_REPLICAS + " replicas");
+    }
+    return count;
+  }
+
+  private static InvalidDataException invalidReplicas(Object value, String problem) {
+    return new InvalidDataException(
+        List.copyOf(REPLICAS), "Invalid value: " + value + ": " + problem);
+  }
+
+  private Answer evict(Object body) {
+    Object eviction = fields.check(ProtobufTypes.of("policy/v1", "Eviction"), body, null);
+    Object deletion = Trees.copy(Trees.get(eviction, "deleteOptions"));
+    checkDelete(cache.get(target), deletion);
+    ApiServer api = requireCluster("eviction");
+    api.checkEvict((Pod) api.get(target.key()));
+    Object success = StatusException.success();
+    return WriteOptions.asksForDryRun(deletion)
+        ? Formats.json(201, success)
+        : perform(KubectlLines.evict(target, grace(deletion)), 201, success, Optional::empty);
+  }
+
+  private Answer delete(Object deletion) {
     Resource live = cache.get(target);
-    requireUnchanged(live, Trees.get(options, "preconditions"));
-    if (option(options, "propagationPolicy").equals("Orphan")
-        || option(options, "orphanDependents").equals("true")) {
+    checkDelete(live, deletion);
+    return WriteOptions.asksForDryRun(deletion)
+        ? Formats.json(200, live.body())
+        : perform(
+            KubectlLines.delete(target, grace(deletion)),
+            200,
+            live.body(),
+            () -> Optional.of(remains(live)));
+  }
+
+  private void checkDelete(Resource live, Object deletion) {
+    requireUnchanged(live, Trees.get(deletion, "preconditions"));
+    if (option(deletion, "propagationPolicy").equals("Orphan")
+        || option(deletion, "orphanDependents").equalsIgnoreCase("true")) {
       throw StatusException.unsupported("a deletion that orphans dependents");
     }
     ObjectKey key = target.key();
     api().ifPresent(api -> api.checkDelete(key));
-    if (isEviction) {
-      ApiServer api =
-          api()
-              .orElseThrow(
-                  () -> StatusException.unsupported("eviction without a simulated cluster"));
-      api.checkEvict((Pod) api.get(key));
-    }
-    String grace = option(options, "gracePeriodSeconds").replaceFirst("^(?!\\d{1,9}$).*", "");
-    Supplier<Response> reply =
-        () ->
-            isEviction
-                ? Formats.json(201, StatusException.success())
-                : Formats.json(200, remains(live));
-    if (!option(options, "dryRun").isEmpty()) {
-      return reply.get();
-    }
-    return perform(
-        isEviction ? KubectlLines.evict(target, grace) : KubectlLines.delete(target, grace),
-        live.body(),
-        reply);
+  }
+
+  /** Empty for that of the pod. */
+  private String grace(Object deletion) {
+    String seconds = option(deletion, "gracePeriodSeconds");
+    return seconds.matches("\\d{1,9}") ? seconds : "";
   }
 
   /**
@@ -239,22 +315,33 @@ record Writes(ObjectCache cache, Request request, Target target) {
   }
 
   /** The options of a deletion can be in its body or in its parameters. */
-  private String option(Object options, String name) {
-    return Objects.toString(Trees.get(options, name), request.parameter(name));
+  private String option(Object deletion, String name) {
+    return Objects.toString(Trees.get(deletion, name), request.parameter(name));
   }
 
   /**
-   * @param preview the reply to a dry run
+   * @param preview the reply to a dry run, and to a change whose object is already gone
+   * @param result reads the object after the change
    */
-  private Answer perform(String line, Object preview, Supplier<Response> reply) {
-    if (!request.parameter("dryRun").isEmpty()) {
-      return Formats.json(request.method().equals("POST") ? 201 : 200, preview);
+  private Answer perform(
+      String line, int status, Object preview, Supplier<Optional<Object>> result) {
+    if (options.isDryRun()) {
+      return Formats.json(status, preview);
     }
     return new Change(
         line,
-        answer ->
-            answer.exitCode() == 0
-                ? RestServer.guard(reply, StatusException::response)
-                : StatusException.printed(answer.err()).response());
+        () -> Formats.json(status, result.get().orElse(preview)).withWarnings(fields.warnings()),
+        this::refusal);
+  }
+
+  /**
+   * The cluster can change between the checks and the line, so the checks are repeated to find the
+   * reason. If they still pass, the simulation does not support the change.
+   */
+  private Response refusal(String error) {
+    return new Writes(cache, request, target).handle() instanceof Response checked
+            && checked.status() >= 400
+        ? checked
+        : StatusException.badRequest(error.strip().replaceFirst("^error: ", "")).response();
   }
 }
