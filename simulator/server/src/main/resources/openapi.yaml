@@ -9,8 +9,8 @@ info:
     limited to the telemetry and operator actions of an on-call engineer.
 
     Numeric times are virtual seconds since the start of the run. Errors are returned as
-    `application/problem+json` (RFC 9457), with an explanation in `detail`. Every route that takes a
-    body answers 413 if it is too large.
+    `application/problem+json` (RFC 9457), with an explanation in `detail`. The APIs of Prometheus, Jaeger,
+    Alertmanager and Kubernetes also have their own formats.
 servers: [{ url: / }]
 
 tags:
@@ -45,6 +45,9 @@ tags:
   - name: Server
     description: Health checks, server metrics and documentation.
 
+# The served document also has the errors that whole classes of routes share; see OpenApi.java.
+# Generators give an object without `properties` or `additionalProperties` no keys, and make a property of a named schema
+# required if it has a `default`. State such a default in the description.
 paths:
   /api/scenarios:
     get:
@@ -147,7 +150,7 @@ paths:
       responses:
         "200":
           description: A schema for completion and field documentation in editors.
-          content: { application/schema+json: { schema: { type: object } } }
+          content: { application/schema+json: { schema: { type: object, additionalProperties: true } } }
 
   /api/example-commands:
     get:
@@ -413,6 +416,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooMany" }
     get:
       tags: [Sandboxes]
       operationId: openShell
@@ -421,12 +425,14 @@ paths:
         Send one command line per text frame. Each reply frame holds the same object as the POST response.
         `exit` closes the connection.
       security: [{ trainer: [] }, { onCall: [] }]
+      parameters:
+        - { name: session, in: query, description: "The session to continue (default: a new one).", schema: { type: string } }
       responses:
         "101": { description: The WebSocket is open. }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
-        "426": { description: The request is not a WebSocket upgrade. }
+        "426": { description: The request is not a WebSocket upgrade., content: { application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } } } }
         "429": { $ref: "#/components/responses/TooMany" }
 
   /api/sandboxes/{id}/shell/continue:
@@ -464,6 +470,7 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooMany" }
 
   /api/sandboxes/{id}/shell/completions:
     parameters: [{ $ref: "#/components/parameters/id" }]
@@ -746,7 +753,7 @@ paths:
                         component: { type: string }
                         kind: { type: string }
                         message: { type: string }
-                        fields: { type: object }
+                        fields: { type: object, additionalProperties: true }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
@@ -1010,7 +1017,7 @@ paths:
           description: The dashboard's JSON model, which Grafana can import.
           content:
             application/json:
-              schema: { type: object }
+              schema: { type: object, additionalProperties: true }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -1217,13 +1224,37 @@ paths:
         Wall-clock timestamps are mapped to virtual time at any speed, so dashboards work unmodified. Errors
         use the Prometheus format.
       security: [{ trainer: [] }, { onCall: [] }]
+      parameters: &prometheusParameters
+        - { name: time, in: query, schema: { type: [string, number] } }
+        - { name: start, in: query, schema: { type: [string, number] } }
+        - { name: end, in: query, schema: { type: [string, number] } }
+        - { name: step, in: query, schema: { type: [string, number] } }
+        - { name: timeout, in: query, schema: { type: [string, number] } }
+        - { name: limit, in: query, schema: { type: integer } }
+        - { name: "match[]", in: query, schema: { type: array, items: { type: string } } }
+        - { name: metric, in: query, schema: { type: string } }
+        - { name: state, in: query, schema: { type: string } }
+        - { name: type, in: query, schema: { type: string } }
+        - { name: "rule_name[]", in: query, schema: { type: array, items: { type: string } } }
+        - { name: "rule_group[]", in: query, schema: { type: array, items: { type: string } } }
+        - { name: "file[]", in: query, schema: { type: array, items: { type: string } } }
+        - { name: exclude_alerts, in: query, schema: { type: boolean } }
+        - { name: group_limit, in: query, schema: { type: integer } }
+        - { name: group_next_token, in: query, schema: { type: string } }
       responses: &prometheus
         "200": { $ref: "#/components/responses/PrometheusData" }
         "400": { $ref: "#/components/responses/PrometheusError" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
-        "404": { $ref: "#/components/responses/NotFound" }
+        "404":
+          description: No such sandbox or route.
+          content: &anyError
+            application/json: { schema: {} }
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+            text/plain: { schema: { type: string } }
+        "405": { description: The route does not support the method., content: *anyError }
         "422": { $ref: "#/components/responses/PrometheusError" }
+        "503": { $ref: "#/components/responses/PrometheusError" }
     post:
       tags: [Prometheus]
       operationId: prometheusForm
@@ -1234,8 +1265,10 @@ paths:
           application/x-www-form-urlencoded:
             schema:
               type: object
+              description: The same parameters as in the query string of a GET request.
               properties:
                 query: { type: string }
+              additionalProperties: true
             examples:
               up: { value: { query: sum by (job) (up) } }
       responses: *prometheus
@@ -1251,6 +1284,7 @@ paths:
       summary: Query the Prometheus API in virtual time
       description: Timestamps refer to the sandbox's clock, such as `time=2026-11-01T09:02:00Z`.
       security: [{ trainer: [] }, { onCall: [] }]
+      parameters: *prometheusParameters
       responses: *prometheus
     post:
       tags: [Prometheus]
@@ -1276,13 +1310,33 @@ paths:
       parameters:
         - { name: service, in: query, description: "Required by `operations`, and by a search that is not an export.", schema: { type: string } }
         - { name: format, in: query, description: "Exports `traces` or `traces/ID` as the JSON body of an OTLP/HTTP request.", schema: { enum: [otlp] } }
+        - { name: operation, in: query, schema: { type: string } }
+        - { name: spanKind, in: query, schema: { type: string } }
+        - { name: tag, in: query, schema: { type: array, items: { type: string } } }
+        - { name: tags, in: query, schema: { type: string } }
+        - { name: traceID, in: query, schema: { type: array, items: { type: string } } }
+        - { name: start, in: query, schema: { type: integer } }
+        - { name: end, in: query, schema: { type: integer } }
+        - { name: endTs, in: query, schema: { type: integer } }
+        - { name: lookback, in: query, schema: { type: [string, number] } }
+        - { name: minDuration, in: query, schema: { type: string } }
+        - { name: maxDuration, in: query, schema: { type: string } }
+        - { name: limit, in: query, schema: { type: integer } }
+        - { name: query.serviceName, in: query, schema: { type: string } }
+        - { name: query.operationName, in: query, schema: { type: string } }
+        - { name: query.startTimeMin, in: query, schema: { type: string } }
+        - { name: query.startTimeMax, in: query, schema: { type: string } }
+        - { name: query.durationMin, in: query, schema: { type: string } }
+        - { name: query.durationMax, in: query, schema: { type: string } }
+        - { name: query.searchDepth, in: query, schema: { type: integer } }
+        - { name: query.attributes, in: query, schema: { type: string } }
       responses:
         "200": { description: The result., content: &anyJson { application/json: { schema: {} } } }
-        "400": { description: A parameter is invalid., content: *anyJson }
+        "400": { description: A parameter is invalid., content: *anyError }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
-        "404": { description: "No such sandbox, route or trace.", content: *anyJson }
-        "409": { description: The monitoring profile turns traces off., content: *anyJson }
+        "404": { description: "No such sandbox, route or trace.", content: *anyError }
+        "409": { description: The monitoring profile turns traces off., content: *anyError }
 
   /api/sandboxes/{id}/alertmanager/api/v2/{path}:
     parameters:
@@ -1297,13 +1351,23 @@ paths:
         parameters `filter`, `active`, `silenced`, `inhibited` and `receiver`. Timestamps are in wall-clock
         time. Errors use Alertmanager's format.
       security: [{ trainer: [] }, { onCall: [] }]
+      parameters:
+        - { name: filter, in: query, schema: { type: array, items: { type: string } } }
+        - { name: receiver, in: query, schema: { type: string } }
+        - { name: active, in: query, schema: { type: boolean } }
+        - { name: silenced, in: query, schema: { type: boolean } }
+        - { name: inhibited, in: query, schema: { type: boolean } }
+        - { name: muted, in: query, schema: { type: boolean } }
+        - { name: pending, in: query, schema: { type: boolean } }
+        - { name: expired, in: query, schema: { type: boolean } }
+        - { name: receiver_matchers, in: query, schema: { type: array, items: { type: string } } }
       responses: &alertmanager
         "200": { description: The result., content: *anyJson }
-        "400": { description: "The request is invalid, or a limit is reached.", content: *anyJson }
+        "400": { description: "The request is invalid, or a limit is reached.", content: *anyError }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
-        "404": { description: "No such sandbox, route or silence.", content: *anyJson }
-        "422": { description: A field is missing., content: *anyJson }
+        "404": { description: "No such sandbox, route or silence.", content: *anyError }
+        "422": { description: A field is missing., content: *anyError }
     post:
       tags: [Alerts]
       operationId: alertmanagerSilence
@@ -1318,7 +1382,7 @@ paths:
               required: [matchers, startsAt, endsAt, createdBy, comment]
               properties:
                 id: { type: string, description: The silence to update. }
-                matchers: { type: array, items: { type: object } }
+                matchers: { type: array, items: { $ref: "#/components/schemas/Matcher" } }
                 startsAt: { type: string }
                 endsAt: { type: string }
                 createdBy: { type: string }
@@ -1343,10 +1407,10 @@ paths:
       summary: Expire a silence with the Alertmanager API
       security: [{ trainer: [] }, { onCall: [] }]
       responses:
-        "200": { description: The silence has expired. }
+        "200": { description: The silence has expired. The body is empty. }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
-        "404": { description: No such sandbox or silence. }
+        "404": { description: No such sandbox or silence., content: *anyError }
 
   /api/sandboxes/{id}/kubernetes/{path}:
     parameters:
@@ -1358,35 +1422,115 @@ paths:
       summary: Read or watch with the Kubernetes API
       description: For `kubectl` and other clients. Bodies and errors have the formats of Kubernetes.
       security: [{ trainer: [] }, { onCall: [] }]
-      responses: &kubernetes
-        "200": { description: The result. }
-        "401": { $ref: "#/components/responses/Unauthorized" }
-        "403": { $ref: "#/components/responses/Forbidden" }
-        "404": { description: "No such sandbox, route or object." }
+      parameters:
+        - { name: labelSelector, in: query, schema: { type: string } }
+        - { name: fieldSelector, in: query, schema: { type: string } }
+        - { name: limit, in: query, schema: { type: integer } }
+        - { name: resourceVersion, in: query, schema: { type: string } }
+        - { name: resourceVersionMatch, in: query, schema: { enum: [Exact, NotOlderThan] } }
+        - { name: watch, in: query, schema: { type: boolean } }
+        - { name: sendInitialEvents, in: query, schema: { type: boolean } }
+        - { name: allowWatchBookmarks, in: query, schema: { type: boolean } }
+        - { name: timeoutSeconds, in: query, schema: { type: integer } }
+        - { name: includeObject, in: query, schema: { enum: [None, Metadata, Object] } }
+        - { name: container, in: query, schema: { type: string } }
+        - { name: follow, in: query, schema: { type: boolean } }
+        - { name: previous, in: query, schema: { type: boolean } }
+        - { name: timestamps, in: query, schema: { type: boolean } }
+        - { name: tailLines, in: query, schema: { type: integer } }
+        - { name: limitBytes, in: query, schema: { type: integer } }
+        - { name: sinceSeconds, in: query, schema: { type: integer } }
+        - { name: sinceTime, in: query, schema: { type: string } }
+      responses:
+        "200":
+          description: An object or a list. A watch has one event on each line, a log is text, and `manifests` is YAML.
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/KubernetesObject" } }
+            text/plain: { schema: { type: string } }
+            application/yaml: { schema: { type: string } }
+            application/com.github.proto-openapi.spec.v2.v1.0+protobuf: { schema: { type: string } }
+        "400": { $ref: "#/components/responses/KubernetesError" }
+        "401": { $ref: "#/components/responses/KubernetesError" }
+        "403": { $ref: "#/components/responses/KubernetesOrServerError" }
+        "404": { $ref: "#/components/responses/KubernetesError" }
+        "405": { $ref: "#/components/responses/KubernetesError" }
+        "409": { $ref: "#/components/responses/KubernetesError" }
+        "410": { $ref: "#/components/responses/KubernetesError" }
+        "422": { $ref: "#/components/responses/KubernetesError" }
+        "429": { $ref: "#/components/responses/KubernetesError" }
+        "500": { $ref: "#/components/responses/KubernetesError" }
+        "503": { $ref: "#/components/responses/KubernetesOrServerError" }
+        "504": { $ref: "#/components/responses/KubernetesError" }
     post:
       tags: [Sandboxes]
       operationId: kubernetesCreate
       summary: Create an object with the Kubernetes API
       security: [{ trainer: [] }, { onCall: [] }]
-      responses: *kubernetes
+      parameters: &kubernetesOptions
+        - { name: dryRun, in: query, schema: { enum: [All] } }
+        - { name: fieldManager, in: query, schema: { type: string } }
+        - { name: fieldValidation, in: query, schema: { enum: [Ignore, Warn, Strict] } }
+      requestBody: &kubernetesObject
+        required: true
+        content:
+          application/json: { schema: { $ref: "#/components/schemas/KubernetesObject" } }
+      responses: &kubernetesChange
+        "200": { $ref: "#/components/responses/KubernetesResult" }
+        "201": { $ref: "#/components/responses/KubernetesResult" }
+        "400": { $ref: "#/components/responses/KubernetesError" }
+        "401": { $ref: "#/components/responses/KubernetesError" }
+        "403": { $ref: "#/components/responses/KubernetesOrServerError" }
+        "404": { $ref: "#/components/responses/KubernetesError" }
+        "405": { $ref: "#/components/responses/KubernetesError" }
+        "408": { $ref: "#/components/responses/KubernetesError" }
+        "409": { $ref: "#/components/responses/KubernetesError" }
+        "413": { $ref: "#/components/responses/KubernetesError" }
+        "415": { $ref: "#/components/responses/KubernetesError" }
+        "422": { $ref: "#/components/responses/KubernetesError" }
+        "429": { $ref: "#/components/responses/KubernetesError" }
+        "500": { $ref: "#/components/responses/KubernetesError" }
+        "503": { $ref: "#/components/responses/KubernetesOrServerError" }
     put:
       tags: [Sandboxes]
       operationId: kubernetesReplace
       summary: Replace an object with the Kubernetes API
       security: [{ trainer: [] }, { onCall: [] }]
-      responses: *kubernetes
+      parameters: *kubernetesOptions
+      requestBody: *kubernetesObject
+      responses: *kubernetesChange
     patch:
       tags: [Sandboxes]
       operationId: kubernetesPatch
       summary: Patch an object with the Kubernetes API
       security: [{ trainer: [] }, { onCall: [] }]
-      responses: *kubernetes
+      parameters:
+        - { name: dryRun, in: query, schema: { enum: [All] } }
+        - { name: fieldManager, in: query, schema: { type: string } }
+        - { name: fieldValidation, in: query, schema: { enum: [Ignore, Warn, Strict] } }
+        - { name: force, in: query, schema: { type: boolean } }
+      requestBody:
+        required: true
+        description: The header `Content-Type` must name the type of the patch.
+        content:
+          application/merge-patch+json: { schema: { $ref: "#/components/schemas/KubernetesObject" } }
+          application/strategic-merge-patch+json: { schema: { $ref: "#/components/schemas/KubernetesObject" } }
+          application/apply-patch+yaml: { schema: { $ref: "#/components/schemas/KubernetesObject" } }
+          application/json-patch+json: { schema: { type: array, items: { type: object, additionalProperties: true } } }
+      responses: *kubernetesChange
     delete:
       tags: [Sandboxes]
       operationId: kubernetesDelete
       summary: Delete an object with the Kubernetes API
       security: [{ trainer: [] }, { onCall: [] }]
-      responses: *kubernetes
+      parameters:
+        - { name: dryRun, in: query, schema: { enum: [All] } }
+        - { name: gracePeriodSeconds, in: query, schema: { type: integer } }
+        - { name: propagationPolicy, in: query, schema: { enum: [Background, Foreground] } }
+      requestBody:
+        description: An object of the kind DeleteOptions.
+        content:
+          application/json: { schema: { $ref: "#/components/schemas/KubernetesObject" } }
+      responses: *kubernetesChange
 
   /api/sandboxes/{id}/runbooks:
     parameters: [{ $ref: "#/components/parameters/id" }]
@@ -2079,6 +2223,7 @@ paths:
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
         "409": { $ref: "#/components/responses/Conflict" }
+        "429": { $ref: "#/components/responses/TooMany" }
 
   /api/recordings:
     post:
@@ -2701,6 +2846,7 @@ paths:
                     A scenario name, the contents of a scenario file, or the equivalent JSON object. The
                     last part of a name is enough if it is unambiguous, as in `github-2018`.
                   type: [string, object]
+                  additionalProperties: true
                 model: { type: integer, description: "Overrides the model version of the scenario." }
                 firstSeed: { type: integer, default: 1 }
                 lastSeed: { type: integer }
@@ -2907,6 +3053,7 @@ paths:
                     The workload: a scenario name, the contents of a scenario file, or the equivalent JSON
                     object (default: the decision's scenario, relative to the built-in decisions).
                   type: [string, object]
+                  additionalProperties: true
                 model: { type: integer, description: "Overrides the model version of the scenario." }
                 firstSeed: { type: integer, default: 1 }
                 lastSeed: { type: integer, description: "The range needs at least two seeds (default: ten seeds)." }
@@ -2925,6 +3072,7 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
+        "429": { $ref: "#/components/responses/TooMany" }
         "503": { $ref: "#/components/responses/Unavailable" }
 
   /api/debts/{debt}:
@@ -3049,7 +3197,7 @@ paths:
               type: object
               required: [scenario]
               properties:
-                scenario: { type: [string, object], description: A name or the contents of a scenario file. }
+                scenario: { type: [string, object], additionalProperties: true, description: A name or the contents of a scenario file. }
                 rules: { $ref: "#/components/schemas/Rules" }
                 routing: { $ref: "#/components/schemas/Routing" }
                 profile: { $ref: "#/components/schemas/Profile" }
@@ -3104,6 +3252,8 @@ paths:
                 rules: { $ref: "#/components/schemas/Rules" }
                 routing: { $ref: "#/components/schemas/Routing" }
                 profile: { $ref: "#/components/schemas/Profile" }
+                runbooks: { type: array, items: { $ref: "#/components/schemas/NamedFile" }, description: As for a sandbox. }
+                dashboards: { type: array, items: { $ref: "#/components/schemas/NamedFile" }, description: As for a sandbox. }
             examples:
               job:
                 summary: Another job name, and a receiver without an integration
@@ -3341,7 +3491,7 @@ paths:
           description: OpenAPI 3.1.
           content:
             application/json:
-              schema: { type: object }
+              schema: { type: object, additionalProperties: true }
   /docs:
     get:
       tags: [Server]
@@ -3506,7 +3656,7 @@ components:
     query:
       name: query
       in: query
-      description: PromQL expression. The other Prometheus parameters are also accepted.
+      description: PromQL expression.
       schema: { type: string }
       example: up
     sweep:
@@ -3544,7 +3694,28 @@ components:
     TooLarge: { description: The request body exceeds the size limit., content: *problem }
     TooMany: { description: A rate or concurrency limit was exceeded; retry later., content: *problem }
     Interrupted: { description: The server stopped before the job finished; submit the job again., content: *problem }
-    Unavailable: { description: Temporarily unavailable; retry later., content: *problem }
+    Unavailable: { description: "The sandbox is recovering, the journal is unavailable or the request timed out; retry later.", content: *problem }
+    SlowBody: { description: The request body did not arrive in time., content: *problem }
+    InternalError: { description: The server has failed; its log has the cause., content: *problem }
+    KubernetesResult:
+      description: The object or, after some deletions and an eviction, a Status.
+      headers:
+        Warning: { description: "An ignored field, or why the change has not completed.", schema: { type: string } }
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/KubernetesObject" }
+    KubernetesError:
+      description: A Status with the reason. After a 4xx status, the cluster is unchanged.
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/KubernetesStatus" }
+    KubernetesOrServerError:
+      description: A Status, or a problem if the server refuses the request's origin or times out.
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/KubernetesStatus" }
+        application/problem+json:
+          schema: { $ref: "#/components/schemas/Problem" }
     Sweep:
       description: Job status.
       content:
@@ -3743,8 +3914,10 @@ components:
                 type: array
                 items: { type: string }
     PrometheusError:
-      description: A Prometheus API error response.
+      description: A Prometheus API error response, or a problem with the sandbox.
       content:
+        application/problem+json:
+          schema: { $ref: "#/components/schemas/Problem" }
         application/json:
           schema:
             type: object
@@ -3760,6 +3933,26 @@ components:
     Moment: { type: [number, "null"], description: Virtual seconds since the start of the run; null if the event has not occurred. }
     Labels: { type: object, additionalProperties: { type: string } }
     Severity: { enum: [none, ok, warn, alert, page] }
+    KubernetesObject:
+      type: object
+      description: An object, a list or a patch, with the fields that Kubernetes defines for its kind.
+      properties:
+        apiVersion: { type: string }
+        kind: { type: string }
+        metadata: { type: object, additionalProperties: true }
+      additionalProperties: true
+    KubernetesStatus:
+      type: object
+      required: [apiVersion, kind, status, reason, message, code]
+      properties:
+        apiVersion: { const: v1 }
+        kind: { const: Status }
+        metadata: { type: object, additionalProperties: true }
+        status: { const: Failure }
+        reason: { type: string, examples: [NotFound] }
+        message: { type: string }
+        details: { type: object, additionalProperties: true }
+        code: { type: integer }
     Problem:
       type: object
       required: [title, status, detail]
@@ -4401,9 +4594,9 @@ components:
           description: |
             Requirements for the rule set as a whole. With `routing`, they apply to notifications instead of
             firing alerts. Those on the coverage map need `system`, and `new-gaps` also needs `against`.
-        allowUntested: { type: boolean, default: false, description: Untested rules do not fail the requirements. }
-        allowUndelivered: { type: boolean, default: false, description: Alerts that reach no receiver do not fail the requirements. }
-        allowAssumed: { type: boolean, default: false, description: Rules with assumed bindings count for the requirements. }
+        allowUntested: { type: boolean, description: Untested rules do not fail the requirements. The default is `false`. }
+        allowUndelivered: { type: boolean, description: Alerts that reach no receiver do not fail the requirements. The default is `false`. }
+        allowAssumed: { type: boolean, description: Rules with assumed bindings count for the requirements. The default is `false`. }
         baseline:
           description: Weekly rates of routine events, as an object or as `rolling-restart=2,pause=0`; `off` disables them.
           type: [string, object]
@@ -4415,12 +4608,14 @@ components:
             runs in place of its timeline, and `result.map` has the coverage map. At most 10,000 runs may be
             needed: its faults and routine events, times the seeds.
           type: [string, object]
+          additionalProperties: true
         scenario:
           description: |
             The scenario with the faults to detect: a name, the contents of a file, or the equivalent JSON
             object. If omitted, clusters and faults are chosen from the metrics that the rules read.
           type: [string, object]
-        firstSeed: { type: integer, default: 1 }
+          additionalProperties: true
+        firstSeed: { type: integer, description: The default is `1`. }
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
     SearchOrder:
       type: object
@@ -4429,7 +4624,8 @@ components:
         model: { type: integer, description: "Overrides the model version of the scenario." }
         scenario:
           description: A scenario name or the contents of a scenario file. Its timeline is ignored.
-          type: string
+          type: [string, object]
+          additionalProperties: true
         rules: { $ref: "#/components/schemas/Rules" }
         routing: { $ref: "#/components/schemas/Routing" }
         profile: { $ref: "#/components/schemas/Profile" }
@@ -4440,11 +4636,10 @@ components:
           type: array
           items: { enum: [invariant, service-level, medal, alert] }
         grace:
-          description: Maximum duration of an SLO violation without a page.
+          description: Maximum duration of an SLO violation without a page. The default is `2m`.
           type: string
-          default: 2m
-        runs: { type: integer, minimum: 1, maximum: 10000, default: 200 }
-        seed: { type: integer, default: 1 }
+        runs: { type: integer, minimum: 1, maximum: 10000, description: The default is `200`. }
+        seed: { type: integer, description: The default is `1`. }
     Interval:
       type: object
       description: An estimate with its 95% confidence interval; null where undefined.
@@ -4969,20 +5164,20 @@ components:
       properties:
         scenario:
           type: [string, object]
+          additionalProperties: true
           description: |
             A scenario name, the contents of a scenario file, or the equivalent JSON object. The last part
             of a name is enough if it is unambiguous, as in `github-2018`.
-        seed: { type: integer, default: 1, description: Random seed. The same seed and commands reproduce the same run. }
+        seed: { type: integer, description: Random seed. The same seed and commands reproduce the same run. The default is `1`. }
         model:
           type: integer
           minimum: 1
           description: "Version of the simulation model (default: the scenario's `model`, or 5)."
         speed:
           type: number
-          default: 1
           minimum: 0
           maximum: 1000000
-          description: Virtual seconds per wall-clock second; 0 starts the sandbox paused.
+          description: Virtual seconds per wall-clock second; 0 starts the sandbox paused. The default is `1`.
         rules: { $ref: "#/components/schemas/Rules" }
         routing: { $ref: "#/components/schemas/Routing" }
         profile: { $ref: "#/components/schemas/Profile" }
@@ -5005,16 +5200,14 @@ components:
         selfPaced: { type: boolean, description: "Makes it a drill at 1x without a trainer, in which `wait` and `finish` skip ahead. Cannot be used with `speed`." }
         drill:
           type: boolean
-          default: false
           description: |
-            Run as a drill: requests without a token get the on-call role instead of the trainer role.
+            Run as a drill: requests without a token get the on-call role instead of the trainer role. The default is `false`.
         hints:
           type: integer
-          default: 3
           minimum: 0
           maximum: 3
           description: |
-            Maximum hint level per fault: 1, where to look; 2, the fault type; 3, the affected nodes.
+            Maximum hint level per fault: 1, where to look; 2, the fault type; 3, the affected nodes. The default is `3`.
     Founded:
       type: object
       required: [id, scenario, seed, tokens]
@@ -5152,8 +5345,8 @@ components:
           type: array
           description: Commands to omit, each identified by its name or a substring.
           items: { type: string }
-        speed: { type: number, minimum: 0, maximum: 1000000, default: 0 }
-        compare: { type: boolean, default: true }
+        speed: { type: number, minimum: 0, maximum: 1000000, description: The default is `0`. }
+        compare: { type: boolean, description: The default is `true`. }
     Runbook:
       type: object
       required: [name, symptom, alerts, calledFor]
@@ -5428,7 +5621,7 @@ components:
         sandboxes:
           type: object
           description: The records of the person by sandbox ID, such as `actions` and the `score` of their own drills.
-          additionalProperties: { type: object }
+          additionalProperties: { type: object, additionalProperties: true }
     Erased:
       type: object
       required: [account, attempts, sandboxes, anonymized]
@@ -5520,7 +5713,7 @@ components:
           enum: [pause, resume, speed, step, run-until]
           description: Can be omitted if only `speed` is set.
         speed: { type: number, minimum: 0, maximum: 1000000, description: Virtual seconds per wall-clock second. }
-        by: { type: string, default: 1s, description: Duration of a `step`. }
+        by: { type: string, description: Duration of a `step`. The default is `1s`. }
         until: { type: string, description: "Target of `run-until`, measured from the start of the run." }
     CommandOrder:
       type: object
@@ -5605,8 +5798,8 @@ components:
       properties:
         name: { type: string, description: Label name. }
         value: { type: string }
-        isRegex: { type: boolean, default: false }
-        isEqual: { type: boolean, default: true }
+        isRegex: { type: boolean, description: The default is `false`. }
+        isEqual: { type: boolean, description: The default is `true`. }
     WriteStory:
       type: object
       required: [coordinator, what, begun, quorum, copies]
@@ -5633,8 +5826,8 @@ components:
       required: [matchers]
       properties:
         matchers: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Matcher" } }
-        delay: { type: string, default: 0s, description: Virtual time until the silence starts. }
-        duration: { type: string, default: 1h, description: Duration of the silence in virtual time. }
+        delay: { type: string, description: Virtual time until the silence starts. The default is `0s`. }
+        duration: { type: string, description: Duration of the silence in virtual time. The default is `1h`. }
         createdBy: { type: string }
         comment: { type: string }
     Silence:

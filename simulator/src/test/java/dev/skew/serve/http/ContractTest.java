@@ -17,7 +17,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -283,16 +285,38 @@ class ContractTest {
 
     JsonNode responses = call.operation().get("responses");
     assertThat(actual.statusCode()).as(actual.body()).isBetween(200, 299);
-    JsonNode response = api.resolve(responses.path(Integer.toString(actual.statusCode())));
-    assertThat(response.isMissingNode()).as("%s is described", actual.statusCode()).isFalse();
-    if (response.has("content")) {
-      String type = actual.headers().firstValue("Content-Type").orElseThrow().split(";", 2)[0];
-      assertThat(response.get("content").has(type)).as(type).isTrue();
-      if (type.equals("application/json")) {
-        JsonNode schema = response.get("content").get(type).get("schema");
-        assertThat(Contract.errors(schema, actual.body())).as(actual.body()).isEmpty();
+    JsonNode content =
+        api.resolve(responses.get(Integer.toString(actual.statusCode()))).path("content");
+    String type = actual.headers().firstValue("Content-Type").orElse("");
+    if (!content.isMissingNode() && type.startsWith("application/json")) {
+      assertThat(Contract.errors(content.at("/application~1json/schema"), actual.body()))
+          .as(actual.body())
+          .isEmpty();
+    }
+  }
+
+  /** The server lists the fields of a body when it refuses an unknown one. */
+  @Test
+  void everyFieldThatARouteAcceptsIsDescribed() {
+    Map<String, Set<String>> undescribed = new TreeMap<>();
+    for (DocumentedCall call : DocumentedCall.all(api, Map.of("id", sandbox.id()))) {
+      JsonNode schema =
+          api.resolve(call.operation().at("/requestBody/content/application~1json/schema"));
+      if (schema.has("properties") && !call.route().endsWith("{path}")) {
+        String detail =
+            RunningServer.json(server.send(call.method(), call.path(), "{\"?\": 1}", ""))
+                .path("detail")
+                .asText();
+        Set<String> accepted =
+            new TreeSet<>(List.of(detail.replaceFirst(".*expected one of ", "").split(", ")));
+        accepted.removeIf(schema.get("properties")::has);
+        undescribed.put(call.route(), accepted);
       }
     }
+
+    assertThat(undescribed)
+        .isNotEmpty()
+        .allSatisfy((route, fields) -> assertThat(fields).as(route).isEmpty());
   }
 
   @Test

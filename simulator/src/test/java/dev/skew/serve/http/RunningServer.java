@@ -68,7 +68,8 @@ public final class RunningServer implements AutoCloseable {
       request.header("Authorization", "Bearer " + token);
     }
     try {
-      return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      return DeclaredResponses.check(
+          client.send(request.build(), HttpResponse.BodyHandlers.ofString()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

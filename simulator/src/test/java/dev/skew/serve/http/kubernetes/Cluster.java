@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.serve.http.DeclaredResponses;
 import dev.skew.serve.http.RunningServer;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -87,7 +88,8 @@ record Cluster(RunningServer server, String sandbox, String trainer, String toke
 
   static HttpResponse<String> send(HttpRequest.Builder request)
       throws IOException, InterruptedException {
-    return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    return DeclaredResponses.check(
+        HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString()));
   }
 
   JsonNode get(String path) throws IOException, InterruptedException {

@@ -86,7 +86,6 @@ final class KubectlLines {
    */
   static String update(
       Target target, ApiObject<?> stored, Manifest old, Manifest result, Optional<Object> given) {
-
     Object replicas = result.get("spec", "replicas");
     if (replicas != null && differsOnlyAt(old, result, List.of("spec", "replicas"))) {
       return scale(target, replicas);

@@ -69,7 +69,6 @@ final class Writes {
       };
     } catch (InvalidDataException e) {
       String name = Objects.toString(Trees.get(body, "metadata", "name"), target.name());
-
       throw ApiException.invalid(target.named(name).key(), e);
     }
   }
