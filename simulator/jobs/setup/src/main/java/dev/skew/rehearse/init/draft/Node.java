@@ -52,6 +52,9 @@ final class Node {
     double share = 1;
     boolean isOptional;
 
+    /** Whether only the name of a setting suggests it, without an address. */
+    boolean isByName;
+
     /** Whether the user has stated its share. */
     boolean hasShare;
 
@@ -232,10 +235,21 @@ final class Node {
    * Adds a call, unless it has one with evidence that is as strong. Returns the one that counts.
    */
   Call call(Node to, Basis basis, String evidence) {
-    Call call = new Call(to, basis, evidence);
+    return add(new Call(to, basis, evidence));
+  }
+
+  /** Adds a call that only the name of a setting suggests. */
+  void callByName(Node to, String setting) {
+    Call call = new Call(to, Basis.ADDRESS, "by the name " + setting);
+    call.isByName = true;
+    add(call);
+  }
+
+  private Call add(Call call) {
+    Node to = call.to;
     for (int i = 0; i < calls.size(); i++) {
       if (calls.get(i).to == to) {
-        calls.set(i, basis.compareTo(calls.get(i).basis) < 0 ? call : calls.get(i));
+        calls.set(i, call.basis.compareTo(calls.get(i).basis) < 0 ? call : calls.get(i));
         return calls.get(i);
       }
     }

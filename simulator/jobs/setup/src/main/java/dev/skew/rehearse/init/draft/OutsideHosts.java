@@ -250,9 +250,7 @@ final class OutsideHosts {
     List<Node> deployed = deployed(fits);
     boolean isSatisfied =
         caller.calls.stream()
-            .anyMatch(
-                each ->
-                    fits.test(each.to) && (!isAddress || !each.evidence.startsWith("by the name")));
+            .anyMatch(each -> fits.test(each.to) && (!isAddress || !each.isByName));
     String evidence = setting.key().isEmpty() ? setting.value() : setting.key();
     boolean isCredential =
         setting.bundle().isEmpty() && setting.key().matches("(?i).*(user(name)?|pass(word)?)");
@@ -278,7 +276,7 @@ final class OutsideHosts {
           Optional.of(
               add(caller, name, Optional.of(product), product.isDatabase() ? owner : "", evidence));
     }
-    store.ifPresent(each -> caller.call(each, Node.Basis.ADDRESS, "by the name " + evidence));
+    store.ifPresent(each -> caller.callByName(each, evidence));
   }
 
   private List<Node> deployed(Predicate<Node> filter) {
