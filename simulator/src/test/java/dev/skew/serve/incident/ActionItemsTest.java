@@ -8,6 +8,7 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.incident.ImpactChange.Tally;
 import dev.skew.rehearse.incident.RecordedImpact;
+import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -28,12 +29,16 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ActionItemsTest {
+
+  private static final Optional<Replayed> CAUSE = Optional.of(Replayed.CAUSE);
+  private static final Function<Scenario, Optional<String>> NO_LIMIT = any -> Optional.empty();
 
   private static final String SHOP =
       """
@@ -140,7 +145,7 @@ class ActionItemsTest {
     var alerting =
         new AlertingConfig(own.alerting().rules(), List.of(), Optional.of(routing), Set.of());
     var replay =
-        new ActionItems(MACHINES, own.request(), alerting, Optional.empty(), false, it -> it);
+        new ActionItems(MACHINES, own.request(), alerting, Optional.empty(), CAUSE, NO_LIMIT);
 
     var all = replay.compare(List.of("alert app_build_info{version=\"v2.2.0\"}"), new Simulation());
 
@@ -161,10 +166,12 @@ class ActionItemsTest {
         timeline: [{ at: 30s, fault: chaos postgres lock-queue }]
         """;
 
-    List<Outcome> all = compare(scenario, "postgres lock_timeout=5s", "postgres lock_time=5s");
+    List<Outcome> all =
+        compare(scenario, "postgres lock_timeout=5s", "postgres lock_time=5s", "postgres where=1");
 
     assertThat(all.get(1).verdict()).matches("reduces by 9\\d%");
     assertThat(all.get(2).summary()).contains("lock_timeout");
+    assertThat(all.get(3).effect()).isEqualTo("not-tested");
     assertThat(compare(MACHINES, "postgres lock_timeout=5s").get(1).summary())
         .contains("no PostgreSQL");
   }
@@ -194,8 +201,8 @@ class ActionItemsTest {
         RunRequest.of(scenario, 1),
         AlertingConfig.of(rules),
         Optional.empty(),
-        false,
-        it -> it);
+        CAUSE,
+        NO_LIMIT);
   }
 
   @Test
@@ -226,6 +233,8 @@ class ActionItemsTest {
     "chaos service pool --edge web:stock --size 50 --duration 10s, cleared",
     "alert no_such_metric > 0, no_such_metric",
     "alert up == 1, active before the first fault",
+    "chaos \177 a, unknown command",
+    "postgres null=1, no PostgreSQL",
     "alert up ==, ''"
   })
   void anItemThatProvesNothingIsNotTested(String item, String reason) {
@@ -245,6 +254,33 @@ class ActionItemsTest {
   }
 
   @Test
+  void aFailureOfTheSimulationIsNoVerdict() {
+    SimulationRunner failing =
+        (request, listener) -> {
+          if (request.scenario().timeline().size() > 2) {
+            throw new IllegalArgumentException("a defect");
+          }
+          return new Simulation().run(request, listener);
+        };
+
+    assertThatThrownBy(() -> replay(MACHINES, false).compare(List.of("pool web=50"), failing))
+        .hasMessage("a defect");
+  }
+
+  @Test
+  void anItemBeyondALimitIsNotTested() {
+    ActionItems own = replay(MACHINES, false);
+    Function<Scenario, Optional<String>> limit =
+        it -> Optional.of("too many nodes").filter(any -> it.topology().nodes().size() > 9);
+    var limited =
+        new ActionItems(MACHINES, own.request(), own.alerting(), own.recorded(), CAUSE, limit);
+
+    assertThat(limited.compare(List.of("replicas web=20"), new Simulation()).get(1))
+        .extracting(Outcome::effect, Outcome::summary)
+        .containsExactly("not-tested", "too many nodes");
+  }
+
+  @Test
   void suggestionsFitTheSystem() {
     assertThat(replay(MACHINES, false).suggestions())
         .contains("pool web=50", "probe web=/health", "canary web");
@@ -260,7 +296,10 @@ class ActionItemsTest {
     "2, 0, not tested"
   })
   void aSmallDifferenceIsNoise(long before, long now, String verdict) {
-    assertThat(new Tally(1000, now, 0, null, true).verdict(new Tally(1000, before, 0, null, true)))
+    assertThat(
+            new Tally(1000, now, 0, null, true)
+                .verdict(new Tally(1000, before, 0, null, true))
+                .text())
         .startsWith(verdict);
   }
 
@@ -334,6 +373,11 @@ class ActionItemsTest {
         new RecordedImpact("web", 0, OptionalLong.empty(), OptionalDouble.empty(), latency);
     AlertingConfig rules = AlertingConfig.of(scenario.builtInRules());
     return new ActionItems(
-        text, RunRequest.of(scenario, 1), rules, Optional.of(recorded), isSymptom, it -> it);
+        text,
+        RunRequest.of(scenario, 1),
+        rules,
+        Optional.of(recorded),
+        isSymptom ? Optional.of(Replayed.SYMPTOM) : CAUSE,
+        NO_LIMIT);
   }
 }

@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -175,7 +176,8 @@ final class AnalysisQueueTest {
                 result.join();
               }
               return TestScenarios.read(text);
-            });
+            },
+            any -> Optional.empty());
     var files =
         List.of(
             IncidentUploadsTest.sheet("a.csv", 0, 20), IncidentUploadsTest.sheet("b.csv", 20, 900));

@@ -38,6 +38,7 @@ public final class ScenarioSections {
           "description",
           "teaches",
           "assumptions",
+          "replay",
           "duration",
           "timeline",
           "expect",

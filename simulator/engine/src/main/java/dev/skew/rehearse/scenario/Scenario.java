@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param baseline weekly rates of routine events, where they differ from the defaults
  * @param history how much healthy history the monitoring system has at the start
  * @param assumptions what the scenario takes for granted, as sentences; they do not affect a run
+ * @param replay what it reproduces of an incident; empty if it does not say
  */
 public record Scenario(
     String name,
@@ -49,7 +50,11 @@ public record Scenario(
     MonitoringProfile monitoring,
     Map<String, Double> baseline,
     Duration history,
-    List<String> assumptions) {
+    List<String> assumptions,
+    Optional<Replayed> replay) {
+
+  /** The {@link #start} of a file that gives none. */
+  public static final Instant DEFAULT_START = Instant.parse("2026-01-01T00:00:00Z");
 
   /** The longest {@link #history}. */
   public static final Duration MAX_HISTORY = Duration.ofDays(30);
@@ -70,6 +75,46 @@ public record Scenario(
     if (history.isNegative() || history.compareTo(MAX_HISTORY) > 0) {
       throw new IllegalArgumentException("history must be between 0 and 30 days, got " + history);
     }
+  }
+
+  /** A scenario that is not the replay of an incident. */
+  public Scenario(
+      String name,
+      String description,
+      String teaches,
+      Instant start,
+      Duration duration,
+      Topology topology,
+      Machinery machinery,
+      List<Workload> workloads,
+      List<TimelineEntry> timeline,
+      List<Remedy> remedies,
+      List<Expectation> expect,
+      Optional<DrillPart> drill,
+      Model model,
+      MonitoringProfile monitoring,
+      Map<String, Double> baseline,
+      Duration history,
+      List<String> assumptions) {
+    this(
+        name,
+        description,
+        teaches,
+        start,
+        duration,
+        topology,
+        machinery,
+        workloads,
+        timeline,
+        remedies,
+        expect,
+        drill,
+        model,
+        monitoring,
+        baseline,
+        history,
+        assumptions,
+        Optional.empty());
   }
 
   /** A scenario without assumptions. */
@@ -264,7 +309,8 @@ public record Scenario(
         profile,
         baseline,
         past,
-        assumptions);
+        assumptions,
+        replay);
   }
 
   /**

@@ -43,6 +43,12 @@ final class ScenarioTable {
           Shapes.list(Scalars.text(Scenario.MAX_ASSUMPTION_LENGTH), 0, Scenario.MAX_ASSUMPTIONS),
           Scenario::assumptions,
           "Unconfirmed assumptions, one sentence each. Results and debriefs list them; they do not affect the run.");
+  private static final Field<Scenario, Optional<Replayed>> REPLAY =
+      Field.of(
+          "replay",
+          Shapes.optional(Shapes.choice(Replayed.values())),
+          Scenario::replay,
+          "What the timeline reproduces of an incident. Action items that change the system are not tested against a `symptom`. It does not affect the run.");
 
   static final Field<Scenario, Integer> MODEL =
       Field.of(
@@ -138,7 +144,8 @@ final class ScenarioTable {
 
   static final ObjectShape<Scenario> SCENARIO =
       ObjectShape.of("scenario", TEMPLATE, "Top-level keys of a scenario file.")
-          .with(NAME, DESCRIPTION, TEACHES, ASSUMPTIONS, MODEL, START, DURATION, HISTORY, TOPOLOGY)
+          .with(NAME, DESCRIPTION, TEACHES, ASSUMPTIONS, REPLAY)
+          .with(MODEL, START, DURATION, HISTORY, TOPOLOGY)
           .withAll(SECTIONS)
           .with(
               CLOCKS,
@@ -170,7 +177,7 @@ final class ScenarioTable {
         "",
         "",
         "",
-        Instant.parse("2026-01-01T00:00:00Z"),
+        Scenario.DEFAULT_START,
         Duration.ofMinutes(1),
         new Topology(List.of(), List.of()),
         model.machinery(),
@@ -212,7 +219,8 @@ final class ScenarioTable {
         values.get(MONITORING),
         values.get(BASELINE),
         values.get(HISTORY),
-        values.get(ASSUMPTIONS));
+        values.get(ASSUMPTIONS),
+        values.get(REPLAY));
   }
 
   /** Reads the catalogs once, and only if a scenario has a baseline. */

@@ -93,7 +93,8 @@ final class IncidentEndpoints {
             new BudgetedRunner(factory.budget()),
             limits,
             text ->
-                factory.read(new ScenarioDirectory.ScenarioSource(ScenarioDirectory.INLINE, text)));
+                factory.read(new ScenarioDirectory.ScenarioSource(ScenarioDirectory.INLINE, text)),
+            factory::exceededLimit);
     this.factory = factory;
     this.blocking = blocking;
   }

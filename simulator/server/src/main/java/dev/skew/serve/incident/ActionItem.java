@@ -45,19 +45,20 @@ record ActionItem(String text, String edits) {
     List<String> called = stores.isEmpty() ? all : stores;
     String edge = words[1].contains(":") ? words[1] : service + ":" + String.join("", called);
     if (edits.contains("${edge}") && !graph.edgeNames().contains(edge)) {
-      throw new IllegalArgumentException("name one of the calls " + graph.edgeNames());
+      throw new UntestableItemException("name one of the calls " + graph.edgeNames());
     }
     String filled =
         edits
             .replace("${edge}", edge)
             .replace("${dependencies}", String.join(", ", called))
             .replace("${service}", service)
+            .replace("${parameter}", words[1])
             .replace("${value}", words[2])
             .replace("${item}", YamlText.json(text));
     for (Map<?, ?> edit : maps(DrillScenarios.parse(filled))) {
       if (merge(scenario, edit) instanceof Map<?, ?> edited) {
         if (edit.get("refusal") instanceof String reason) {
-          throw new IllegalArgumentException(reason);
+          throw new UntestableItemException(reason);
         }
         return edited;
       }
@@ -71,21 +72,19 @@ record ActionItem(String text, String edits) {
       Map<Object, @Nullable Object> copy =
           new LinkedHashMap<>(old instanceof Map<?, ?> given ? given : Map.of());
       map.forEach((key, value) -> copy.put(key, merge(copy.get(key), value)));
-      copy.remove("where");
-      return map.keySet().stream().anyMatch(key -> !key.equals("where") && copy.get(key) == null)
-          ? null
-          : copy;
+      return map.keySet().stream().anyMatch(key -> copy.get(key) == null) ? null : copy;
     }
     if (maps(edit).isEmpty()) {
       return edit instanceof String text ? text.replace("${old}", String.valueOf(old)) : edit;
     }
     List<@Nullable Object> copy = new ArrayList<>(maps(old));
     for (Map<?, ?> element : maps(edit)) {
-      Object where = element.get("where");
+      Map<?, ?> change = new LinkedHashMap<>(element);
+      Object where = change.remove("where");
       if (where == null) {
         copy.add(element);
       } else if (matches(copy, where)) {
-        copy.replaceAll(each -> matches(each, where) ? merge(each, element) : each);
+        copy.replaceAll(each -> matches(each, where) ? merge(each, change) : each);
       } else {
         return null;
       }

@@ -5,10 +5,13 @@ import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.incident.ImpactChange.Tally;
 import dev.skew.rehearse.incident.ImpactRecorder;
+import dev.skew.rehearse.incident.ItemVerdict;
+import dev.skew.rehearse.incident.ItemVerdict.Effect;
 import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.measure.ClientTraffic;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.monitor.AlertDelivery;
+import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -19,6 +22,7 @@ import dev.skew.rehearse.tune.coverage.PresumedPages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -26,18 +30,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tests action items on the replay of an incident. An item that cannot be tested causes an {@link
- * IllegalArgumentException}.
+ * UntestableItemException}.
  *
  * @param text the source of the request's scenario
- * @param limits rejects the text of a scenario that is too large
+ * @param replayed empty if it is not known
+ * @param exceededLimit says why a scenario is too large to run, if it is
  */
 public record ActionItems(
     String text,
     RunRequest request,
     AlertingConfig alerting,
     Optional<RecordedImpact> recorded,
-    boolean isSymptom,
-    Function<String, ?> limits) {
+    Optional<Replayed> replayed,
+    Function<Scenario, Optional<String>> exceededLimit) {
 
   private static final String ALERT = "ActionItem";
   private static final String RULE =
@@ -90,9 +95,9 @@ public record ActionItems(
     for (String item : items) {
       try {
         all.add(outcome(item, runs.apply(List.of(item)), startNanos, before));
-      } catch (IllegalArgumentException e) {
+      } catch (UntestableItemException e) {
         String reason = String.valueOf(e.getMessage());
-        all.add(new Outcome(item, "not-tested", "not tested", reason, null, null));
+        all.add(new Outcome(item, Effect.NOT_TESTED.label(), "not tested", reason, null, null));
       }
     }
     return all;
@@ -119,23 +124,29 @@ public record ActionItems(
               .formatted(
                   failed == 0 ? "" : failed + " requests failed and ", String.join(", ", names));
     }
-    Tally base = before == null ? null : before.requests;
-    String verdict = base == null ? "" : tally.verdict(base);
-    if (before != null && item.strip().startsWith("alert")) {
-      verdict = sooner(before.pageDelay, delay);
+    String summary = tally.describe() + "; " + paged;
+    if (before == null) {
+      return new Outcome(item, "", "", summary, tally, delay);
     }
-    String effect = verdict.replaceFirst(" by .*|:.*", "").replace(' ', '-');
-    return new Outcome(item, effect, verdict, tally.describe() + "; " + paged, tally, delay);
+    ItemVerdict verdict =
+        ActionItem.of(item).alert().isEmpty()
+            ? tally.verdict(Objects.requireNonNull(before.requests))
+            : sooner(before.pageDelay, delay);
+    return new Outcome(item, verdict.effect().label(), verdict.text(), summary, tally, delay);
   }
 
-  private static String sooner(@Nullable Double before, @Nullable Double delay) {
-    if (delay == null || before == null) {
-      return delay == null ? "no effect" : "pages sooner: no other rule pages";
+  private static ItemVerdict sooner(@Nullable Double before, @Nullable Double delay) {
+    if (delay == null) {
+      return ItemVerdict.NO_EFFECT;
+    }
+    if (before == null) {
+      return new ItemVerdict(Effect.PAGES_SOONER, "pages sooner: no other rule pages");
     }
     // A smaller difference depends on when the rules happen to be evaluated.
     return before < delay + 15
-        ? "no effect"
-        : "pages sooner by " + Units.wholeSeconds(before - delay);
+        ? ItemVerdict.NO_EFFECT
+        : new ItemVerdict(
+            Effect.PAGES_SOONER, "pages sooner by " + Units.wholeSeconds(before - delay));
   }
 
   private long faultNanos() {
@@ -177,15 +188,13 @@ public record ActionItems(
     source.put("model", base.model().number());
     var groups = new ArrayList<>(alerting.rules());
     var routing = PresumedPages.routed(alerting, base).routing();
-    var shares = recorded.stream().flatMap(each -> each.phases().values().stream());
-    long sizes = shares.filter(share -> share > 0).distinct().count();
+
     try {
       for (ActionItem item : items.stream().map(ActionItem::of).toList()) {
         List<String> alert = item.alert();
-        refuseIf(isSymptom && alert.isEmpty(), "a symptom replay does not simulate the cause");
-        refuseIf(
-            sizes > 1 && alert.isEmpty(),
-            "the larger phases are replayed as symptoms; set the phases to none");
+        if (alert.isEmpty()) {
+          requireCause();
+        }
         source.putAll(item.applyTo(source, base.machinery().services()));
         if (!alert.isEmpty()) {
           String name = name(item.text(), items);
@@ -200,7 +209,7 @@ public record ActionItems(
       }
       String changed = DrillScenarios.dump(source);
       Scenario read = ScenarioReader.read("scenario", changed);
-      var unused = limits.apply(changed);
+      exceededLimit.apply(read).ifPresent(reason -> refuseIf(true, reason));
       for (var added : read.timeline().stream().skip(base.timeline().size()).toList()) {
         refuseIf(!TimelineChange.isResponse(added, List.of()), "it is not an operator action");
         refuseIf(faultNanos() < 30e9, "a command needs 30 s before the first fault to settle");
@@ -208,11 +217,24 @@ public record ActionItems(
       var rules = new AlertingConfig(groups, alerting.skipped(), routing, alerting.ignored());
       return new Variant(
           source, read.withMonitoring(base.monitoring()).withHistory(base.history()), rules);
-    } catch (ScenarioException | BadFileException | RuntimeException e) {
-      // Positions in generated text mean nothing to the user.
-      String reason = String.valueOf(e.getMessage()).replaceAll("(?m)^\\w+:\\d\\S* \\S+: ", "");
-      throw new IllegalArgumentException(reason, e);
+    } catch (ScenarioException e) {
+      throw new UntestableItemException(e.problems());
+    } catch (BadFileException e) {
+      throw new UntestableItemException(e.problems());
     }
+  }
+
+  /** An injected symptom stays the same whatever is changed in the system. */
+  private void requireCause() {
+    refuseIf(
+        replayed.isEmpty(),
+        "the scenario's fault may be only a symptom; if it is the cause, add 'replay: cause' to the scenario");
+    refuseIf(
+        replayed.orElseThrow() == Replayed.SYMPTOM, "a symptom replay does not simulate the cause");
+    var shares = recorded.stream().flatMap(each -> each.phases().values().stream());
+    refuseIf(
+        shares.filter(share -> share > 0).distinct().count() > 1,
+        "the larger phases are replayed as symptoms; set the phases to none");
   }
 
   private static String name(String item, List<String> items) {
@@ -221,7 +243,7 @@ public record ActionItems(
 
   private static void refuseIf(boolean condition, String reason) {
     if (condition) {
-      throw new IllegalArgumentException(reason);
+      throw new UntestableItemException(reason);
     }
   }
 
@@ -229,12 +251,15 @@ public record ActionItems(
   List<String> suggestions() {
     List<String> fitting = new ArrayList<>();
     for (Map<?, ?> kind : ActionItem.KINDS) {
+      if (!(kind.get("suggestion") instanceof String suggestion)) {
+        continue;
+      }
       String service = recorded.map(RecordedImpact::service).orElse("");
-      String item = String.valueOf(kind.get("suggestion")).replace("${service}", service);
+      String item = suggestion.replace("${service}", service);
       try {
         var unused = variant(List.of(item));
         fitting.add(item);
-      } catch (IllegalArgumentException e) {
+      } catch (UntestableItemException e) {
         // It does not fit.
       }
     }

@@ -1,6 +1,7 @@
 package dev.skew.serve.incident;
 
 import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.incident.IncidentSource.Content;
@@ -20,6 +21,11 @@ record Incident(
   /** Whether a row contains more than the value of a metric. */
   static boolean isEvent(Row row) {
     return row.measured() == null || !row.message().isEmpty() || !row.fault().isEmpty();
+  }
+
+  /** An incident that Skew 1.0 stored has this in its document only. */
+  Replayed replayed() {
+    return scenario.replay().orElse(document.replaysSymptom() ? Replayed.SYMPTOM : Replayed.CAUSE);
   }
 
   RunRequest request(long seed) {

@@ -45,6 +45,7 @@ public final class Incidents {
   private final IncidentStore store;
   private final AnalysisQueue queue;
   private final IncidentBuilder builder;
+  private final Function<Scenario, Optional<String>> exceededLimit;
   private final int maxIncidents;
 
   /** The command of a row: empty for none, or null to return to the suggestion. */
@@ -66,10 +67,12 @@ public final class Incidents {
       Database database,
       BudgetedRunner runner,
       Config limits,
-      Function<String, Scenario> parser) {
+      Function<String, Scenario> parser,
+      Function<Scenario, Optional<String>> exceededLimit) {
     this.store = new IncidentStore(database, Clock.systemUTC());
     this.queue = new AnalysisQueue(jobs, store, runner, limits.getDuration("incident-time"));
     this.builder = new IncidentBuilder(parser);
+    this.exceededLimit = exceededLimit;
     this.maxIncidents = limits.getInt("incidents");
   }
 
@@ -246,8 +249,8 @@ public final class Incidents {
         incident.request(seed).withScenario(scenario),
         rules.setup().apply(scenario).alerting(),
         incident.document().recorded(),
-        incident.document().replaysSymptom(),
-        builder.parser());
+        Optional.of(incident.replayed()),
+        exceededLimit);
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.monitor.AlertDelivery;
+import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -140,7 +141,7 @@ record RuleCheck(
       Check check = Check.of(incident.document(), outcome);
       long untested =
           results.stream().filter(each -> each.state().equals(State.UNTESTED.label())).count();
-      boolean isSymptom = incident.document().replaysSymptom();
+      boolean isSymptom = incident.replayed() == Replayed.SYMPTOM;
       String verdict =
           new RuleVerdict(check, isSymptom, results.size(), untested, delay, recorded, builtIn)
               .text();

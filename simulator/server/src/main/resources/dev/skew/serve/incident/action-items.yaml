@@ -77,7 +77,7 @@
   suggestion: postgres lock_timeout=5s
   edits: |
     - topology: { nodes: [{ where: { role: postgres } }] }
-      postgres: { parameters: { ${service}: "${value}" } }
+      postgres: { parameters: { "${parameter}": "${value}" } }
     - refusal: the scenario has no PostgreSQL
 
 - form: alert EXPRESSION [for DURATION]

@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.incident.ImpactRecorder.Request;
+import dev.skew.rehearse.incident.ItemVerdict.Effect;
 import dev.skew.rehearse.meter.Units;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,18 +52,23 @@ public record ImpactChange(String target, Length base, Length changed) {
     }
 
     /** A difference within two standard errors, or of less than 5%, is noise. */
-    public String verdict(Tally base) {
+    public ItemVerdict verdict(Tally base) {
       double now = failed + (slow == null ? 0 : slow);
       double scale = (double) total / Math.max(1, base.total);
       double before = scale * (base.failed + (base.slow == null ? 0 : base.slow));
       double variance = (now + before) * (1 - (now + before) / Math.max(1, 2 * total));
       if (Math.abs(now - before) <= Math.max(2 * Math.sqrt(variance), before / 20)) {
-        return base.hasImpact && before > 4 ? "no effect" : "not tested: too few requests fail";
+        return base.hasImpact && before > 4
+            ? ItemVerdict.NO_EFFECT
+            : new ItemVerdict(Effect.NOT_TESTED, "not tested: too few requests fail");
+      }
+      if (now > before) {
+        return new ItemVerdict(Effect.WORSE, "worse");
       }
       long percent = (long) (100 * (1 - now / before));
-      return now > before
-          ? "worse"
-          : hasImpact || now > before / 20 ? "reduces by " + percent + "%" : "prevents";
+      return hasImpact || now > before / 20
+          ? new ItemVerdict(Effect.REDUCES, "reduces by " + percent + "%")
+          : new ItemVerdict(Effect.PREVENTS, "prevents");
     }
 
     public String describe() {

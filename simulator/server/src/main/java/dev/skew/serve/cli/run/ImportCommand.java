@@ -13,6 +13,7 @@ import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
 import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.DraftedScenario;
 import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.incident.fit.Fit;
 import dev.skew.rehearse.incident.impact.FactSummary;
@@ -20,6 +21,7 @@ import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
@@ -45,6 +47,7 @@ import dev.skew.serve.file.OutputFile;
 import dev.skew.serve.incident.ActionItems;
 import dev.skew.serve.incident.ActionItems.Outcome;
 import dev.skew.serve.incident.IncidentException;
+import dev.skew.serve.incident.UntestableItemException;
 import dev.skew.serve.result.DisplayText;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -265,7 +268,9 @@ public final class ImportCommand extends CliCommand {
     Monitoring monitoring = new Monitoring(request, alerting.rules());
     Optional<Draft> record = record(timeline);
     Optional<RecordedImpact> recorded = record.flatMap(draft -> draft.recorded(clock));
-    List<Outcome> outcomes = output.testsItems() ? test(request, alerting, recorded) : List.of();
+    Optional<Replayed> replayed = DraftedScenario.replayed(request.scenario(), record);
+    List<Outcome> outcomes =
+        output.testsItems() ? test(request, alerting, recorded, replayed) : List.of();
     ImpactRecorder recorder =
         new ImpactRecorder(recorded, Draft.routineEntries(request.scenario()));
     AlertWarnings warnings =
@@ -298,14 +303,17 @@ public final class ImportCommand extends CliCommand {
 
   /** Compares the action items, and saves the regression check. */
   private List<Outcome> test(
-      RunRequest request, AlertingConfig alerting, Optional<RecordedImpact> recorded) {
+      RunRequest request,
+      AlertingConfig alerting,
+      Optional<RecordedImpact> recorded,
+      Optional<Replayed> replayed) {
     if (!request.commands().isEmpty()) {
       throw new BadInputException(
           "the scenario lacks the timeline's faults; draft it with --write");
     }
     String text = ScenarioFile.read(Objects.requireNonNull(source.scenario()), null).text();
-    boolean isSymptom = text.contains("symptom replay") || text.contains("replay of its symptom");
-    ActionItems replay = new ActionItems(text, request, alerting, recorded, isSymptom, it -> it);
+    ActionItems replay =
+        new ActionItems(text, request, alerting, recorded, replayed, any -> Optional.empty());
     SimulationRunner runner =
         (run, listener) -> RunSelection.simulate(run, listener, services, console);
     Path file = output.check;
@@ -326,7 +334,7 @@ public final class ImportCommand extends CliCommand {
               check -> OutputFile.replace(file, YamlText.comment(command) + check));
       console.note("wrote the check; in CI, run: " + command);
       return outcomes;
-    } catch (IncidentException | IllegalArgumentException e) {
+    } catch (IncidentException | UntestableItemException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
     }
   }

@@ -78,6 +78,16 @@ public record SandboxFactory(Sandboxes sandboxes, HttpSettings.Limits limits, Me
     return scenario;
   }
 
+  /** Why this server would refuse to run a scenario; empty if it would not. */
+  public Optional<String> exceededLimit(Scenario scenario) {
+    try {
+      requireWithinLimits(scenario, List.of());
+      return Optional.empty();
+    } catch (HttpProblem refusal) {
+      return Optional.of(String.valueOf(refusal.getMessage()));
+    }
+  }
+
   void requireWithinLimits(Scenario scenario, List<RuleGroup> rules) {
     int nodes = scenario.topology().nodes().size();
     if (nodes > limits.nodes()) {

@@ -92,7 +92,7 @@ public final class Draft {
 
   /**
    * The virtual time of a timeline's offset 0 in a scenario that was drafted from it; 0 in any
-   * other. A draft is recognized by its description or by the IDs of its entries.
+   * other.
    */
   public static long incidentStartNanos(Timeline timeline, Scenario scenario) {
     Map<String, Long> entries = new HashMap<>();
@@ -104,21 +104,20 @@ public final class Draft {
                 row ->
                     entries.getOrDefault(entryId(row), 0L) - timeline.rows().get(row).offsetNanos())
             .findFirst();
-    boolean isDraft =
-        byEntry.isPresent() || scenario.description().strip().equals(ScenarioText.DESCRIPTION);
+    boolean isDraft = DraftedScenario.isDraft(scenario);
+    boolean isDated = !scenario.start().equals(Scenario.DEFAULT_START);
+    Duration maxLead = isDated ? Duration.ofDays(366) : scenario.duration();
     return timeline
         .start()
         .map(start -> Duration.between(scenario.start(), start))
-        .filter(lead -> isDraft && lead.abs().toDays() <= 366)
+        .filter(lead -> isDraft && lead.abs().compareTo(maxLead) <= 0)
         .map(Duration::toNanos)
         .orElse(byEntry.orElse(0));
   }
 
   /** The entries that are not part of an incident: benign ones, and the setup of a draft. */
   public static List<TimelineEntry> routineEntries(Scenario scenario) {
-    boolean isDraft =
-        scenario.timeline().stream().anyMatch(each -> each.id().matches("(row|metrics)-\\d+"))
-            || scenario.description().strip().equals(ScenarioText.DESCRIPTION);
+    boolean isDraft = DraftedScenario.isDraft(scenario);
     return scenario.timeline().stream()
         .filter(entry -> entry.benign() || (isDraft && isSetup(entry)))
         .toList();

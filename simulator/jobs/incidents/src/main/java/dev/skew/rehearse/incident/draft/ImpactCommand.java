@@ -33,6 +33,14 @@ record ImpactCommand(String cause, String symptom, String system, String templat
         .orElseThrow();
   }
 
+  /** Whether a command, in its canonical form, is one that replays a symptom of the service. */
+  static boolean replaysSymptom(String command, String service) {
+    return ALL.stream()
+        .filter(each -> each.kind() == ReplayKind.SYMPTOM)
+        .map(each -> each.template.substring(0, each.template.indexOf("{service}")))
+        .anyMatch(start -> (command + " ").startsWith(start + service + " "));
+  }
+
   private boolean gives(Severity severity) {
     return severity instanceof Severity.Errors errors
         ? symptom.equals("errors") || (symptom.equals("outage") && errors.share() == 1)

@@ -51,6 +51,7 @@ final class ScenarioText {
   private String write() {
     yaml.comment("Drafted by skew import. Delete each assumption once you have confirmed it.");
     yaml.quoted("name", plan.inputs().name()).put("description", DESCRIPTION);
+    plan.impact().kind().replayed().ifPresent(each -> yaml.put("replay", each.label()));
     assumptions(yaml, plan);
     AlignedMetrics metrics = plan.inputs().metrics();
     Instant start =

@@ -71,7 +71,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
   public Trial fit() {
     CauseChain given = draft.impact().chain().orElseThrow().value();
     CauseChain chain = given;
-    Run run = run(chain, false);
+    Run run = run(chain, drafts(chain), false);
     Run best = run;
     double low = 0;
     double high = Double.POSITIVE_INFINITY;
@@ -109,11 +109,13 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
 
   /** Empty if the scenario cannot run a cause or a size that the user did not give. */
   private Optional<Run> tried(CauseChain chain, boolean isRough) {
+    Drafts drafts;
     try {
-      return Optional.of(run(chain, isRough));
+      drafts = drafts(chain);
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
+    return Optional.of(run(chain, drafts, isRough));
   }
 
   private static double error(Run run) {
@@ -122,11 +124,20 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
         + run.late.abs().toSeconds() / 60.0;
   }
 
-  /** A rough run is not judged by its start, since a fit would correct that. */
-  private Run run(CauseChain chain, boolean isRough) {
+  /** The incident with a cause, and the first minutes of it, which a trial runs. */
+  private record Drafts(Draft whole, Draft trial) {}
+
+  private Drafts drafts(CauseChain chain) {
     Draft whole = draft.withAnswers(Map.of(Topic.CAUSE, chain.toString()));
+    Duration length = LENGTH.plus(whole.mechanism().orElseThrow().buildUp());
+    return new Drafts(whole, whole.withAnswers(firstMinutes(length)));
+  }
+
+  /** A rough run is not judged by its start, since a fit would correct that. */
+  private Run run(CauseChain chain, Drafts drafts, boolean isRough) {
+    Draft whole = drafts.whole();
+    Draft trial = drafts.trial();
     Mechanism fault = whole.mechanism().orElseThrow();
-    Draft trial = whole.withAnswers(firstMinutes(LENGTH.plus(fault.buildUp())));
     RecordedImpact record = trial.recorded().orElseThrow();
     ImpactRecorder recorder =
         new ImpactRecorder(trial.recorded(), Draft.routineEntries(trial.scenario()));
