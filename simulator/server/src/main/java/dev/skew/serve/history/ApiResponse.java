@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.observe.exposition.PartialResponse;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.TimeSeriesStore;
@@ -13,9 +14,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A response of the Prometheus HTTP API. Samples are parsed as a stream to save memory. */
@@ -25,6 +28,7 @@ final class ApiResponse {
   private final ObjectNode envelope = JSON.createObjectNode();
   private final ObjectNode data = JSON.createObjectNode();
   private final Map<Labels, Samples> series = new LinkedHashMap<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
   private boolean hasHistograms;
 
   private ApiResponse() {}
@@ -41,6 +45,7 @@ final class ApiResponse {
           response.envelope.set(name, JSON.readTree(json));
         }
       }
+      response.warnings.addAll(PartialResponse.reasons(response.envelope));
       return Optional.of(response).filter(each -> each.isSuccess() || !each.error().isEmpty());
     } catch (IOException | IllegalArgumentException e) {
       return Optional.empty();
@@ -90,13 +95,29 @@ final class ApiResponse {
 
   /** Warnings that data may be missing. Annotations about the query itself are left out. */
   List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
-    envelope.path("warnings").forEach(each -> warnings.add(each.asText()));
-    warnings.removeIf(each -> each.startsWith("PromQL "));
-    if (envelope.path("isPartial").asBoolean()) {
-      warnings.add("partial response");
+    return List.copyOf(warnings);
+  }
+
+  /**
+   * Adds the response to the same query over other series. Equal labels mean counts, which are
+   * summed.
+   */
+  void add(ApiResponse other) {
+    other.series.forEach((labels, samples) -> series.merge(labels, samples, ApiResponse::sum));
+    warnings.addAll(other.warnings);
+    hasHistograms |= other.hasHistograms;
+  }
+
+  private static Samples sum(Samples first, Samples second) {
+    Map<Long, Double> totals = new TreeMap<>();
+    for (Samples each : List.of(first, second)) {
+      for (int i = 0; i < each.size(); i++) {
+        totals.merge(each.millisAt(i), each.valueAt(i), Double::sum);
+      }
     }
-    return warnings;
+    Samples sum = new Samples(totals.size());
+    totals.forEach(sum::add);
+    return sum;
   }
 
   /** A text field of the data; empty if it is missing. */

@@ -1,7 +1,6 @@
 package dev.skew.serve.history;
 
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.TimeSeriesStore;
@@ -9,12 +8,14 @@ import dev.skew.rehearse.backtest.EvaluationSettings;
 import dev.skew.rehearse.backtest.Gaps;
 import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.backtest.MemoryLimit;
+import dev.skew.rehearse.backtest.MissingData;
 import dev.skew.rehearse.backtest.ReadPlan;
 import dev.skew.rehearse.backtest.Sampling;
 import dev.skew.rehearse.backtest.StaleMarkers;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.backtest.TimeRanges;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ public final class HistoryLoader {
   private final Consumer<String> progress;
   private final TimeSeriesStore store = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
   private final StaleMarkers markers = new StaleMarkers(store);
+  private final List<String> warnings = new ArrayList<>();
 
   /** Creates a loader for one call of {@link #load}. */
   public HistoryLoader(
@@ -47,7 +49,9 @@ public final class HistoryLoader {
 
   public History load(List<RuleGroup> groups, TimeRange range) {
     ReadPlan plan = new ReadPlan(groups, range, settings);
-    List<ReadPlan.Read> reads = plan.reads();
+    List<ReadPlan.Read> reads = new ArrayList<>(plan.reads());
+    List<MissingData.Refused> refused = new ArrayList<>();
+    List<MissingData.Partial> partial = new ArrayList<>();
     long interval =
         groups.stream()
             .mapToLong(RuleGroup::intervalMillis)
@@ -56,24 +60,19 @@ public final class HistoryLoader {
     for (int i = 0; i < reads.size(); i++) {
       ReadPlan.Read read = reads.get(i);
       String position = "selector " + (i + 1) + " of " + reads.size();
-      queries.samples(
-          read.selector(),
-          read.range(),
-          (part, response) -> {
-            // Selectors may overlap. The earliest read comes first, so a later one only repeats
-            // samples.
-            response.addTo(store, part.fromMillis());
-            report("loading " + position, read, part.toMillis());
-          });
-      List<Series> series = store.select(read.matchers(), Long.MIN_VALUE, Long.MAX_VALUE);
-      if (read.needsStaleness() && !series.isEmpty()) {
-        long step =
-            Math.max(
-                1 + interval / 13,
-                Math.min(interval, Sampling.shortestInterval(series).orElse(interval)));
-        new StalenessProbe(queries, markers, read, settings.lookbackMillis(), step)
-            .run(at -> report("checking staleness of " + position, read, at));
+      try {
+        download(read, interval, position);
+
+      } catch (SelectorTooLargeException e) {
+        refused.add(new MissingData.Refused(read.matchers(), String.valueOf(e.getMessage())));
+        warnings.add(
+            read.selector() + " exceeds a limit of the server, so no rule that reads it is tested");
+        reads.addAll(plan.within(read));
+        reads
+            .subList(i + 1, reads.size())
+            .sort(Comparator.comparingLong(each -> each.range().fromMillis()));
       }
+      partial.add(new MissingData.Partial(read.matchers(), queries.incomplete(read.selector())));
     }
     progress.accept("looking for gaps");
     Gaps gaps = findGaps(plan.evaluatedRange());
@@ -84,9 +83,33 @@ public final class HistoryLoader {
         settings,
         gaps.certain(),
         gaps.ambiguous().union(queries.incomplete()),
+        new MissingData(refused, partial),
         TimeRanges.NONE,
-        Stream.concat(queries.warnings().stream(), gaps.warnings(range).stream()).toList(),
+        Stream.of(queries.warnings(), warnings, gaps.warnings(range))
+            .flatMap(List::stream)
+            .toList(),
         memory.using(usedBytes()));
+  }
+
+  private void download(ReadPlan.Read read, long interval, String position) {
+    queries.samples(
+        read.selector(),
+        read.range(),
+        (part, response) -> {
+          // Selectors may overlap. The earliest read comes first, so a later one only repeats
+          // samples.
+          response.addTo(store, part.fromMillis());
+          report("loading " + position, read, part.toMillis());
+        });
+    List<Series> series = store.select(read.matchers(), Long.MIN_VALUE, Long.MAX_VALUE);
+    if (read.needsStaleness() && !series.isEmpty()) {
+      long step =
+          Math.max(
+              1 + interval / 13,
+              Math.min(interval, Sampling.shortestInterval(series).orElse(interval)));
+      new StalenessProbe(queries, markers, read, settings.lookbackMillis(), step)
+          .run(at -> report("checking staleness of " + position, read, at));
+    }
   }
 
   private long usedBytes() {
@@ -113,16 +136,21 @@ public final class HistoryLoader {
     List<TimeRange> scrapes = new ArrayList<>();
     TimeRanges silent =
         TimeRanges.of(range).minus(presence.shift(0, interval)).coalesce(HOUR_MILLIS);
-    for (TimeRange each : silent.list()) {
-      queries.range(
-          "count(count_over_time(up[" + Durations.format(UP_STEP_MILLIS) + "]))",
-          new TimeRange(each.fromMillis() - threshold, each.toMillis() + threshold),
-          UP_STEP_MILLIS,
-          (part, response) -> {
-            for (Samples samples : response.series().values()) {
-              scrapes.addAll(Sampling.visibility(samples, 1).coalesce(threshold).list());
-            }
-          });
+    try {
+      for (TimeRange each : silent.list()) {
+        queries.countSampled(
+            "up",
+            new TimeRange(each.fromMillis() - threshold, each.toMillis() + threshold),
+            UP_STEP_MILLIS,
+            (part, response) -> {
+              for (Samples samples : response.series().values()) {
+                scrapes.addAll(Sampling.visibility(samples, 1).coalesce(threshold).list());
+              }
+            });
+      }
+    } catch (SelectorTooLargeException e) {
+      warnings.add("cannot tell gaps from absent series: " + e.getMessage());
+      scrapes.clear();
     }
     return Gaps.of(
         presence.union(new TimeRanges(scrapes)).coalesce(threshold),

@@ -171,7 +171,7 @@ public final class HttpTransport {
       throw new QueryLimitException(
           "%s: no complete response within %s; check the server or raise --timeout"
               .formatted(endpoint, Durations.format(timeout.toMillis())),
-          true);
+          QueryLimitException.Limit.TIME);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof QueryLimitException limit) {
         throw limit;
@@ -200,6 +200,7 @@ public final class HttpTransport {
 
   private QueryLimitException tooLarge() {
     return new QueryLimitException(
-        endpoint + ": response exceeds " + (MAX_BODY_BYTES >> 20) + " MiB", false);
+        endpoint + ": response exceeds " + (MAX_BODY_BYTES >> 20) + " MiB",
+        QueryLimitException.Limit.SIZE);
   }
 }

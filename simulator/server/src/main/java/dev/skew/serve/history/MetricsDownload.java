@@ -36,6 +36,6 @@ public final class MetricsDownload {
           });
     }
     queries.warnings().forEach(warnings);
-    return RecordedMetrics.of(client.endpoint().toString(), store);
+    return RecordedMetrics.of(client.endpoint().toString(), store).withPartial(queries.partial());
   }
 }

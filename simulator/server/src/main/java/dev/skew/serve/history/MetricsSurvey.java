@@ -19,9 +19,11 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Reads a metrics page, or the current traffic and the metric names of a server. */
@@ -37,6 +39,7 @@ public final class MetricsSurvey {
   private final Instant now = Instant.now();
   private final long end = now.getEpochSecond() * 1000;
   private final TimeRange window = new TimeRange(end - WINDOW_MILLIS, end);
+  private final Set<String> warnings = new LinkedHashSet<>();
   private int queries;
 
   public MetricsSurvey(PrometheusClient client, Measurements into, Notes notes) {
@@ -68,9 +71,9 @@ public final class MetricsSurvey {
     settings.mode().ifPresent(mode -> into.set("promql_mode", mode == Mode.V2 ? 2 : 3));
     setInterval("evaluation_interval", settings.intervalMillis());
     setInterval("scrape_interval", settings.scrapeMillis());
-    client.types().forEach(into::declare);
+    client.metadata().ifPresent(each -> noted(each).types().forEach(into::declare));
     PageSummary summary = new PageSummary(into, "", OptionalDouble.empty());
-    for (String name : into.select(client.metricNames(window))) {
+    for (String name : into.select(noted(client.metricNames(window)).values())) {
       if (queries >= MAX_QUERIES || Instant.now().isAfter(now.plus(TIME_LIMIT))) {
         notes.omit(
             "Metrics beyond the limit of 300 queries or 3 minutes; select fewer with --match");
@@ -85,15 +88,35 @@ public final class MetricsSurvey {
     if (into.programs().isEmpty() && into.calls().isEmpty()) {
       throw new HistoryException(
           client.endpoint()
-              + ": no series of a service or an exporter in the last 15m; check the URL and --match");
+              + ": no series of a service or an exporter in the last 15m; "
+              + (warnings.isEmpty()
+                  ? "check the URL and --match"
+                  : "the server warns: " + warnings.iterator().next()));
     }
+  }
+
+  /**
+   * A partial response is used, because a server can warn for good of a store that is irrelevant
+   * here.
+   */
+  private ApiResponse noted(ApiResponse response) {
+    for (String each : response.warnings()) {
+      String warning = client.endpoint().sanitize(each);
+      warnings.add(warning);
+      notes.ask(
+          100,
+          "The server's responses were partial, so services, instances and traffic may be missing",
+          "run skew init again when all of its stores answer",
+          warning);
+    }
+    return response;
   }
 
   /** Unlike the result of rate(), samples show which part of the window has data. */
   private boolean readSamples(String name, PageSummary summary) {
     try {
       queries++;
-      Map<Labels, Samples> series = client.samples(selector(name), window).series();
+      Map<Labels, Samples> series = noted(client.samples(selector(name), window)).series();
       if (summary.hasRoomFor(series.size())) {
         series.forEach(
             (labels, samples) -> {
@@ -114,8 +137,7 @@ public final class MetricsSurvey {
   private void readSums(String name) {
     try {
       queries++;
-      client
-          .range(query(name), new TimeRange(end, end), 1000)
+      noted(client.range(query(name), new TimeRange(end, end), 1000))
           .series()
           .forEach((labels, samples) -> add(labels.with(Labels.NAME, name), samples));
     } catch (QueryLimitException e) {

@@ -6,6 +6,7 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.serve.history.QueryLimitException.Limit;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.ConnectException;
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -32,6 +32,11 @@ public final class PrometheusClient {
   private static final Pattern LIMIT =
       Pattern.compile(
           "(?i)too many (samples|points|chunks|series)|exceed.{0,60}(limit|maximum)|limit.{0,30}(exceeded|violated)|-search\\.max|larger than max");
+
+  /** How Mimir, Cortex, Thanos and VictoriaMetrics word their limits on the series of a query. */
+  private static final Pattern SERIES_LIMIT =
+      Pattern.compile(
+          "(?i)maximum number of series|series limit|too many series|timeseries exceeds");
 
   /** Waits before a retry. */
   @FunctionalInterface
@@ -66,8 +71,12 @@ public final class PrometheusClient {
 
   /** Reads a status endpoint, which compatible servers and proxies need not offer. */
   Optional<ApiResponse> status(String name) {
+    return optional("status/" + name, "");
+  }
+
+  private Optional<ApiResponse> optional(String path, String parameters) {
     try {
-      return ApiResponse.parse(call("status/" + name, "").body()).filter(ApiResponse::isSuccess);
+      return ApiResponse.parse(call(path, parameters).body()).filter(ApiResponse::isSuccess);
     } catch (HistoryException e) {
       return Optional.empty();
     }
@@ -82,20 +91,38 @@ public final class PrometheusClient {
     }
   }
 
-  List<String> metricNames(TimeRange range) {
-    String times = "start=" + seconds(range.fromMillis()) + "&end=" + seconds(range.toMillis());
-    return require(call("label/__name__/values", times)).values();
+  ApiResponse metricNames(TimeRange range) {
+    return fetch("label/__name__/values", times(range));
   }
 
-  /** The type of each metric family, if the server keeps metadata. */
-  Map<String, String> types() {
-    try {
-      return ApiResponse.parse(call("metadata", "").body())
-          .map(ApiResponse::types)
-          .orElse(Map.of());
-    } catch (HistoryException e) {
-      return Map.of();
+  /** Some or all label names of a selector's series, and possibly others. */
+  List<String> labelNames(String selector, TimeRange range) {
+    return list("labels", selector, range);
+  }
+
+  /** The same for the values of a label. */
+  List<String> labelValues(String label, String selector, TimeRange range) {
+    return list("label/" + label + "/values", selector, range);
+  }
+
+  /** A series limit can apply to a list with a selector too, and a proxy need not offer lists. */
+  private List<String> list(String path, String selector, TimeRange range) {
+    for (String match : List.of("&match%5B%5D=" + URLEncoder.encode(selector, UTF_8), "")) {
+      Optional<ApiResponse> response = optional(path, times(range) + match);
+      if (response.isPresent()) {
+        return response.get().values();
+      }
     }
+    return List.of();
+  }
+
+  private static String times(TimeRange range) {
+    return "start=" + seconds(range.fromMillis()) + "&end=" + seconds(range.toMillis());
+  }
+
+  /** The types of the metrics, if the server keeps them. */
+  Optional<ApiResponse> metadata() {
+    return optional("metadata", "");
   }
 
   /** The raw samples of a selector in a closed range, and possibly some just before it. */
@@ -106,8 +133,9 @@ public final class PrometheusClient {
 
   ApiResponse range(String query, TimeRange range, long stepMillis) {
     // A step in float seconds can be truncated to the millisecond below it.
-    String times = "&start=" + seconds(range.fromMillis()) + "&end=" + seconds(range.toMillis());
-    return matrix("query_range", query, times + "&step=" + Durations.format(stepMillis));
+
+    return matrix(
+        "query_range", query, "&" + times(range) + "&step=" + Durations.format(stepMillis));
   }
 
   private static String seconds(long millis) {
@@ -116,10 +144,7 @@ public final class PrometheusClient {
 
   private ApiResponse matrix(String path, String query, String times) {
     String parameters = "query=" + URLEncoder.encode(query, UTF_8) + times;
-    ApiResponse response = require(call(path, parameters));
-    if (!response.warnings().isEmpty() && retries > 0) {
-      response = require(call(path, parameters));
-    }
+    ApiResponse response = fetch(path, parameters);
     if (!response.field("resultType").equals("matrix")) {
       throw failure(
           "did not return a range vector for "
@@ -127,6 +152,14 @@ public final class PrometheusClient {
               + "; check that it is a Prometheus query API");
     }
     return response;
+  }
+
+  /** Asks once more after a partial response. */
+  private ApiResponse fetch(String path, String parameters) {
+    ApiResponse response = require(call(path, parameters));
+    return response.warnings().isEmpty() || retries == 0
+        ? response
+        : require(call(path, parameters));
   }
 
   private HttpTransport.Reply call(String path, String parameters) {
@@ -170,7 +203,16 @@ public final class PrometheusClient {
   }
 
   private static boolean isLimit(HttpTransport.Reply reply) {
-    return reply.status() == 413 || LIMIT.matcher(reply.text()).find();
+    return reply.status() == 413
+        || LIMIT.matcher(reply.text()).find()
+        || limit(reply) == Limit.SERIES;
+  }
+
+  private static Limit limit(HttpTransport.Reply reply) {
+    if (isTimeout(reply)) {
+      return Limit.TIME;
+    }
+    return SERIES_LIMIT.matcher(reply.text()).find() ? Limit.SERIES : Limit.SIZE;
   }
 
   private static boolean isTimeout(HttpTransport.Reply reply) {
@@ -215,7 +257,7 @@ public final class PrometheusClient {
               : "returned an invalid or truncated response; check that it is a Prometheus query API");
     }
     if (isLimit(reply) || isTimeout(reply)) {
-      throw new QueryLimitException(endpoint + ": " + describe(reply), isTimeout(reply));
+      throw new QueryLimitException(endpoint + ": " + describe(reply), limit(reply));
     }
     throw failure(describe(reply));
   }

@@ -2,18 +2,26 @@ package dev.skew.serve.history;
 
 import dev.skew.rehearse.backtest.HistoryException;
 
-/** A query was too large or too slow. One over a shorter range may succeed. */
+/** A query was too large or too slow. One over a shorter range or fewer series may succeed. */
 final class QueryLimitException extends HistoryException {
   private static final long serialVersionUID = 1L;
 
-  private final boolean isTimeout;
-
-  QueryLimitException(String message, boolean isTimeout) {
-    super(message);
-    this.isTimeout = isTimeout;
+  /** What the query exceeded. */
+  enum Limit {
+    TIME,
+    SERIES,
+    /** Any other size, such as samples, chunks or bytes. */
+    SIZE
   }
 
-  boolean isTimeout() {
-    return isTimeout;
+  private final Limit limit;
+
+  QueryLimitException(String message, Limit limit) {
+    super(message);
+    this.limit = limit;
+  }
+
+  Limit limit() {
+    return limit;
   }
 }

@@ -1,15 +1,26 @@
 package dev.skew.serve.history;
 
+import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.backtest.HistoryException;
 import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.backtest.TimeRanges;
+import dev.skew.serve.history.QueryLimitException.Limit;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** Splits queries by time to fit the server's limits, and notes which parts were incomplete. */
+/**
+ * Splits queries by time and by label to fit the server's limits, and notes which parts were
+ * incomplete.
+ */
 final class QuerySplitter {
   private static final long HOUR_MILLIS = 3_600_000;
   private static final long MAX_RAW_MILLIS = 48 * HOUR_MILLIS;
@@ -31,7 +42,9 @@ final class QuerySplitter {
 
   private final PrometheusClient client;
   private final Set<String> warnings = new LinkedHashSet<>();
-  private final List<TimeRange> incomplete = new ArrayList<>();
+  private final Set<String> partial = new LinkedHashSet<>();
+  private final Map<String, List<TimeRange>> incomplete = new LinkedHashMap<>();
+  private final Map<String, Shards> shardsBySelector = new HashMap<>();
 
   QuerySplitter(PrometheusClient client) {
     this.client = client;
@@ -39,24 +52,46 @@ final class QuerySplitter {
 
   void samples(String selector, TimeRange range, PartHandler handler) {
     split(
+        selector, range, new Sizes(1, 1000, HOUR_MILLIS, MAX_RAW_MILLIS), client::samples, handler);
+  }
+
+  /** The values of a selector at each step. */
+  void range(String selector, TimeRange range, long step, PartHandler handler) {
+    evaluate(selector, shard -> shard, range, step, handler);
+  }
+
+  /** The number of a selector's series at each step. */
+  void count(String selector, TimeRange range, long step, PartHandler handler) {
+    evaluate(selector, shard -> "count(" + shard + ")", range, step, handler);
+  }
+
+  /** The number of a selector's series that have a sample within each step. */
+  void countSampled(String selector, TimeRange range, long step, PartHandler handler) {
+    String window = Durations.format(step);
+    evaluate(
         selector,
+        shard -> "count(count_over_time(%s[%s]))".formatted(shard, window),
         range,
-        new Sizes(1, 1000, HOUR_MILLIS, MAX_RAW_MILLIS),
-        part -> client.samples(selector, part),
+        step,
         handler);
   }
 
   /** Evaluates at multiples of the step, because query frontends may align requests to them. */
-  void range(String query, TimeRange range, long step, PartHandler handler) {
+  private void evaluate(
+      String selector,
+      UnaryOperator<String> query,
+      TimeRange range,
+      long step,
+      PartHandler handler) {
     TimeRange aligned =
         new TimeRange(
             range.fromMillis() + Math.floorMod(-range.fromMillis(), step),
             range.toMillis() - Math.floorMod(range.toMillis(), step));
     split(
-        query,
+        selector,
         aligned,
         new Sizes(step, 1, 1000, MAX_POINTS),
-        part -> client.range(query, part, step),
+        (shard, part) -> client.range(query.apply(shard), part, step),
         handler);
   }
 
@@ -64,36 +99,40 @@ final class QuerySplitter {
   private record Sizes(long unitMillis, long min, long first, long max) {}
 
   private void split(
-      String query,
+      String selector,
       TimeRange range,
       Sizes sizes,
-      Function<TimeRange, ApiResponse> request,
+      BiFunction<String, TimeRange, ApiResponse> request,
       PartHandler handler) {
     long size = sizes.first;
     long from = range.fromMillis();
     int timeouts = 0;
     int holdFor = 0;
+    // The limits that fewer series are expected to help with.
+    Set<Limit> byLabel = EnumSet.of(Limit.SERIES);
     while (from <= range.toMillis()) {
       size = Math.min(size, (range.toMillis() - from) / sizes.unitMillis + 1);
       TimeRange part = new TimeRange(from, from + (size - 1) * sizes.unitMillis);
       ApiResponse response;
       try {
-        response = request.apply(part);
+        response = requestShards(selector, part, request, byLabel);
       } catch (QueryLimitException e) {
-        if (e.isTimeout() ? ++timeouts > client.retries() : size <= sizes.min) {
-          throw new HistoryException(
-              e.getMessage()
-                  + "; splitting "
-                  + query
-                  + " did not help, so narrow the selector or raise the limit");
+        if (e.limit() == Limit.TIME && ++timeouts > client.retries()) {
+          throw new HistoryException(explain(e, selector));
         }
-        size = Math.max(sizes.min, size / 2);
+        if (e.limit() == Limit.TIME || size > sizes.min) {
+          size = Math.max(sizes.min, size / 2);
+        } else if (byLabel.add(e.limit())) {
+          size = sizes.first;
+        } else {
+          throw new SelectorTooLargeException(explain(e, selector));
+        }
         holdFor = PROBE_AFTER;
         continue;
       }
       timeouts = 0;
       from = part.toMillis() + sizes.unitMillis;
-      note(query, new TimeRange(part.fromMillis(), from), response);
+      note(selector, new TimeRange(part.fromMillis(), from), response);
       handler.accept(part, response);
       long growth = holdFor-- > 0 ? 1 : 4;
       long fitting = size * TARGET_SAMPLES / Math.max(1, response.sampleCount());
@@ -101,24 +140,61 @@ final class QuerySplitter {
     }
   }
 
-  private void note(String query, TimeRange part, ApiResponse response) {
+  private ApiResponse requestShards(
+      String selector,
+      TimeRange part,
+      BiFunction<String, TimeRange, ApiResponse> request,
+      Set<Limit> byLabel) {
+    Shards shards = shardsBySelector.computeIfAbsent(selector, any -> new Shards(client, selector));
+    List<ApiResponse> responses = new ArrayList<>();
+    while (responses.size() < shards.count()) {
+      int next = responses.size();
+      try {
+        responses.add(request.apply(shards.selector(next), part));
+      } catch (QueryLimitException e) {
+        if (!byLabel.contains(e.limit()) || !shards.split(next, part)) {
+          throw e;
+        }
+      }
+    }
+    responses.stream().skip(1).forEach(responses.get(0)::add);
+    return responses.get(0);
+  }
+
+  private static String explain(QueryLimitException e, String selector) {
+    return "%s; splitting %s did not help, so narrow the selector or raise the limit"
+        .formatted(e.getMessage(), selector);
+  }
+
+  private void note(String selector, TimeRange part, ApiResponse response) {
     for (String warning : response.warnings()) {
-      incomplete.add(part);
-      if (warnings.size() < MAX_WARNINGS) {
-        warnings.add(
-            "data may be incomplete; the server warns: " + client.endpoint().sanitize(warning));
+      incomplete.computeIfAbsent(selector, any -> new ArrayList<>()).add(part);
+      if (partial.size() < MAX_WARNINGS) {
+        partial.add(client.endpoint().sanitize(warning));
       }
     }
     if (response.hasHistograms()) {
-      warnings.add(query + " has native histograms, which are not supported and were ignored");
+      warnings.add(selector + " has native histograms, which are not supported and were ignored");
     }
   }
 
+  /** The server's own words for why responses were partial. */
+  List<String> partial() {
+    return List.copyOf(partial);
+  }
+
   List<String> warnings() {
-    return List.copyOf(warnings);
+    return Stream.concat(
+            partial.stream().map("data may be incomplete; the server warns: "::concat),
+            warnings.stream())
+        .toList();
   }
 
   TimeRanges incomplete() {
-    return new TimeRanges(incomplete);
+    return new TimeRanges(incomplete.values().stream().flatMap(List::stream).toList());
+  }
+
+  TimeRanges incomplete(String selector) {
+    return new TimeRanges(incomplete.getOrDefault(selector, List.of()));
   }
 }

@@ -30,8 +30,8 @@ record StalenessProbe(
     TimeRange range =
         new TimeRange(
             read.range().fromMillis() + lookbackMillis, read.range().toMillis() + stepMillis);
-    queries.range(
-        "count(" + read.selector() + ")",
+    queries.count(
+        read.selector(),
         range,
         stepMillis,
         (part, response) -> {

@@ -47,6 +47,7 @@ public final class Analysis {
     inventory.detect(Detector.Stage.UNEXPLAINED, evidence);
     new DetectionCoverage(inventory, evidence).note();
     application.ifPresent(this::add);
+    metrics.caveat().ifPresent(evidence::note);
     metrics.notes().forEach(evidence::note);
   }
 

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.observe.exposition.OpenMetricsReader;
+import dev.skew.observe.exposition.PartialResponse;
 import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Series;
@@ -51,6 +53,7 @@ public final class MetricsDump {
   private final List<String> names = new ArrayList<>();
   private final LongConsumer memoryCheck;
   private final List<String> notes = new ArrayList<>();
+  private final List<String> partial = new ArrayList<>();
   private @Nullable ZoneId zone;
   private @Nullable LocalDate date;
   private long maxChars = MAX_CHARS;
@@ -177,7 +180,8 @@ public final class MetricsDump {
         store.offer(labels, first.time(i), first.value(i));
       }
     }
-    RecordedMetrics all = RecordedMetrics.of(String.join(", ", names), store).plusNotes(notes);
+    RecordedMetrics all =
+        RecordedMetrics.of(String.join(", ", names), store).plusNotes(notes).withPartial(partial);
     return disputed.isEmpty()
         ? all
         : all.plusNotes(
@@ -202,14 +206,16 @@ public final class MetricsDump {
   }
 
   /** Reads any number of responses, one series at a time. */
-  private static void readJson(String name, Reader text, TimeSeriesStore target)
-      throws IOException {
+  private void readJson(String name, Reader text, TimeSeriesStore target) throws IOException {
     JsonParser json = JsonText.mapper().createParser(text);
     int count = 0;
     for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
       if (token == JsonToken.VALUE_STRING && "error".equals(json.currentName())) {
         throw new MetricsException(
             name + ": an error response of Prometheus; repeat the query: " + json.getText());
+      }
+      if (token == JsonToken.FIELD_NAME && partial.isEmpty()) {
+        notePartial(json);
       }
       if (token == JsonToken.START_ARRAY && "result".equals(json.currentName())) {
         while (json.nextToken() == JsonToken.START_OBJECT) {
@@ -222,6 +228,17 @@ public final class MetricsDump {
     if (count == 0) {
       throw new MetricsException(
           name + ": no series; expected a response of /api/v1/query_range or /api/v1/query");
+    }
+  }
+
+  /** Reads the value of the current field if it can mark a response as partial. */
+  private void notePartial(JsonParser json) throws IOException {
+    String field = json.currentName();
+    if (field.equals(PartialResponse.WARNINGS) || field.equals(PartialResponse.IS_PARTIAL)) {
+      json.nextToken();
+      ObjectNode response = JsonText.mapper().createObjectNode();
+      response.set(field, JsonText.mapper().readTree(json));
+      partial.addAll(PartialResponse.reasons(response));
     }
   }
 

@@ -1,10 +1,12 @@
 package dev.skew.rehearse.incident.metrics;
 
+import dev.skew.kernel.text.YamlWriter;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.SeriesSource;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,16 +17,41 @@ import java.util.stream.Stream;
  * @param fromMillis the start of the period to analyze, since the epoch
  * @param toMillis its end, inclusive
  * @param notes on parts of the files that were left out
+ * @param partial the warnings with which a server marked its responses as partial
  */
 public record RecordedMetrics(
-    String source, SeriesSource series, long fromMillis, long toMillis, List<String> notes) {
+    String source,
+    SeriesSource series,
+    long fromMillis,
+    long toMillis,
+    List<String> notes,
+    List<String> partial) {
+  public RecordedMetrics(
+      String source, SeriesSource series, long fromMillis, long toMillis, List<String> notes) {
+    this(source, series, fromMillis, toMillis, notes, List.of());
+  }
+
   public RecordedMetrics(String source, SeriesSource series, long fromMillis, long toMillis) {
     this(source, series, fromMillis, toMillis, List.of());
   }
 
   RecordedMetrics plusNotes(List<String> others) {
     List<String> all = Stream.concat(notes.stream(), others.stream()).toList();
-    return new RecordedMetrics(source, series, fromMillis, toMillis, all);
+    return new RecordedMetrics(source, series, fromMillis, toMillis, all, partial);
+  }
+
+  public RecordedMetrics withPartial(List<String> warnings) {
+    return new RecordedMetrics(source, series, fromMillis, toMillis, notes, List.copyOf(warnings));
+  }
+
+  /** What partial responses mean for every result; empty if there were none. */
+  public Optional<String> caveat() {
+    return partial.stream()
+        .findFirst()
+        .map(
+            warning ->
+                "The metrics may be incomplete, and missing series look like an outage or less traffic. Query them again; the server warned: "
+                    + YamlWriter.oneLine(warning, 200));
   }
 
   /** All samples of a store. */
@@ -34,7 +61,7 @@ public record RecordedMetrics(
   }
 
   public RecordedMetrics between(long otherFromMillis, long otherToMillis) {
-    return new RecordedMetrics(source, series, otherFromMillis, otherToMillis, notes);
+    return new RecordedMetrics(source, series, otherFromMillis, otherToMillis, notes, partial);
   }
 
   /** Excludes the series that have the matcher's label with a non-matching value. */
@@ -48,6 +75,6 @@ public record RecordedMetrics(
             series.select(matchers, from, to).stream()
                 .filter(each -> isKept.test(each.labels()))
                 .toList();
-    return new RecordedMetrics(source, filtered, fromMillis, toMillis, notes);
+    return new RecordedMetrics(source, filtered, fromMillis, toMillis, notes, partial);
   }
 }

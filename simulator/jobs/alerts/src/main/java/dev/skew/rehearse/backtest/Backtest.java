@@ -25,13 +25,16 @@ import java.util.stream.DoubleStream;
 public final class Backtest {
   private final History history;
   private final HistoryReplay replay;
+  private final DataCoverage coverage;
   private final List<String> storedRecordings;
   private final List<RuleResult> results = new ArrayList<>();
   private final IdentityHashMap<Rule.Alerting, RuleResult> byRule = new IdentityHashMap<>();
 
-  private Backtest(History history, HistoryReplay replay, List<String> storedRecordings) {
+  private Backtest(
+      History history, HistoryReplay replay, DataCoverage coverage, List<String> storedRecordings) {
     this.history = history;
     this.replay = replay;
+    this.coverage = coverage;
     this.storedRecordings = storedRecordings;
   }
 
@@ -60,7 +63,7 @@ public final class Backtest {
     }
     HistoryReplay replay = new HistoryReplay(history, groups, evaluated);
     replay.run(plan.evaluatedRange(), alternatives, onEvaluated);
-    Backtest backtest = new Backtest(history, replay, List.copyOf(stored));
+    Backtest backtest = new Backtest(history, replay, coverage, List.copyOf(stored));
     RuleAssessor assessor = new RuleAssessor(history, coverage, replay);
     for (Rule rule : evaluated) {
       if (rule instanceof Rule.Alerting alert) {
@@ -119,6 +122,7 @@ public final class Backtest {
     TimeRange range = history.range();
     List<AlertTransition> sent =
         results.stream()
+            .filter(result -> coverage.of(result.rule()).refusals().isEmpty())
             .flatMap(result -> replay.log(result.rule()).sent())
             .filter(each -> each.atMillis() <= range.toMillis())
             .sorted(Comparator.comparingLong(AlertTransition::atMillis))

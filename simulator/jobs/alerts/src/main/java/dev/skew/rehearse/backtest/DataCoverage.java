@@ -13,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds when the history has the data that a rule needs, following recording rules and alerts. */
@@ -26,21 +27,47 @@ final class DataCoverage {
    * @param times the evaluation times at which it has data
    * @param missing selectors without data in the range
    * @param sources rules whose output it reads, directly or indirectly
+   * @param partial the evaluation times at which it reads from a partial response
+   * @param refusals why the server did not deliver some of its selectors
    */
-  record Inputs(TimeRanges times, List<String> missing, List<Rule> sources) {
+  record Inputs(
+      TimeRanges times,
+      List<String> missing,
+      List<Rule> sources,
+      TimeRanges partial,
+      List<String> refusals) {
     private Inputs during(TimeRanges other) {
-      return new Inputs(other, missing, sources);
+      return new Inputs(other, missing, sources, partial, refusals);
+    }
+
+    private Inputs lacking(List<String> selectors) {
+      return new Inputs(times, selectors, sources, partial, refusals);
+    }
+
+    private Inputs through(Rule rule) {
+      return new Inputs(times, missing, both(sources, List.of(rule)), partial, refusals);
+    }
+
+    private Inputs moved(UnaryOperator<TimeRanges> move) {
+      return new Inputs(move.apply(times), missing, sources, move.apply(partial), refusals);
     }
 
     private Inputs combine(Inputs other, boolean needsBoth) {
       return new Inputs(
           needsBoth ? times.intersect(other.times) : times.union(other.times),
-          Stream.concat(missing.stream(), other.missing.stream()).distinct().toList(),
-          Stream.concat(sources.stream(), other.sources.stream()).distinct().toList());
+          both(missing, other.missing),
+          both(sources, other.sources),
+          partial.union(other.partial),
+          both(refusals, other.refusals));
+    }
+
+    private static <T> List<T> both(List<T> first, List<T> second) {
+      return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
   }
 
-  private static final Inputs NONE = new Inputs(TimeRanges.NONE, List.of(), List.of());
+  private static final Inputs NONE =
+      new Inputs(TimeRanges.NONE, List.of(), List.of(), TimeRanges.NONE, List.of());
 
   private final History history;
   private final List<Rule> rules;
@@ -103,18 +130,23 @@ final class DataCoverage {
   private Inputs shifted(
       Expr.Shift shift, long windowMillis, TimeRange range, Function<TimeRange, Inputs> reader) {
     Inputs inputs = reader.apply(ReadPlan.window(range, shift, windowMillis + 1));
-    if (shift.at() instanceof Expr.Shift.Instant && !inputs.times.isEmpty()) {
-      return inputs.during(always);
+    if (shift.at() instanceof Expr.Shift.Instant) {
+      return inputs.moved(times -> times.isEmpty() ? times : always);
     }
-    return inputs.during(
-        inputs.times.shift(shift.offsetMillis(), shift.offsetMillis() + windowMillis));
+    return inputs.moved(
+        times -> times.shift(shift.offsetMillis(), shift.offsetMillis() + windowMillis));
   }
 
   private Inputs ofSelector(Expr.VectorSelector selector, TimeRange range) {
     List<LabelMatcher> matchers = selector.allMatchers();
+    List<String> refusals = history.missing().refusalsOf(matchers);
+    TimeRanges stored =
+        refusals.isEmpty()
+            ? visibility(history.series().select(matchers, Long.MIN_VALUE, range.toMillis()))
+            : TimeRanges.NONE;
     Inputs inputs =
-        NONE.during(
-            visibility(history.series().select(matchers, Long.MIN_VALUE, range.toMillis())));
+        new Inputs(
+            stored, List.of(), List.of(), history.missing().partialTimesOf(matchers), refusals);
     for (Rule rule : rules) {
       if (RuleOutputs.feeds(rule, matchers) && !usesStoredOutput(rule)) {
         Inputs source = of(rule);
@@ -122,15 +154,12 @@ final class DataCoverage {
             source.missing.stream()
                 .map(each -> each.endsWith(")") ? each : each + " (read by " + rule.name() + ")")
                 .toList();
-        inputs =
-            inputs
-                .combine(new Inputs(source.times, missing, source.sources), false)
-                .combine(new Inputs(TimeRanges.NONE, List.of(), List.of(rule)), false);
+        inputs = inputs.combine(source.lacking(missing).through(rule), false);
       }
     }
     boolean isMissing = inputs.missing.isEmpty() && inputs.times.intersect(range).isEmpty();
     return isMissing
-        ? new Inputs(TimeRanges.NONE, List.of(PromqlEngine.format(selector)), inputs.sources)
+        ? inputs.during(TimeRanges.NONE).lacking(List.of(PromqlEngine.format(selector)))
         : inputs;
   }
 

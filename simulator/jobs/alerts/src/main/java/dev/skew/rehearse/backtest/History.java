@@ -22,6 +22,7 @@ public record History(
     EvaluationSettings settings,
     TimeRanges gaps,
     TimeRanges incomplete,
+    MissingData missing,
     TimeRanges excluded,
     List<String> warnings,
     MemoryLimit memory) {
@@ -51,6 +52,7 @@ public record History(
         settings,
         gaps.certain(),
         gaps.ambiguous(),
+        MissingData.NONE,
         TimeRanges.NONE,
         gaps.warnings(range),
         memory.using(store.estimatedBytes()));
@@ -58,6 +60,6 @@ public record History(
 
   public History excluding(TimeRanges incidents) {
     return new History(
-        source, series, range, settings, gaps, incomplete, incidents, warnings, memory);
+        source, series, range, settings, gaps, incomplete, missing, incidents, warnings, memory);
   }
 }

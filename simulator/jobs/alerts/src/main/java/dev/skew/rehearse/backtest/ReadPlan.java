@@ -159,6 +159,21 @@ public final class ReadPlan {
 
   /** The reads, earliest first. A selector is merged into one that matches all of its series. */
   public List<Read> reads() {
+    return merge(reads);
+  }
+
+  /** The narrower reads that a read stands for, in case it is too large. */
+  public List<Read> within(Read wide) {
+    return merge(
+        reads.stream()
+            .filter(
+                each ->
+                    each.matchers.containsAll(wide.matchers)
+                        && !wide.matchers.containsAll(each.matchers))
+            .toList());
+  }
+
+  private static List<Read> merge(List<Read> reads) {
     Map<List<LabelMatcher>, Read> merged = new LinkedHashMap<>();
     for (Read read :
         reads.stream().sorted(Comparator.comparingInt(each -> each.matchers.size())).toList()) {

@@ -20,10 +20,16 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
 
   RuleResult assess(Rule.Alerting rule) {
     DataCoverage.Inputs inputs = coverage.of(rule);
+    if (!inputs.refusals().isEmpty()) {
+      TimeRanges never = TimeRanges.NONE;
+      return new RuleResult(
+          replay.group(rule), rule, List.of(), never, never, never, inputs.refusals());
+    }
     RuleLog log = replay.log(rule);
     List<String> reasons = new ArrayList<>();
     inputs.missing().forEach(selector -> reasons.add("no data for " + selector));
-    TimeRanges usable = inputs.times().minus(history.gaps()).minus(history.incomplete());
+    TimeRanges usable =
+        inputs.times().minus(history.gaps()).minus(history.incomplete()).minus(inputs.partial());
     for (Rule each :
         Stream.concat(Stream.of(rule), inputs.sources().stream()).distinct().toList()) {
       RuleLog source = replay.log(each);
@@ -43,6 +49,10 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
       }
     }
     double ratio = (double) tested.millis() / history.range().millis();
+    if (firings.stream()
+        .anyMatch(each -> inputs.partial().contains(each.range().fromMillis() + 1))) {
+      reasons.add("it fired on a partial response of the server, which may be the cause");
+    }
     if (ratio < MIN_TESTED_RATIO && (reasons.isEmpty() || ratio > 0)) {
       reasons.add("complete data for " + (int) (100 * ratio) + " % of the range");
     }

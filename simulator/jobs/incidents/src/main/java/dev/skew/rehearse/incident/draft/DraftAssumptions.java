@@ -10,6 +10,7 @@ import dev.skew.world.fault.Quantities;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,6 +28,9 @@ final class DraftAssumptions {
       List<RowDecision> decisions,
       List<DraftEntry> entries,
       Collection<Integer> rejected) {
+    Optional.ofNullable(inputs.metrics())
+        .flatMap(each -> each.analysis().metrics().caveat())
+        .ifPresent(all::add);
     addImpact(replay, inputs.timeline());
     addRows(decisions, entries);
     if (!inputs.sooner().isZero()) {

@@ -2,6 +2,7 @@ package dev.skew.rehearse.incident.read;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.YamlNodes;
+import dev.skew.observe.exposition.PartialResponse;
 import dev.skew.observe.exposition.QueryJson;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
@@ -33,8 +34,10 @@ final class PrometheusResult {
           "is an error response of Prometheus; repeat the query: "
               + YamlNodes.shorten(response.text("error")));
     }
-    for (JsonNode warning : response.value("warnings")) {
-      records.warn(response.line(), "Prometheus warned: " + warning.asText());
+    for (String reason :
+        PartialResponse.reasons(
+            response.value(PartialResponse.WARNINGS), response.value(PartialResponse.IS_PARTIAL))) {
+      records.warn(response.line(), "data may be incomplete; Prometheus warned: " + reason);
     }
     for (JsonNode series : response.value("data").path("result")) {
       if (series.has("histogram") || series.has("histograms")) {
