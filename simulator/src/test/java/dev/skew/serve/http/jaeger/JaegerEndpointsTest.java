@@ -10,6 +10,9 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -208,7 +211,9 @@ class JaegerEndpointsTest {
           traces/xyz | 400 | hexadecimal
           traces/abc | 404 | "msg":"trace not found"
           metrics/calls | 404 | unknown route
-          v3/traces | 400 | {"error":{"httpCode":400,"message":"query.start_time_min and
+          v3/traces | 400 | {"error":{"httpCode":400,"message":"query.startTimeMin and
+          v3/traces?query.startTimeMin=2001-01-01T00:00:00Z&query.startTimeMax=2000-01-01T00:00:00Z | 400 | must be before
+          v3/traces?query.startTimeMin=2000-01-01T00:00:00Z&query.startTimeMax=2001-01-01T00:00:00Z&query.filter=x | 400 | not supported
           v3/traces/abc | 404 | "httpCode":404
           """)
   void errorsHaveTheFormatOfJaeger(String route, int status, String text) {
@@ -216,6 +221,36 @@ class JaegerEndpointsTest {
 
     assertThat(response.statusCode()).isEqualTo(status);
     assertThat(response.body()).contains(text);
+  }
+
+  @Test
+  void version3PrefersTheCurrentNamesAndSummarizesTraces() {
+    String id = ownIds("errors=true").get(0);
+    String search =
+        "?query.startTimeMin=2000-01-01T00:00:00Z&query.startTimeMax=9999-01-01T00:00:00Z"
+            + "&query.serviceName=web&query.service_name=other&query.searchDepth=1&query.attributes="
+            + URLEncoder.encode("{\"error\":\"true\"}", UTF_8);
+    JsonNode trace = get("v3/traces/" + id);
+
+    JsonNode summary = get("v3/trace-summaries" + search).at("/summaries/0");
+
+    assertThat(get("v3/traces" + search)).isEqualTo(trace);
+    assertThat(
+            get("v3/traces/" + Base64.getUrlEncoder().encodeToString(HexFormat.of().parseHex(id))))
+        .isEqualTo(trace);
+    assertThat(get("v3/operations?service=web&spanKind=client").findValuesAsText("name"))
+        .containsExactly("POST /orders");
+    assertThat(summary.get("traceId").asText()).isEqualTo(id);
+    assertThat(summary.get("rootOperationName").asText()).isEqualTo("POST /buy");
+    assertThat(summary.get("spanCount").asInt()).isEqualTo(trace.findValues("spanId").size());
+    assertThat(summary.get("errorSpanCount").asInt()).isEqualTo(trace.findValues("code").size());
+    assertThat(summary.get("maxEndTimeUnixNano").textValue())
+        .isEqualTo(Collections.max(trace.findValuesAsText("endTimeUnixNano")));
+    assertThat(summary.findValuesAsText("name")).containsExactly("orders", "web");
+    for (String none : List.of("durationMin=1h", "durationMax=1us", "operationName=other")) {
+      assertThat(get("v3/trace-summaries" + search + "&query." + none))
+          .hasToString("{\"summaries\":[]}");
+    }
   }
 
   @Test

@@ -11,8 +11,10 @@ import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,11 +77,16 @@ public record JaegerEndpoints(Sandboxes sandboxes) {
       case "v3/services" -> json -> json.put("services", services(traces));
       case "v3/operations" -> {
         List<Operation> all =
-            operations(traces, service(call), call.parameter("span_kind").orElse(""));
+            operations(
+                traces,
+                service(call),
+                TraceSearch.version3(call, "spanKind", text -> text).orElse(""));
         yield json -> json.put("operations", all);
       }
       case "v3/traces" -> result(TraceSearch.ofVersion3(call).select(traces));
-      case "v3/traces/*" -> result(List.of(require(traces, name)));
+      case "v3/traces/*" ->
+          result(List.of(require(traces, hexadecimal(path.substring("v3/traces/".length())))));
+      case "v3/trace-summaries" -> summaries(TraceSearch.ofVersion3(call).select(traces));
       default ->
           throw HttpProblem.notFound(
               "unknown route; Skew serves services, operations, traces and dependencies");
@@ -129,6 +136,15 @@ public record JaegerEndpoints(Sandboxes sandboxes) {
 
   private static WallTrace require(List<WallTrace> traces, String id) {
     return find(traces, id).orElseThrow(() -> HttpProblem.notFound(NOT_FOUND));
+  }
+
+  /** Version 3 also takes the 16 bytes of an ID in either alphabet of Base64. */
+  private static String hexadecimal(String id) {
+    boolean isBase64 = id.matches("[\\w+/-]{22}(==)?") && !id.matches("\\p{XDigit}+");
+    return isBase64
+        ? HexFormat.of()
+            .formatHex(Base64.getDecoder().decode(id.replace('-', '+').replace('_', '/')))
+        : id;
   }
 
   /** Leading zeros are optional. The first 16 digits, which the shell lists, are also enough. */
@@ -198,6 +214,11 @@ public record JaegerEndpoints(Sandboxes sandboxes) {
       throw HttpProblem.notFound("No traces found");
     }
     return json -> json.put("result", WallTrace.otlp(traces));
+  }
+
+  /** Unlike a search for traces, one without a result succeeds. */
+  private static JsonObject.Fields summaries(List<WallTrace> traces) {
+    return json -> json.putObjects("summaries", traces, (out, each) -> each.writeSummary(out));
   }
 
   private static JsonObject.Fields counted(List<?> data) {

@@ -11,6 +11,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -71,24 +72,36 @@ record TraceSearch(
         parameter(call, "limit", Integer::valueOf).orElse(DEFAULT_LIMIT));
   }
 
-  /** Reads the parameters of {@code /api/v3/traces}. */
+  /** Reads the parameters of {@code /api/v3/traces} and {@code /api/v3/trace-summaries}. */
   static TraceSearch ofVersion3(Call call) {
-    Optional<Long> start = parameter(call, "query.start_time_min", TraceSearch::micros);
-    Optional<Long> end = parameter(call, "query.start_time_max", TraceSearch::micros);
+    Optional<Long> start = version3(call, "query.startTimeMin", TraceSearch::micros);
+    Optional<Long> end = version3(call, "query.startTimeMax", TraceSearch::micros);
     if (start.isEmpty() || end.isEmpty()) {
-      throw HttpProblem.badRequest("query.start_time_min and query.start_time_max are required");
+      throw HttpProblem.badRequest("query.startTimeMin and query.startTimeMax are required");
+    }
+    if (start.get() >= end.get()) {
+      throw HttpProblem.badRequest("query.startTimeMin must be before query.startTimeMax");
+    }
+    if (parameter(call, "query.filter", text -> text).isPresent()) {
+      throw HttpProblem.badRequest("query.filter is not supported; use query.attributes");
     }
     return new TraceSearch(
-        call.parameter("query.service_name").orElse(""),
-        call.parameter("query.operation_name").orElse(""),
+        version3(call, "query.serviceName", text -> text).orElse(""),
+        version3(call, "query.operationName", text -> text).orElse(""),
         withTags(call, "query.attributes", new TreeMap<>()),
         start.get(),
         end.get(),
-        parameter(call, "query.duration_min", TraceSearch::nanos).orElse(0L),
-        parameter(call, "query.duration_max", TraceSearch::nanos).orElse(0L),
-        parameter(call, "query.search_depth", Integer::valueOf)
+        version3(call, "query.durationMin", TraceSearch::nanos).orElse(0L),
+        version3(call, "query.durationMax", TraceSearch::nanos).orElse(0L),
+        version3(call, "query.searchDepth", Integer::valueOf)
             .or(() -> parameter(call, "query.num_traces", Integer::valueOf))
             .orElse(DEFAULT_LIMIT));
+  }
+
+  /** A parameter by its name, or else by the deprecated form of that name in snake case. */
+  static <T> Optional<T> version3(Call call, String name, Function<String, T> reader) {
+    String deprecated = name.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
+    return parameter(call, name, reader).or(() -> parameter(call, deprecated, reader));
   }
 
   /** An empty value counts as absent. */
@@ -114,6 +127,9 @@ record TraceSearch(
 
   private static Map<String, String> withTags(Call call, String name, Map<String, String> tags) {
     for (String text : call.parameters().getOrDefault(name, List.of())) {
+      if (text.isEmpty()) {
+        continue;
+      }
       HttpProblem malformed =
           HttpProblem.badRequest(
               "malformed '" + name + "' parameter, expecting a JSON object of strings");

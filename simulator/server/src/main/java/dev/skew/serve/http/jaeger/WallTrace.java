@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,10 @@ record WallTrace(String id, List<TraceSpan> spans, long shiftNanos) {
 
   private long startNanos(TraceSpan span) {
     return span.span().startWallNanos() + shiftNanos;
+  }
+
+  private long endNanos(TraceSpan span) {
+    return startNanos(span) + span.span().durationNanos();
   }
 
   /** The attributes of the span itself, or those of its process. */
@@ -122,6 +127,52 @@ record WallTrace(String id, List<TraceSpan> spans, long shiftNanos) {
         .put("value", value);
   }
 
+  /** The {@code TraceSummary} of API v3. */
+  void writeSummary(JsonObject json) {
+    json.put("traceId", id);
+    spans.stream()
+        .filter(each -> each.parentId().isEmpty())
+        .findFirst()
+        .ifPresent(
+            root ->
+                json.put("rootServiceName", root.span().service())
+                    .put("rootOperationName", root.name()));
+    long start = spans.stream().mapToLong(this::startNanos).min().orElseThrow();
+    long end = spans.stream().mapToLong(this::endNanos).max().orElseThrow();
+    json.put("minStartTimeUnixNano", Long.toString(start))
+        .put("maxEndTimeUnixNano", Long.toString(end));
+    writeCounts(json, spans);
+    Set<String> ids = spans.stream().map(TraceSpan::id).collect(Collectors.toSet());
+    writeCount(
+        json,
+        "orphanSpanCount",
+        spans.stream()
+            .filter(each -> !each.parentId().isEmpty() && !ids.contains(each.parentId()))
+            .count());
+    Map<String, List<TraceSpan>> byService =
+        spans.stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.span().service(), TreeMap::new, Collectors.toList()));
+    json.putObjects(
+        "services",
+        byService.entrySet(),
+        (out, each) -> writeCounts(out.put("name", each.getKey()), each.getValue()));
+  }
+
+  private static void writeCounts(JsonObject json, List<TraceSpan> spans) {
+    writeCount(json, "spanCount", spans.size());
+    writeCount(
+        json, "errorSpanCount", spans.stream().filter(each -> each.span().isError()).count());
+  }
+
+  /** The JSON form of Protocol Buffers omits a zero. */
+  private static void writeCount(JsonObject json, String name, long count) {
+    if (count > 0) {
+      json.put(name, count);
+    }
+  }
+
   /** The body of an OTLP/HTTP export request. */
   static JsonObject.Fields otlp(List<WallTrace> traces) {
     return json -> json.put("resourceSpans", traces.stream().flatMap(WallTrace::resourceSpans));
@@ -153,7 +204,7 @@ record WallTrace(String id, List<TraceSpan> spans, long shiftNanos) {
         .put("name", span.name())
         .put("kind", KINDS.indexOf(span.kind()))
         .put("startTimeUnixNano", Long.toString(startNanos(span)))
-        .put("endTimeUnixNano", Long.toString(startNanos(span) + span.span().durationNanos()))
+        .put("endTimeUnixNano", Long.toString(endNanos(span)))
         .put("status", span.span().isError() ? Map.of("code", STATUS_ERROR) : Map.of());
     writeAttributes(json, attributes(span, false));
   }
