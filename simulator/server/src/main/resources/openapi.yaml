@@ -1304,7 +1304,7 @@ paths:
       summary: Query traces with the Jaeger API, or export them as OTLP
       description: |
         Supports `services`, `services/NAME/operations`, `operations`, `traces`, `traces/ID` and `dependencies`,
-        and `v3/services`, `v3/operations`, `v3/traces` and `v3/traces/ID`. Timestamps are in wall-clock time.
+        and `v3/services`, `v3/operations`, `v3/traces`, `v3/traces/ID` and `v3/trace-summaries`. Timestamps are in wall-clock time.
         Errors use Jaeger's format.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
@@ -1348,7 +1348,8 @@ paths:
       summary: Read alerts and silences with the Alertmanager API
       description: |
         Supports `alerts`, `alerts/groups`, `silences`, `silence/ID`, `receivers` and `status`, with the
-        parameters `filter`, `active`, `silenced`, `inhibited` and `receiver`. Timestamps are in wall-clock
+        parameters `filter`, `active`, `silenced`, `inhibited`, `muted`, `pending`, `expired`, `receiver` and
+        `receiver_matchers`. Timestamps are in wall-clock
         time. Errors use Alertmanager's format.
       security: [{ trainer: [] }, { onCall: [] }]
       parameters:
@@ -1383,6 +1384,7 @@ paths:
               properties:
                 id: { type: string, description: The silence to update. }
                 matchers: { type: array, items: { $ref: "#/components/schemas/Matcher" } }
+                annotations: { type: object, additionalProperties: { type: string } }
                 startsAt: { type: string }
                 endsAt: { type: string }
                 createdBy: { type: string }

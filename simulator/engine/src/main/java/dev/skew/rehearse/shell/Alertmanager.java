@@ -3,12 +3,18 @@ package dev.skew.rehearse.shell;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Silence;
 import java.util.List;
+import java.util.Map;
 
 /** The routing and silences of a run, owned by the shell's driver. */
 public interface Alertmanager {
 
   /** A silence with its author and reason. */
-  record Entry(String id, Silence silence, String author, String comment) {}
+  record Entry(
+      String id, Silence silence, String author, String comment, Map<String, String> annotations) {
+    public Entry(String id, Silence silence, String author, String comment) {
+      this(id, silence, author, comment, Map.of());
+    }
+  }
 
   Routing routing();
 

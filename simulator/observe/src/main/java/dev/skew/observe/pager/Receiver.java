@@ -1,15 +1,25 @@
 package dev.skew.observe.pager;
 
+import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 
-/** A named set of integrations, without their addresses and credentials. */
-public record Receiver(String name, List<Integration> integrations) {
+/**
+ * A named set of integrations, without their addresses and credentials.
+ *
+ * @param labels by which the API selects receivers; they include {@code name}
+ */
+public record Receiver(String name, List<Integration> integrations, Labels labels) {
 
   /** One entry of a list such as {@code webhook_configs}. */
   public record Integration(IntegrationType type, boolean sendsResolved) {}
 
   public Receiver {
     integrations = List.copyOf(integrations);
+    labels = labels.with("name", name);
+  }
+
+  public Receiver(String name, List<Integration> integrations) {
+    this(name, integrations, Labels.EMPTY);
   }
 
   /** Whether this receiver has any integration. */

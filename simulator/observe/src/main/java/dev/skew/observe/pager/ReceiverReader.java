@@ -4,10 +4,12 @@ import dev.skew.kernel.text.Problem;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.pager.Receiver.Integration;
+import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +37,22 @@ record ReceiverReader(Map<String, YamlValue> global, List<Problem> notes) {
       String name = GoYaml.text(fields.get("name"));
       if (name.isEmpty()) {
         item.reject("name is required; routes refer to receivers by name");
-      } else if (receivers.putIfAbsent(name, new Receiver(name, integrations)) != null) {
+      } else if (receivers.putIfAbsent(
+              name, new Receiver(name, integrations, labels(fields.get("labels"))))
+          != null) {
         fields.getOrDefault("name", item).reject("duplicate receiver name; names must be unique");
       }
     }
     return receivers;
+  }
+
+  /** Only the API reads them, so values that are not texts are left to amtool to report. */
+  private static Labels labels(@Nullable YamlValue value) {
+    Map<String, String> labels = new TreeMap<>();
+    if (value != null) {
+      value.peekEntries().keySet().forEach(name -> labels.put(name, value.textAt(name)));
+    }
+    return Labels.of(labels);
   }
 
   private Integration integration(IntegrationType type, YamlValue value) {

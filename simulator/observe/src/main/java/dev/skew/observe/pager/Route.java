@@ -5,6 +5,7 @@ import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A node of the routing tree, with its receiver and grouping.
@@ -56,6 +57,18 @@ public record Route(
     Labels of(Labels alert) {
       return isByAll ? alert : alert.keeping(labels);
     }
+  }
+
+  /** The names of the time intervals that keep it from sending ({@code notify/mute.go}). */
+  List<String> mutedBy(long atMillis) {
+    boolean isActive =
+        activeIntervals.isEmpty()
+            || activeIntervals.stream().anyMatch(each -> each.contains(atMillis));
+    Stream<TimeInterval> muting =
+        isActive
+            ? muteIntervals.stream().filter(each -> each.contains(atMillis))
+            : activeIntervals.stream();
+    return muting.map(TimeInterval::name).toList();
   }
 
   /** Returns the routes that match an alert, in file order ({@code dispatch/route.go}). */

@@ -135,14 +135,26 @@ public record Routing(
    *
    * @param route the ID of their route
    * @param labels those by which the route groups
+   * @param mutedBy the time intervals that mute the route
    */
-  public record Group(int route, String receiver, Labels labels) {}
+  public record Group(int route, String receiver, Labels labels, List<String> mutedBy) {}
 
   /** The group of an alert in each matching route. */
-  public List<Group> groupsOf(Labels alert) {
+  public List<Group> groupsOf(Labels alert, long atMillis) {
     return root.routesOf(alert).stream()
-        .map(route -> new Group(route.id(), route.receiver(), route.grouping().of(alert)))
+        .map(
+            route ->
+                new Group(
+                    route.id(),
+                    route.receiver(),
+                    route.grouping().of(alert),
+                    route.mutedBy(atMillis)))
         .toList();
+  }
+
+  /** Whether one alert inhibits another while it fires. */
+  public boolean inhibits(Labels source, Labels target) {
+    return inhibitions.stream().anyMatch(rule -> rule.mutes(target, List.of(source)));
   }
 
   /** The receiver of each matching route, as {@code amtool config routes test} lists them. */

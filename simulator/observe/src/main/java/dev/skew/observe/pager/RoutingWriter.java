@@ -49,6 +49,12 @@ final class RoutingWriter {
 
   private static String receiver(Receiver receiver) {
     StringBuilder yaml = new StringBuilder(line("name", receiver.name()));
+    Map<String, String> labels = receiver.labels().toMap();
+    labels.remove("name");
+    if (!labels.isEmpty()) {
+      yaml.append("labels:\n");
+      labels.forEach((name, value) -> yaml.append("  ").append(line(YamlText.quoted(name), value)));
+    }
     for (IntegrationType type : IntegrationType.values()) {
       String placeholders =
           type.required().stream()

@@ -133,7 +133,13 @@ record PersonalRecords(String name, SandboxState state) {
 
   private StoredSilence anonymized(StoredSilence it) {
     return new StoredSilence(
-        it.id(), it.matchers(), it.fromNanos(), it.untilNanos(), hide(it.by()), it.why());
+        it.id(),
+        it.matchers(),
+        it.fromNanos(),
+        it.untilNanos(),
+        hide(it.by()),
+        it.why(),
+        it.annotations());
   }
 
   /** A score has names in its claims and hints, and in the evidence for a diagnosis. */

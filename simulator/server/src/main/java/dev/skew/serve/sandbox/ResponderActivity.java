@@ -1,5 +1,6 @@
 package dev.skew.serve.sandbox;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.skew.observe.pager.Silence;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.drill.Claim;
@@ -9,6 +10,7 @@ import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -100,10 +102,24 @@ public record ResponderActivity(
    * @param why the comment
    */
   public record StoredSilence(
-      String id, List<Matcher> matchers, long fromNanos, long untilNanos, String by, String why) {
+      String id,
+      List<Matcher> matchers,
+      long fromNanos,
+      long untilNanos,
+      String by,
+      String why,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> annotations) {
 
+    /** The journal omits empty annotations. */
     public StoredSilence {
       matchers = List.copyOf(matchers);
+      annotations =
+          annotations == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(annotations));
+    }
+
+    public StoredSilence(
+        String id, List<Matcher> matchers, long fromNanos, long untilNanos, String by, String why) {
+      this(id, matchers, fromNanos, untilNanos, by, why, Map.of());
     }
 
     /** Converts it to Unix time, given the start of the run. */
@@ -151,7 +167,13 @@ public record ResponderActivity(
                 each ->
                     each.id().equals(id) && each.untilNanos() > atNanos
                         ? new StoredSilence(
-                            id, each.matchers(), each.fromNanos(), atNanos, each.by(), each.why())
+                            id,
+                            each.matchers(),
+                            each.fromNanos(),
+                            atNanos,
+                            each.by(),
+                            each.why(),
+                            each.annotations())
                         : each)
             .toList(),
         acknowledged,

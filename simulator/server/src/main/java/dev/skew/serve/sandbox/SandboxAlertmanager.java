@@ -8,6 +8,7 @@ import dev.skew.rehearse.shell.Alertmanager;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.serve.training.Attempt;
+import dev.skew.world.raft.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -32,7 +33,14 @@ public record SandboxAlertmanager(Routing routing, ResponderActivity activity, l
   @Override
   public List<Entry> silences() {
     return activity.silences().stream()
-        .map(each -> new Entry(each.id(), each.toSilence(startMillis), each.by(), each.why()))
+        .map(
+            each ->
+                new Entry(
+                    each.id(),
+                    each.toSilence(startMillis),
+                    each.by(),
+                    each.why(),
+                    each.annotations()))
         .toList();
   }
 

@@ -107,6 +107,9 @@ final class StorageLimits {
     return silence.matchers().stream()
             .mapToLong(each -> MATCHER_OVERHEAD + each.name().length() + each.value().length())
             .sum()
+        + silence.annotations().entrySet().stream()
+            .mapToLong(each -> MATCHER_OVERHEAD + each.getKey().length() + each.getValue().length())
+            .sum()
         + silence.by().length()
         + silence.why().length();
   }

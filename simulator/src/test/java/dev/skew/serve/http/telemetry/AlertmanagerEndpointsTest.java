@@ -101,7 +101,9 @@ class AlertmanagerEndpointsTest {
         .hasSameSizeAs(own("/alerts").get("alerts"));
     assertThat(get("alerts?active=0")).isEmpty();
     assertThat(get("alerts?receiver=team")).isEmpty();
-    assertThat(get("receivers")).hasToString("[{\"name\":\"on-call\"},{\"name\":\"team\"}]");
+    assertThat(get("receivers"))
+        .map(each -> each.get("name").asText())
+        .containsExactly("on-call", "team");
     JsonNode groups = get("alerts/groups?filter=job%3Detcd");
     assertThat(groups).hasSize(1);
     assertThat(groups.at("/0/labels")).hasToString("{\"alertname\":\"SomethingRuns\"}");
@@ -161,7 +163,65 @@ class AlertmanagerEndpointsTest {
     assertThat(all.findValuesAsText("id")).containsExactly(active, pending, expired);
     assertThat(all.findValuesAsText("state")).containsExactly("active", "pending", "expired");
     assertThat(all.at("/2/startsAt")).isEqualTo(all.at("/2/endsAt"));
+    assertThat(get("silences?expired=false").findValuesAsText("id"))
+        .containsExactly(active, pending);
+    assertThat(get("silences?active=false&pending=false").findValuesAsText("id"))
+        .containsExactly(expired);
     assertThat(get("silences?filter=job%3Dstore")).isEmpty();
+  }
+
+  @Test
+  void aSilenceKeepsItsAnnotations() {
+    String plain = post(silence(0, 60));
+    String annotated = post(silence(0, 60).putPOJO("annotations", Map.of("ticket", "OPS-1")));
+    send("DELETE", "silence/" + annotated, "");
+
+    assertThat(get("silence/" + plain).get("annotations")).hasToString("{}");
+    assertThat(get("silence/" + annotated).at("/annotations/ticket").asText()).isEqualTo("OPS-1");
+  }
+
+  @Test
+  void groupsNameTheirMutingIntervalsAndReceiversHaveLabels() {
+    String routing =
+"""
+route:
+  receiver: chat
+  routes:
+    - { receiver: chat, continue: true }
+    - { receiver: day, active_time_intervals: [past], continue: true }
+    - { receiver: pager, mute_time_intervals: [past, always] }
+receivers: [{ name: chat }, { name: day }, { name: pager, labels: { owner: sre } }]
+inhibit_rules: [{ source_matchers: [alertname=A], target_matchers: [alertname=B] }]
+time_intervals:
+  - { name: past, time_intervals: [{ years: ['2001'] }] }
+  - { name: always, time_intervals: [{ years: ['2001:2999'] }] }
+""";
+    String rules =
+        "groups: [{name: g, interval: 5s, rules: [{alert: A, expr: vector(1)}, {alert: B, expr: vector(2)}]}]";
+    String scenario = "name: a\nduration: 1m\ntopology: {nodes: [{role: etcd}]}";
+    JsonNode created =
+        server.post(
+            "/api/sandboxes",
+            JsonText.of(
+                Map.of("scenario", scenario, "rules", rules, "routing", routing, "speed", 0)));
+    assertThat(created.has("id")).as(created.toString()).isTrue();
+    String path = "/api/sandboxes/" + created.get("id").asText();
+    server.runTo(path, 20, "");
+    String api = path + "/alertmanager/api/v2/";
+
+    JsonNode groups = server.get(api + "alerts/groups?filter=alertname%3DA");
+
+    assertThat(groups.findValues("mutedBy")).hasToString("[[], [\"past\"], [\"always\"]]");
+    assertThat(groups.findValuesAsText("state"))
+        .containsExactly("active", "suppressed", "suppressed");
+    assertThat(groups.findValues("routeLabels")).hasSize(3);
+    assertThat(server.get(api + "alerts/groups?muted=false")).hasSize(1);
+    assertThat(server.get(api + "alerts/groups?receiver_matchers=owner%3Dsre")).hasSize(1);
+    assertThat(server.get(api + "alerts?receiver_matchers=owner%3Dother")).isEmpty();
+    assertThat(server.get(api + "alerts?inhibited=false").findValues("mutedBy"))
+        .hasToString("[[]]");
+    assertThat(server.get(api + "receivers?receiver_matchers=owner%3Dsre"))
+        .hasToString("[{\"labels\":{\"name\":\"pager\",\"owner\":\"sre\"},\"name\":\"pager\"}]");
   }
 
   @Test

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Silence;
-import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.shell.Alertmanager;
@@ -118,10 +117,7 @@ public final class AlertView {
     List<String> inhibitors =
         firing.stream()
             .map(AlertEpisode::labels)
-            .filter(
-                source ->
-                    routing.undelivered(labels, nowMillis, List.of(source)).stream()
-                        .anyMatch(reason -> reason.cause() == Undelivered.Cause.INHIBITED))
+            .filter(source -> routing.inhibits(source, labels))
             .limit(1)
             .map(AlertView::fingerprint)
             .toList();
@@ -158,6 +154,11 @@ public final class AlertView {
   }
 
   ArrayNode alertsJson(List<Alert> alerts) {
+    return alertsJson(alerts, List.of());
+  }
+
+  /** The alerts of a group, which these time intervals mute. */
+  ArrayNode alertsJson(List<Alert> alerts, List<String> mutedBy) {
     ArrayNode all = JsonNodeFactory.instance.arrayNode();
     for (Alert alert : alerts) {
       ObjectNode json = all.addObject();
@@ -169,8 +170,9 @@ public final class AlertView {
       json.put("startsAt", Dates.iso(toClient.applyAsLong(alert.startMillis())));
       ObjectNode status = json.putObject("status");
       alert.inhibitedBy().forEach(status.putArray("inhibitedBy")::add);
+      mutedBy.forEach(status.putArray("mutedBy")::add);
       alert.silencedBy().forEach(status.putArray("silencedBy")::add);
-      status.put("state", alert.state());
+      status.put("state", mutedBy.isEmpty() ? alert.state() : "suppressed");
       json.put("updatedAt", date(nowMillis));
       alert.episode().labels().forEach(json.putObject("labels")::put);
     }
@@ -184,6 +186,7 @@ public final class AlertView {
       json.putObject("status").put("state", state(entry));
       long startMillis = Math.min(entry.silence().fromMillis(), entry.silence().toMillis());
       json.put("updatedAt", date(Math.min(startMillis, nowMillis)));
+      new TreeMap<>(entry.annotations()).forEach(json.putObject("annotations")::put);
       json.put("comment", entry.comment()).put("createdBy", entry.author());
       json.put("endsAt", date(entry.silence().toMillis()));
       ArrayNode matchers = json.putArray("matchers");

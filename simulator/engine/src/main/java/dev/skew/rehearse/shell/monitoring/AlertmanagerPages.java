@@ -3,6 +3,7 @@ package dev.skew.rehearse.shell.monitoring;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.observe.pager.Receiver;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.shell.Alertmanager.Entry;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What version 2 of the Alertmanager API offers to read ({@code api/v2/api.go}). */
 public final class AlertmanagerPages implements HttpService {
@@ -64,8 +66,7 @@ public final class AlertmanagerPages implements HttpService {
                 case "alerts/groups" -> groups(view, parameters);
                 case "silences" -> view.silencesJson(silences(view, parameters)).toString();
                 case "receivers" ->
-                    JsonText.of(
-                        routing.receivers().keySet().stream().map(it -> Map.of("name", it)));
+                    JsonText.of(receivers(view, parameters).map(AlertmanagerPages::json));
                 case "status" -> status(routing, view.date(startMillis));
                 default -> null;
               })
@@ -87,36 +88,57 @@ public final class AlertmanagerPages implements HttpService {
             isSet(parameters, "silenced"),
             isSet(parameters, "inhibited"),
             receiver(parameters).value());
-    return view.alerts(filter(parameters), selection).stream()
+    List<String> receivers = receivers(view, parameters).map(Receiver::name).toList();
+    return view.alerts(matchers(parameters, "filter"), selection).stream()
+        .filter(each -> each.receivers().stream().anyMatch(receivers::contains))
         .sorted(Comparator.comparing(each -> AlertView.fingerprint(each.episode().labels())))
         .toList();
   }
 
   private static String groups(AlertView view, Map<String, List<String>> parameters) {
-    LabelMatcher receiver = receiver(parameters);
+    List<String> receivers =
+        receivers(view, parameters)
+            .map(Receiver::name)
+            .filter(receiver(parameters)::matches)
+            .toList();
     Map<Routing.Group, List<AlertView.Alert>> groups =
         new TreeMap<>(
             Comparator.comparing(Routing.Group::labels)
                 .thenComparing(Routing.Group::receiver)
                 .thenComparing(Routing.Group::route));
     for (AlertView.Alert alert : alerts(view, parameters)) {
-      view.alertmanager.routing().groupsOf(alert.episode().labels()).stream()
-          .filter(group -> receiver.matches(group.receiver()))
+      view.alertmanager.routing().groupsOf(alert.episode().labels(), view.nowMillis).stream()
+          .filter(group -> receivers.contains(group.receiver()))
+          .filter(group -> group.mutedBy().isEmpty() || isSet(parameters, "muted"))
           .forEach(group -> groups.computeIfAbsent(group, unseen -> new ArrayList<>()).add(alert));
     }
     return JsonText.of(
-        groups.entrySet().stream()
-            .<JsonObject.Fields>map(
-                group ->
-                    json ->
-                        json.putRaw("alerts", view.alertsJson(group.getValue()).toString())
-                            .put("labels", group.getKey().labels().toMap())
-                            .put("receiver", Map.of("name", group.getKey().receiver()))));
+        groups.entrySet().stream().map(each -> json(view, each.getKey(), each.getValue())));
+  }
+
+  private static JsonObject.Fields json(
+      AlertView view, Routing.Group group, List<AlertView.Alert> alerts) {
+    return json ->
+        json.putRaw("alerts", view.alertsJson(alerts, group.mutedBy()).toString())
+            .put("labels", group.labels().toMap())
+            .put("receiver", Map.of("name", group.receiver()))
+            .put("routeLabels", Map.of());
+  }
+
+  private static JsonObject.Fields json(Receiver receiver) {
+    return json -> json.put("labels", receiver.labels().toMap()).put("name", receiver.name());
+  }
+
+  private static Stream<Receiver> receivers(AlertView view, Map<String, List<String>> parameters) {
+    List<LabelMatcher> matchers = matchers(parameters, "receiver_matchers");
+    return view.alertmanager.routing().receivers().values().stream()
+        .filter(each -> Filter.matches(matchers, each.labels()));
   }
 
   /** The next to end, then the next to start, then the last to have ended. */
   private static List<Entry> silences(AlertView view, Map<String, List<String>> parameters) {
-    return view.silences(filter(parameters)).stream()
+    return view.silences(matchers(parameters, "filter")).stream()
+        .filter(each -> isSet(parameters, view.state(each)))
         .sorted(
             Comparator.comparing((Entry each) -> STATES.indexOf(view.state(each)))
                 .thenComparingLong(
@@ -150,8 +172,8 @@ public final class AlertmanagerPages implements HttpService {
         });
   }
 
-  private static List<LabelMatcher> filter(Map<String, List<String>> parameters) {
-    return parameters.getOrDefault("filter", List.of()).stream()
+  private static List<LabelMatcher> matchers(Map<String, List<String>> parameters, String name) {
+    return parameters.getOrDefault(name, List.of()).stream()
         .filter(each -> !each.isEmpty())
         .map(Filter::matcher)
         .toList();

@@ -25,7 +25,9 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -124,7 +126,8 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
       @Nullable String startsAt,
       @Nullable String endsAt,
       @Nullable String createdBy,
-      @Nullable String comment) {}
+      @Nullable String comment,
+      @Nullable Map<String, @Nullable String> annotations) {}
 
   private CompletionStage<Response> post(Call call) {
     if (call.variable("path").equals("silences")) {
@@ -163,7 +166,8 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
                         each.fromNanos() > now ? added.fromNanos() : each.fromNanos(),
                         added.untilNanos(),
                         added.by(),
-                        added.why()))
+                        added.why(),
+                        added.annotations()))
             .orElse(added);
     CompletionStage<ResponderActivity> done =
         sandboxes.ask(call.id(), replyTo -> new SandboxProtocol.Silence(stored, replyTo));
@@ -203,7 +207,18 @@ public record AlertmanagerEndpoints(Sandboxes sandboxes) {
         now + Math.max(0, Duration.between(present, start).toMillis()) * SimTime.MILLISECOND,
         now + Duration.between(present, end).toNanos(),
         ObservationEndpoints.author(call, required("createdBy", posted.createdBy())),
-        required("comment", posted.comment()));
+        required("comment", posted.comment()),
+        annotations(posted));
+  }
+
+  private static Map<String, String> annotations(PostedSilence posted) {
+    Map<String, String> all = new TreeMap<>();
+    if (posted.annotations() != null) {
+      posted
+          .annotations()
+          .forEach((name, value) -> all.put(name, Objects.requireNonNullElse(value, "")));
+    }
+    return all;
   }
 
   private static Instant time(String name, @Nullable String text) {
