@@ -14,8 +14,8 @@
   shows:
     # Micrometer's TomcatMetrics, and Actuator's own meters.
     metric: tomcat_(threads_\w+_threads|sessions_\w+_(sessions|total|seconds))|spring_(data|security)_\w+|application_(started|ready)_time_seconds
-    variable: SPRING_(PROFILES|DATASOURCE|APPLICATION|CONFIG|JPA)_\w+|SERVER_TOMCAT_\w+|MANAGEMENT_ENDPOINTS?_\w+
-    command: .*(-(-|D)spring\.|org\.springframework\.boot\.loader\.|spring-boot:run|bootRun).*
+    variable: SPRING_(PROFILES|DATASOURCE|APPLICATION|CONFIG|JPA|THREADS)_\w+|SERVER_TOMCAT_\w+|MANAGEMENT_ENDPOINTS?_\w+|MANAGEMENT_SERVER_PORT
+    command: .*(-(-|D)(spring|server\.tomcat|management\.server)\.|org\.springframework\.boot\.loader\.|spring-boot:run|bootRun).*
   suggests:
     # Micronaut and Quarkus have these too.
     metric: http_server_requests_seconds(_\w+)?|hikaricp_connections\w*
@@ -26,8 +26,8 @@
     metric: (reactor_netty_http_server|jetty|undertow|worker_pool)_\w+
     variable: (QUARKUS|MICRONAUT|SPRING_WEBFLUX|SPRING_R2DBC|SERVER_(JETTY|UNDERTOW|NETTY))_\w+
   sizes:
-    workers: ['SERVER_TOMCAT_THREADS_MAX=(\d+)', 'server\.tomcat\.threads\.max=(\d+)']
-    pool: ['SPRING_DATASOURCE_HIKARI_MAXIMUM_?POOL_?SIZE=(\d+)', 'hikari\.maximum-pool-size=(\d+)']
+    # A data source with its own prefix. SpringSettings reads the standard properties.
+    pool: ['hikari\.maximum-pool-size=(\d+)']
 
 - runtime: gunicorn
   workers: 1

@@ -82,6 +82,43 @@ class InitRuntimesTest {
     assertThat(scenario.contains("also fits other stacks: shop")).isEqualTo(isAssumed);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+"""
+environment: [MANAGEMENT_SERVER_PORT=9090];                                         scrapesNeedWorker: false
+environment: [JAVA_TOOL_OPTIONS=-Dmanagement.server.port=9090];                     counted: false
+environment: [MANAGEMENT_SERVER_PORT=8080];                                         runtime: spring-boot }
+environment: [MANAGEMENT_SERVER_PORT=81], command: java -jar a --server.port=81;    runtime: spring-boot }
+environment: [MANAGEMENT_SERVER_PORT=-1];                                           does not use: shop (management.server.port)
+environment: [MANAGEMENT_SERVER_PORT];                                              does not use: shop (management.server.port)
+environment: [MANAGEMENT_SERVER_PORT=81, SPRING_R2DBC_URL=b];                       does not use: shop (management.server.port)
+environment: [SPRING_THREADS_VIRTUAL_ENABLED=true, SERVER_TOMCAT_THREADS_MAX=50];   concurrency: 8192
+command: java -jar a --spring.threads.virtual.enabled=true;                         tomcat_threads_* is -1
+environment: [SPRING_THREADS_VIRTUAL_ENABLED=true], command: java -Dspring.threads.virtual.enabled=false; runtime: spring-boot }
+environment: { SPRING_APPLICATION_JSON: '{"server":{"tomcat.maxConnections":500}}' }; queue: 500
+environment: [SERVER_TOMCAT_MBEANREGISTRY_ENABLED=false];                           tomcat_threads_* is missing
+environment: [SPRING_PROFILES_ACTIVE=a];                                            server.tomcat.mbeanregistry.enabled is set
+environment: [SPRING_PROFILES_ACTIVE=a, MANAGEMENT_HEALTH_DB_ENABLED=false];        calls: []
+environment: [SPRING_DATASOURCE_HIKARI_MAXIMUMPOOLSIZE=7];                          pool: 7
+environment: [SPRING_DATASOURCE_HIKARI_CONNECTION_TIMEOUT=250];                     shop (spring.datasource.hikari.connection-timeout)
+volumes: ["./application.yml:/config/application.yml"];                             shop (management.server.port)
+volumes: ["./application.properties:/config/application.properties"];               shop (spring.threads.virtual.enabled)
+""")
+  void aSpringSettingIsUsedOrMentioned(String shop, String expected) throws IOException {
+    project.write("application.yml", "management:\n  server:\n    port: 9090\n");
+    project.write("application.properties", "spring.threads.virtual.enabled = true\n");
+
+    assertThat(project.init(compose(shop)) + project.scenario()).contains(expected);
+  }
+
+  @Test
+  void anEnabledMbeanRegistryNeedsNoRemark() throws IOException {
+    assertThat(draft(compose("environment: [SERVER_TOMCAT_MBEANREGISTRY_ENABLED=true]")))
+        .doesNotContain("tomcat_threads");
+  }
+
   @Test
   void guessesOverrideNoRuntime() throws IOException {
     assertThat(draft(compose("environment: [SPRING_PROFILES_ACTIVE=a]")))

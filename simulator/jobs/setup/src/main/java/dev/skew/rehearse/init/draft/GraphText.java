@@ -107,8 +107,8 @@ final class GraphText {
       return workers == DEFAULT_WORKERS ? null : workers;
     }
     RuntimeDraft runtime = node.runtime.get();
-    long threads = runtime.stated("threads").orElse(1);
-    Optional<Integer> stated = runtime.stated("workers");
+    long threads = runtime.threads().orElse(1);
+    Optional<Integer> stated = runtime.workers();
     int least = runtime.hasProcesses() ? MIN_PROCESSES : runtime.stack().workers();
     int workers = stated.orElse(Load.size(busy / threads, least, MAX_WORKERS));
     if (stated.isEmpty() && workers == runtime.stack().workers()) {
@@ -126,7 +126,7 @@ final class GraphText {
 
   private Map<String, Object> service(Node node) {
     // A process with several threads stays responsive, so it is not replaced.
-    boolean hasThreads = node.runtime.flatMap(each -> each.stated("threads")).orElse(1) > 1;
+    boolean hasThreads = node.runtime.flatMap(RuntimeDraft::threads).orElse(1) > 1;
     List<String> callees = node.calls.stream().map(each -> each.to.name).toList();
     Map<String, Object> service =
         Entries.of(
@@ -142,6 +142,7 @@ final class GraphText {
             workers(node),
             "workerTimeout",
             hasThreads ? "none" : null);
+    node.runtime.ifPresent(each -> service.putAll(each.serviceKeys()));
     switch (node.role) {
       case INGRESS -> service.put("ingress", ingress(node));
       case CACHE -> service.put("cache", Entries.of("hitRatio", "90%"));

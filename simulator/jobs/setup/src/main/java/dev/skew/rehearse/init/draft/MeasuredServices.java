@@ -95,10 +95,11 @@ final class MeasuredServices {
               .filter(each -> each.equals(matched.get(node)) || isNamedAfter(each, node))
               .flatMap(each -> each.signs().stream())
               .toList();
-      node.runtime =
-          node.isServer() || !signs.isEmpty()
-              ? RuntimeDraft.of(node, signs, notes)
-              : Optional.empty();
+      if (node.isServer() || !signs.isEmpty()) {
+        node.runtime = RuntimeDraft.of(node, signs, notes);
+      } else {
+        SpringSettings.of(node).explainUnused(node.name, notes);
+      }
     }
   }
 

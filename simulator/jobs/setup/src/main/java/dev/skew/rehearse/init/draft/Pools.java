@@ -81,7 +81,7 @@ final class Pools {
     double busy = load.rate(caller) * call.share * load.seconds(call.to) / caller.instances();
     int needed = Load.size(busy, MIN_SIZE, MAX_SIZE);
     RuntimeDraft runtime = caller.runtime.filter(any -> isPooled(call.to.name)).orElse(null);
-    Optional<Integer> stated = runtime == null ? Optional.empty() : runtime.stated("pool");
+    Optional<Integer> stated = runtime == null ? Optional.empty() : runtime.pool();
     if (runtime != null
         && (stated.isPresent()
             || runtime.stack().pool() == 0

@@ -17,16 +17,31 @@ import java.util.stream.Stream;
  *
  * @param evidence names a metric or a variable, but never quotes an image or a command
  * @param settings its commands and its variables as {@code NAME=value}, without secrets
+ * @param spring empty for another stack
  */
-record RuntimeDraft(Stack stack, String evidence, List<String> settings) {
+record RuntimeDraft(
+    Stack stack, String evidence, List<String> settings, Optional<SpringSettings> spring) {
 
   /** The patterns backtrack, and the start of a text names the program and its options. */
   private static final int MAX_TEXT_LENGTH = 2_000;
 
-  private static final int MAX_SIZE = 100_000;
+  static final int MAX_SIZE = 100_000;
 
   /** Empty unless one stack has a stronger sign than the others, and that is more than a hint. */
   static Optional<RuntimeDraft> of(Node node, Collection<String> metrics, Notes notes) {
+    SpringSettings spring = SpringSettings.of(node);
+    Optional<RuntimeDraft> runtime = recognize(node, metrics, notes);
+    if (runtime.filter(each -> each.stack.runtime().equals(SpringSettings.RUNTIME)).isEmpty()) {
+      spring.explainUnused(node.name, notes);
+      return runtime;
+    }
+    spring.explain(node.name, metrics, notes);
+    return runtime.map(
+        each -> new RuntimeDraft(each.stack, each.evidence, each.settings, Optional.of(spring)));
+  }
+
+  private static Optional<RuntimeDraft> recognize(
+      Node node, Collection<String> metrics, Notes notes) {
     Component component = node.component;
     List<String> commands =
         settings(component, Setting.Origin.ARGUMENTS)
@@ -82,7 +97,7 @@ record RuntimeDraft(Stack stack, String evidence, List<String> settings) {
           "Runtimes whose evidence also fits other stacks",
           "%s (%s)".formatted(node.name, best.stack().runtime()));
     }
-    return Optional.of(new RuntimeDraft(best.stack(), describe(best), settings));
+    return Optional.of(new RuntimeDraft(best.stack(), describe(best), settings, Optional.empty()));
   }
 
   private static Stream<Setting> settings(Component component, Setting.Origin... origins) {
@@ -102,8 +117,28 @@ record RuntimeDraft(Stack stack, String evidence, List<String> settings) {
     };
   }
 
+  Optional<Integer> workers() {
+    return spring.flatMap(SpringSettings::workers).or(() -> stated("workers"));
+  }
+
+  /** Of each worker. */
+  Optional<Integer> threads() {
+    return stated("threads");
+  }
+
+  Optional<Integer> pool() {
+    return spring.flatMap(SpringSettings::pool).or(() -> stated("pool"));
+  }
+
+  /**
+   * The keys of the service, besides its workers, in which its settings differ from the runtime.
+   */
+  Map<String, Object> serviceKeys() {
+    return spring.map(each -> each.serviceKeys(stack)).orElse(Map.of());
+  }
+
   /** A number that its settings state; the key is one of {@link Stack#sizes}. */
-  Optional<Integer> stated(String key) {
+  private Optional<Integer> stated(String key) {
     return stack.sizes().getOrDefault(key, List.of()).stream()
         .flatMap(pattern -> settings.stream().flatMap(each -> pattern.matcher(each).results()))
         .map(each -> each.group(1))
