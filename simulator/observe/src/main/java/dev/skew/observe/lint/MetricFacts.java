@@ -47,6 +47,7 @@ public interface MetricFacts extends Plugin {
    *       name {@code PREFIX_*:LABEL} stands for a label.
    *   <li>{@code +unsure}: many installations differ, so a limit or a removal is only worth a note
    *   <li>{@code +complete:EXPORTER}: all its metrics with the name {@code PREFIX_*} are listed
+   *   <li>{@code +needs:SETTING}: it exists only with a setting that is off by default
    *   <li>{@code +sparse}: its series exist only while something is the case
    *   <li>{@code +backoff:T +backoff-max:T +per:LABEL}: it counts restarts whose delay doubles
    * </ul>

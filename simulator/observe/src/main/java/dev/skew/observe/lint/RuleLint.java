@@ -20,6 +20,7 @@ public final class RuleLint {
           new MatchingCheck(),
           new SelectorCheck(),
           new RemovedCheck(),
+          new OptInCheck(),
           new RangeCheck(),
           new TimestampCheck(),
           new GaugeCheck(),
