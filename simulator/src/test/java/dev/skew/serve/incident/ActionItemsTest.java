@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ActionItemsTest {
 
   private static final Optional<Replayed> CAUSE = Optional.of(Replayed.CAUSE);
-  private static final Function<Scenario, Optional<String>> NO_LIMIT = any -> Optional.empty();
 
   private static final String SHOP =
       """
@@ -145,7 +144,8 @@ class ActionItemsTest {
     var alerting =
         new AlertingConfig(own.alerting().rules(), List.of(), Optional.of(routing), Set.of());
     var replay =
-        new ActionItems(MACHINES, own.request(), alerting, Optional.empty(), CAUSE, NO_LIMIT);
+        new ActionItems(
+            MACHINES, own.request(), alerting, Optional.empty(), CAUSE, any -> Optional.empty());
 
     var all = replay.compare(List.of("alert app_build_info{version=\"v2.2.0\"}"), new Simulation());
 
@@ -202,7 +202,7 @@ class ActionItemsTest {
         AlertingConfig.of(rules),
         Optional.empty(),
         CAUSE,
-        NO_LIMIT);
+        any -> Optional.empty());
   }
 
   @Test
@@ -378,6 +378,6 @@ class ActionItemsTest {
         rules,
         Optional.of(recorded),
         isSymptom ? Optional.of(Replayed.SYMPTOM) : CAUSE,
-        NO_LIMIT);
+        any -> Optional.empty());
   }
 }
