@@ -1,4 +1,5 @@
-# celery-exporter. It reads the broker, so its series outlast the workers and come from the queue.
+# celery-exporter. It reads the broker, so its series come from the queue. From model 5 on, the counters of
+# succeeded and failed tasks end ten minutes after the last worker (see PurgedCounters).
 # The task is named after the queue.
 # Source: danihodovic/celery-exporter, src/exporter.py.
 - { name: celery_queue_length, signal: queue_depth, labels: &queue { queue_name: "${queue}" } }

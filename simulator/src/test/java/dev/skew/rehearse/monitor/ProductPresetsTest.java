@@ -109,6 +109,39 @@ class ProductPresetsTest {
     assertThat(RUN.series("sidekiq_jobs_executed_total", 70)).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {4, 5})
+  void celerysCountersEndTenMinutesAfterTheWorkersFromModel5(int model) {
+    ScrapedScenario run =
+        ScrapedScenario.of(
+"""
+name: tasks
+model: %d
+duration: 13m
+monitoring: { scrape_interval: 15s, metrics: [{ preset: celery, services: [emails] }] }
+topology:
+  nodes:
+    - { role: service, service: web }
+    - { role: service, service: emails }
+    - { role: service, service: mailer }
+services:
+  graph:
+    - { name: web, endpoints: [{ name: GET /, calls: [emails] }] }
+    - { name: emails, messageQueue: { consumer: mailer } }
+    - { name: mailer }
+workloads: [{ name: users, target: services, start: 2s, stop: 20s, open: { rate: 2/s } }]
+timeline: [{ at: 40s, for: 11m, fault: chaos node crash --kind kill --nodes mailer-0 }]
+"""
+                .formatted(model));
+    String succeeded = "celery_task_succeeded_total";
+    double before = run.sum(succeeded, 620);
+
+    assertThat(before).isPositive();
+    assertThat(run.series(succeeded, 680)).hasSize(model == 4 ? 1 : 0);
+    assertThat(run.sum("celery_task_sent_total", 680)).isEqualTo(before);
+    assertThat(run.series(succeeded + " == " + (model == 4 ? before : 0), 770)).hasSize(1);
+  }
+
   @Test
   void hitsAndMissesFollowTheHitRatio() {
     double hits = RUN.sum("redis_keyspace_hits_total", 70);

@@ -3,6 +3,7 @@ package dev.skew.rehearse.monitor;
 import dev.skew.observe.binding.Binding;
 import dev.skew.observe.binding.BoundExporter;
 import dev.skew.observe.binding.PossibleSignals;
+import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.history.ScheduledMetrics;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Exporter;
@@ -23,12 +24,22 @@ final class BoundSeries {
 
   private BoundSeries() {}
 
-  /** The signals of a probe belong to the target of its URL, and all others to the process. */
-  static Exporter exporter(
-      Scenario scenario, DiscoveredTarget target, Consumer<SignalSink> source) {
-    return exporter(bindingsOf(scenario, target), target, source);
+  /** The exporters of a running process. */
+  static List<Exporter> exporters(
+      Scenario scenario, DiscoveredTarget target, MachineClock clock, Consumer<SignalSink> source) {
+    List<Binding> all = bindingsOf(scenario, target);
+    List<Binding> purged =
+        all.stream()
+            .filter(each -> PurgedCounters.includes(each, target.service(), scenario))
+            .toList();
+    Exporter lasting =
+        exporter(all.stream().filter(each -> !purged.contains(each)).toList(), target, source);
+    return purged.isEmpty()
+        ? List.of(lasting)
+        : List.of(lasting, exporter(purged, target, new PurgedCounters(source, clock)));
   }
 
+  /** The signals of a probe belong to the target of its URL, and all others to the process. */
   private static Exporter exporter(
       List<Binding> bindings, DiscoveredTarget target, Consumer<SignalSink> source) {
     return new BoundExporter(
@@ -49,7 +60,9 @@ final class BoundSeries {
       private long atMillis;
       private final Exporter exporter =
           exporter(
-              scenario, target, sink -> source.collectScheduled(target.service(), atMillis, sink));
+              bindingsOf(scenario, target),
+              target,
+              sink -> source.collectScheduled(target.service(), atMillis, sink));
 
       @Override
       public void collect(long millis, MetricSink sink) {

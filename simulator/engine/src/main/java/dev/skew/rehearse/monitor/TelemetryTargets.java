@@ -213,8 +213,9 @@ public final class TelemetryTargets {
         all.add(join(system.exporter(server, clock), system.inHouseExporter(server, clock)));
       }
       if (system instanceof SignalSource source) {
-        all.add(
-            BoundSeries.exporter(scenario, target, sink -> source.collect(server, clock, sink)));
+        all.addAll(
+            BoundSeries.exporters(
+                scenario, target, clock, sink -> source.collect(server, clock, sink)));
       }
       return all;
     }

@@ -89,6 +89,16 @@ public record MetricSettings(List<Entry> entries) {
     return all;
   }
 
+  /** Whether a service has a metric from a preset, without an own binding that replaces it. */
+  public boolean isFromPreset(String preset, String metric, String service) {
+    List<Entry> exporting =
+        entries.stream()
+            .filter(entry -> entry.appliesTo(service) && entry.exports(metric))
+            .toList();
+    return !exporting.isEmpty()
+        && exporting.stream().allMatch(entry -> entry.preset.equals(preset));
+  }
+
   /** The bindings that any service has. */
   public List<Binding> allBindings(Model model) {
     return Stream.concat(

@@ -107,7 +107,11 @@ public enum ModelFeature {
   /** {@code chaos scrape drop} is refused for a job or a node without scrape targets. */
   DROPS_NEED_TARGETS(Model.V5),
   /** Sampled workloads send every request while a resource is near its limit. */
-  FULL_TRAFFIC_AT_LIMITS(Model.V5);
+  FULL_TRAFFIC_AT_LIMITS(Model.V5),
+  /**
+   * The preset {@code celery} loses the task counters of workers that have been gone for a while.
+   */
+  PURGED_TASK_COUNTERS(Model.V5);
 
   private final Model first;
 
