@@ -62,7 +62,6 @@ public final class HistoryLoader {
       String position = "selector " + (i + 1) + " of " + reads.size();
       try {
         download(read, interval, position);
-
       } catch (SelectorTooLargeException e) {
         refused.add(new MissingData.Refused(read.matchers(), String.valueOf(e.getMessage())));
         warnings.add(

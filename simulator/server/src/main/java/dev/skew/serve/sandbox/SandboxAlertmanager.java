@@ -8,7 +8,6 @@ import dev.skew.rehearse.shell.Alertmanager;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.serve.training.Attempt;
-import dev.skew.world.raft.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
