@@ -108,7 +108,7 @@ public final class MapText {
       case EQUIVALENT ->
           "like " + result.standIn().orElseThrow().name() + ", which ran in its place";
       case SMALLER ->
-          "smaller than " + result.standIn().orElseThrow().name() + ", which did no harm";
+          "smaller than " + result.standIn().orElseThrow().name() + ", which harmed no requests";
       case RARE_JOB -> "its job runs less than hourly";
       case REFUSED -> "it found nothing to change";
       case ABORTED -> "a run ended early, or did not inject it";

@@ -64,19 +64,23 @@ class CoverageMapTest {
     JsonNode report = files.json(TUNE + " --require coverage>=90%,silent-harm<=100%");
 
     assertThat(report.at("/summary/1").asText())
-        .matches("7 of 1\\d failures that hurt users page nobody.");
+        .matches("8 of 1\\d failures that hurt users page nobody.");
     assertThat(with(report, "gap"))
         .containsExactly(
             "app-stalled-orders",
             "app-very-slow-orders",
             "app-backends-down-orders",
             "app-backend-down-orders",
+            "host-oom-loop-orders",
             "host-reboot-loop-orders",
             "app-restart-loop-orders",
             "app-few-errors-orders");
     assertThat(with(report, "page-without-harm"))
         .containsExactlyInAnyOrder(
-            "app-backend-down-payments", "host-down-payments", "host-reboot-loop-payments");
+            "app-backend-down-payments",
+            "host-oom-loop-payments",
+            "host-down-payments",
+            "host-reboot-loop-payments");
     JsonNode down = failure(report, "app-backends-down-orders");
     assertThat(down.at("/harm/share").asDouble()).isEqualTo(1);
     assertThat(down.at("/catcher/expr").asText()).isEqualTo("max by (job) (up) == 0");

@@ -54,7 +54,11 @@ class FaultAccountingTest {
     files.rules("idle.yml", "alert: Idle, expr: 'sum(rate(http_requests_total[2m])) == 0'");
 
     assertThat(files.run("tune idle.yml --dry-run" + SYSTEM).out())
-        .contains("host-reboot-loop-search", "app-restart-loop-search", "faults start after 7m");
+        .contains(
+            "host-reboot-loop-search",
+            "app-restart-loop-search",
+            "host-oom-loop-search",
+            "faults start after 7m");
   }
 
   @Test

@@ -107,7 +107,7 @@ public final class TuneCommand extends CliCommand {
   @Option(
       names = "--allow-untested",
       description =
-          "Let --require pass although some rules are skipped, too long or match no series.")
+          "Let --require pass although some faults are not tested, or some rules are skipped, too long or match no series.")
   private boolean allowsUntested;
 
   @Option(

@@ -79,6 +79,7 @@
       once: true
       moves: node_vmstat_oom_kill
     - name: host-oom-loop
+      mapped: true
       description: one server leaks memory and is killed about every minute
       command: chaos host memory-leak --process server --rate 1GiB/s --nodes ${first}
       moves: node_vmstat_oom_kill|node_systemd_service_restart_total|process_(start_time|resident_memory).*
