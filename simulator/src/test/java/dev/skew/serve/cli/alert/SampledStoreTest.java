@@ -69,7 +69,7 @@ class SampledStoreTest {
 
     var report =
         skew.json(
-            "tune rules.yml --system busy.yaml --routine off --seeds 1..1 --faults app-traffic-high");
+            "tune rules.yml --system busy.yaml --routine off --seeds 1..2 --faults app-traffic-high");
 
     var fault = report.findParent("reasonText");
     assertThat(fault.path("outcome").asText()).isEqualTo(outcome);
