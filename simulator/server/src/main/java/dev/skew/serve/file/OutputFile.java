@@ -6,9 +6,11 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import java.io.BufferedWriter;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * New contents for a file. They go to a temporary file beside it, which {@link #commit} renames, so
  * a reader sees either the old file or the whole new one. Closing without a commit discards them.
+ *
+ * <p>A file that cannot be renamed over, such as one that is mounted into a container, is
+ * overwritten from the complete temporary file instead.
  *
  * <p>Every failure is an {@link OutputException}. It is unchecked, so a {@code PrintWriter} cannot
  * swallow it.
@@ -52,6 +58,7 @@ public final class OutputFile implements AutoCloseable {
   /** The attributes of the old file, if the new one inherits them. */
   private final @Nullable PosixFileAttributes inherited;
 
+  private @Nullable ReportingStream stream;
   private @Nullable Writer writer;
   private boolean isCommitted;
 
@@ -90,11 +97,20 @@ public final class OutputFile implements AutoCloseable {
       if (isDescriptor(target) || (Files.exists(target) && !Files.isRegularFile(target))) {
         return new OutputFile(file, file, file, null);
       }
+      if (Files.exists(target) && !Files.isWritable(target.resolveSibling(""))) {
+        return stagedElsewhere(file, extension);
+      }
       PosixFileAttributes old = attributesOf(target);
       return new OutputFile(file, target, createBeside(target, extension, old != null), old);
     } catch (IOException e) {
       throw new OutputException(file, e);
     }
+  }
+
+  /** For an existing file in a directory that allows no new one. */
+  static OutputFile stagedElsewhere(Path file, String extension) throws IOException {
+    Path elsewhere = Path.of(System.getProperty("java.io.tmpdir")).resolve(file.getFileName());
+    return new OutputFile(file, followLinks(file), createBeside(elsewhere, extension, true), null);
   }
 
   /** A file whose name Skew has chosen. It replaces a symbolic link, which could lead anywhere. */
@@ -176,8 +192,8 @@ public final class OutputFile implements AutoCloseable {
   public Writer writer() {
     if (writer == null) {
       try {
-        OutputStream out = new ReportingStream(Files.newOutputStream(staged, APPEND));
-        writer = new BufferedWriter(new OutputStreamWriter(out, UTF_8));
+        stream = new ReportingStream(Files.newOutputStream(staged, APPEND));
+        writer = new BufferedWriter(new OutputStreamWriter(stream, UTF_8));
       } catch (IOException e) {
         throw new OutputException(name, e);
       }
@@ -217,6 +233,10 @@ public final class OutputFile implements AutoCloseable {
   }
 
   private void moveIntoPlace() throws IOException {
+    if (!staged.resolveSibling(target.getFileName()).equals(target)) {
+      overwrite();
+      return;
+    }
     // Without this, a power loss can leave an empty file under the new name.
     try (FileChannel channel = FileChannel.open(staged, APPEND)) {
       channel.force(true);
@@ -224,7 +244,36 @@ public final class OutputFile implements AutoCloseable {
     if (inherited != null) {
       inherit(inherited);
     }
-    Files.move(staged, target, StandardCopyOption.ATOMIC_MOVE);
+    try {
+      Files.move(staged, target, StandardCopyOption.ATOMIC_MOVE);
+    } catch (FileSystemException e) {
+      if (inherited == null) {
+        throw e;
+      }
+      overwrite();
+    }
+  }
+
+  /** Takes any further space first, so that a full disk leaves the old contents. */
+  private void overwrite() throws IOException {
+    try (FileChannel channel = FileChannel.open(target, StandardOpenOption.WRITE);
+        InputStream surplus = Files.newInputStream(staged)) {
+      long oldSize = channel.size();
+      long newSize = Files.size(staged);
+      surplus.skipNBytes(Math.min(oldSize, newSize));
+      try {
+        surplus.transferTo(Channels.newOutputStream(channel.position(oldSize)));
+      } catch (IOException e) {
+        channel.truncate(oldSize);
+        throw e;
+      }
+      Files.copy(staged, Channels.newOutputStream(channel.position(0)));
+      channel.truncate(newSize);
+    }
+    if (stream != null) {
+      stream.continueIn(target);
+    }
+    Files.delete(staged);
   }
 
   private void inherit(PosixFileAttributes old) throws IOException {
@@ -304,6 +353,11 @@ public final class OutputFile implements AutoCloseable {
   private final class ReportingStream extends FilterOutputStream {
     ReportingStream(OutputStream out) {
       super(out);
+    }
+
+    void continueIn(Path file) throws IOException {
+      out.close();
+      out = Files.newOutputStream(file, APPEND);
     }
 
     @Override

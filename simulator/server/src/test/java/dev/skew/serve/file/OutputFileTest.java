@@ -39,6 +39,22 @@ class OutputFileTest {
     assertThat(directory.toFile().list()).containsExactly("rules.yml");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "longer than before"})
+  void aFileThatCannotBeReplacedIsOverwrittenAtTheCommit(String text) throws IOException {
+    Path sameFile = Files.createLink(directory.resolve("mounted.yml"), file);
+    try (OutputFile output = OutputFile.stagedElsewhere(file, "")) {
+      output.writer().append(text).flush();
+      assertThat(file).hasContent("old");
+
+      output.commit();
+      output.writer().append("!");
+      assertThat(output.path()).doesNotExist();
+    }
+
+    assertThat(sameFile).hasContent(text + "!");
+  }
+
   @Test
   void theContentsAppearAtTheCommitAndCanThenGrow() throws IOException {
     try (OutputFile output = OutputFile.named(file)) {
