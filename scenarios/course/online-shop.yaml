@@ -120,4 +120,5 @@ kubernetes:
       spec: { hard: { requests.cpu: "7", requests.memory: 7Gi } }
 
 workloads:
-  - { name: users, target: services, start: 15s, open: { rate: 100/s, sample: 5/s, sessions: 100 }, requests: { timeout: 10s } }
+  # A drill needs the symptoms of a fault but not their exact size, so it keeps to the cheaper sample.
+  - { name: users, target: services, start: 15s, open: { rate: 100/s, sample: 5/s, fullUpTo: 1/s, sessions: 100 }, requests: { timeout: 10s } }
