@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SampledBottlenecksTest {
 
   private static final double TOLERANCE = 0.05;
-  private static final int SEEDS = 6;
+  private static final int SEEDS = 16;
   private static final int FIRST_SYSTEM = Integer.getInteger("skew.seed", 101);
   private static final int SYSTEMS = Soak.ENABLED ? 20 : 1;
 

@@ -124,6 +124,10 @@ public final class DirectConnections implements Frontend {
 
   private boolean connectOther(Sample<Pool> sample) {
     Pool pool = sample.client;
+    if (pool.settings.limit() == 0 && program.sampling().isSuspended()) {
+      // The client of the last sample would keep connections that all clients should compete for.
+      return false;
+    }
     Postgres server = control.running().orElse(null);
     Backend backend = server == null || !mayOpen(pool, pool.busy) ? null : take(server, pool);
     if (backend != null) {

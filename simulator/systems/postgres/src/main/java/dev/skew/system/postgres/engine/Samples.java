@@ -22,7 +22,7 @@ public final class Samples<C> {
    * The others end with the first, so a sample shows too few busy sessions. For statements that are
    * longer than this, monitoring would notice.
    */
-  private static final long LONG_NANOS = 50 * SimTime.MILLISECOND;
+  static final long LONG_NANOS = 50 * SimTime.MILLISECOND;
 
   /** A simulated request. */
   public static final class Sample<C> {

@@ -120,6 +120,9 @@ public final class Statements {
       next.run();
       return;
     }
+    if (scanNanos > Samples.LONG_NANOS) { // before further samples take connections in bursts
+      server.program().sampling().suspendIfAllowed();
+    }
     server.statistics().add(Stat.SEQ_SCAN, backend.weight);
     backend.blocks = countScan(tableBlocks() * backend.weight);
     backend.waitsFor = uncachedShare() > 0 ? Backend.Wait.DATA_FILE : Backend.Wait.NONE;
