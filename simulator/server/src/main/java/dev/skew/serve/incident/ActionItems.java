@@ -125,6 +125,9 @@ public record ActionItems(
                   failed == 0 ? "" : failed + " requests failed and ", String.join(", ", names));
     }
     String summary = tally.describe() + "; " + paged;
+    if (!run.report().warnings().isEmpty()) {
+      summary += ". " + String.join(" ", run.report().warnings());
+    }
     if (before == null) {
       return new Outcome(item, "", "", summary, tally, delay);
     }
