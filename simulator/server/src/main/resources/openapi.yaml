@@ -3697,6 +3697,9 @@ components:
     TooMany: { description: A rate or concurrency limit was exceeded; retry later., content: *problem }
     Interrupted: { description: The server stopped before the job finished; submit the job again., content: *problem }
     Unavailable: { description: "The sandbox is recovering, the journal is unavailable or the request timed out; retry later.", content: *problem }
+    ImitatedApiError:
+      description: The request failed for the same reason as on other routes with this status. The body can have the format of the imitated program.
+      content: *anyError
     SlowBody: { description: The request body did not arrive in time., content: *problem }
     InternalError: { description: The server has failed; its log has the cause., content: *problem }
     KubernetesResult:

@@ -58,9 +58,12 @@ public record OpenApi(JsonNode document) {
     }
     ObjectNode responses = operation.withObjectProperty("responses");
     shared.forEach(
-        (status, name) ->
-            responses.putIfAbsent(
-                status, responses.objectNode().put("$ref", "#/components/responses/" + name)));
+        (status, name) -> {
+          // An imitated API reports most errors in the format of its program.
+          String response = path.endsWith("/{path}") ? "ImitatedApiError" : name;
+          responses.putIfAbsent(
+              status, responses.objectNode().put("$ref", "#/components/responses/" + response));
+        });
   }
 
   /** The document of a server whose routes start with a base path, which may be empty. */
