@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A change that a postmortem proposes, as one line. {@code action-items.yaml} has its kinds. */
@@ -18,14 +19,22 @@ record ActionItem(String text, String edits) {
 
   static ActionItem of(@Nullable String line) {
     String text = line == null ? "" : line.strip();
+    return parse(text)
+        .orElseThrow(
+            () ->
+                IncidentException.invalid(
+                    "'%s' is not an action item; use one of %s"
+                        .formatted(text, KINDS.stream().map(kind -> kind.get("form")).toList())));
+  }
+
+  /** Empty if the text has the form of no kind. */
+  static Optional<ActionItem> parse(String text) {
     for (Map<?, ?> kind : KINDS) {
       if (text.length() <= 1_000 && text.matches((String) kind.get("pattern"))) {
-        return new ActionItem(text, String.valueOf(kind.get("edits")));
+        return Optional.of(new ActionItem(text, String.valueOf(kind.get("edits"))));
       }
     }
-    throw IncidentException.invalid(
-        "'%s' is not an action item; use one of %s"
-            .formatted(text, KINDS.stream().map(kind -> kind.get("form")).toList()));
+    return Optional.empty();
   }
 
   /** The expression of a new alert, and its duration; empty for another item. */

@@ -259,6 +259,9 @@ public record ActionItems(
       }
       String service = recorded.map(RecordedImpact::service).orElse("");
       String item = suggestion.replace("${service}", service);
+      if (ActionItem.parse(item).isEmpty()) {
+        continue; // the record names no service
+      }
       try {
         var unused = variant(List.of(item));
         fitting.add(item);
