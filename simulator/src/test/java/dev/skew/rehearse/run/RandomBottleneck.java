@@ -77,10 +77,6 @@ final class RandomBottleneck {
     return template.replace("<sample>", ", sample: %d/s".formatted(sample));
   }
 
-  double load() {
-    return load;
-  }
-
   /** Adds the resource to the system, and returns the command that loads it. */
   private String faultOn(Resource resource) {
     return switch (resource) {

@@ -27,7 +27,7 @@ class SampledBottlenecksTest {
 
   private static final double TOLERANCE = 0.05;
   private static final int SEEDS = 16;
-  private static final int FIRST_SYSTEM = Integer.getInteger("skew.seed", 101);
+  private static final int FIRST_SYSTEM = Integer.getInteger("skew.seed", 201);
   private static final int SYSTEMS = Soak.ENABLED ? 20 : 1;
 
   /** Three connections serve at most 300 of the 400 requests per second. */
