@@ -116,6 +116,24 @@ class SampledBottlenecksTest {
   }
 
   @Test
+  void model4KeepsToTheSampleWhileItsWorkloadIsStopped() {
+    String scenario =
+        """
+        name: stop
+        model: 4
+        duration: 90s
+        topology: {nodes: [{role: service, service: api}]}
+        services: {graph: [{name: api, concurrency: 2, work: 20ms}]}
+        workloads: [{name: u, target: services, start: 10s, stop: 40s, open: {rate: 200/s, sample: 10/s}}]
+        timeline: [{at: 3s, fault: chaos service overload --service api --rate 300/s}]
+        """;
+
+    assertThat(run(scenario, 1).report().traceHash())
+        .as("the hash of 1.0.0")
+        .isEqualTo("7f17a16f8bf744c7");
+  }
+
+  @Test
   void aRateAboveFullUpToKeepsTheSampleAndWarns() {
     String capped = POOLER.replace("sample: 50/s", "sample: 50/s, fullUpTo: 399/s");
 

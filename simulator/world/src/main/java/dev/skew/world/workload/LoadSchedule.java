@@ -25,6 +25,7 @@ final class LoadSchedule {
     this.timers = timers;
     this.sessions = sessions;
     this.arrivals = setup.seed().fork("arrivals", setup.id().name()).random();
+    reportRate();
   }
 
   boolean isRunning() {
@@ -74,7 +75,6 @@ final class LoadSchedule {
 
   private void halt() {
     running = false;
-    reportRate();
     for (Session session : sessions) {
       session.cancelBegin(timers);
     }
@@ -112,11 +112,10 @@ final class LoadSchedule {
     }
   }
 
+  /** A restriction also holds while the load is stopped, because servers can still be busy then. */
   private void reportRate() {
     if (setup.profile().arrival() instanceof Arrival.OpenLoop open && open.isSampled()) {
-      setup
-          .sampling()
-          .restrict(setup.id(), running && !open.maySendAll(loadFactor, timers.nowNanos()));
+      setup.sampling().restrict(setup.id(), !open.maySendAll(loadFactor, timers.nowNanos()));
     }
   }
 
