@@ -134,12 +134,6 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>dev.skew</groupId>
-          <artifactId>skew-host</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
           <groupId>org.apache.pekko</groupId>
           <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
           <scope>test</scope>
