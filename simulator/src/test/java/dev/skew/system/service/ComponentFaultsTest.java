@@ -50,7 +50,8 @@ class ComponentFaultsTest {
   @Test
   void aSampledLineStatesItsCount() {
     String sampled =
-        SmallShop.SCENARIO.replace("open: { rate: 6/s }", "open: { rate: 600/s, sample: 6/s }");
+        SmallShop.SCENARIO.replace(
+            "open: { rate: 6/s }", "open: { rate: 600/s, sample: 6/s, fullUpTo: 6/s }");
     try (SmallShop shop = new SmallShop(TestScenarios.read(sampled))) {
       shop.service("certificate --service ingress --expires-in 0s");
 
