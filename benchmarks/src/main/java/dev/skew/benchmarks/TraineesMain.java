@@ -1,9 +1,9 @@
 package dev.skew.benchmarks;
 
 import dev.skew.benchmarks.Trainee.Result;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.rehearse.course.Level;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.Level;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -102,12 +102,10 @@ class ArchitectureTest {
       List.of(
           // The Java API exposes its merge policy.
           "rehearse.scenario.StoreSettings",
-          // A session's position is a GTID set.
-          "world.workload.Session",
           // Tables hash values as the store does, so that they can be joined with its conflicts.
           "observe.table.WrittenValue",
           // The cost ledger prices the store's conflicts.
-          "rehearse.ledger.ConflictCounter");
+          "alerts.ledger.ConflictCounter");
 
   @ArchTest
   static void packagesHaveNoCycles(JavaClasses classes) {

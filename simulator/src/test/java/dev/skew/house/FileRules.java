@@ -14,16 +14,16 @@ final class FileRules {
   /** The classes that may open a file for writing. Others use {@code OutputFile}. */
   private static final List<String> WRITERS =
       List.of(
-          "serve.file.OutputFile",
+          "runs.file.OutputFile",
           // They open only a lock file.
           "serve.agent.ResultsFile",
           "serve.cli.connect.ToolFiles",
           "serve.journal.FileJournal",
           // They write scratch files in the temporary directory.
-          "rehearse.incident.read.SlackExport",
+          "incidents.read.SlackExport",
           "serve.cli.scenario.InitRenderer",
           // It only appends lines, and its reader skips a partial one.
-          "serve.training.ProgressFile",
+          "training.progress.ProgressFile",
           // It renames a complete snapshot, and must fail rather than replace a file.
           "serve.journal.JournalBackup",
           // Only the build runs it.

@@ -2,6 +2,8 @@ package dev.skew.rehearse.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
@@ -16,9 +18,7 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
-import dev.skew.rehearse.tune.trial.TuningTrial;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.serve.cli.input.ScenarioFile;
+import dev.skew.runs.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

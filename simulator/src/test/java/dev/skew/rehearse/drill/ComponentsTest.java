@@ -3,11 +3,11 @@ package dev.skew.rehearse.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.drill.Components.Component;
 import dev.skew.rehearse.drill.Components.Kind;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BundledText;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.Responder;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Soak;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.Responder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

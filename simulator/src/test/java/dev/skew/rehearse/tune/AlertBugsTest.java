@@ -3,14 +3,14 @@ package dev.skew.rehearse.tune;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.tune.advice.Tuning;
-import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
-import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.testkit.Soak;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.skew.rehearse.tune;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.trial.Experiment;
+import dev.skew.alerts.trial.NamedFault;
 import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.tune.trial.Experiment;
-import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.world.fault.Quantities;
 import java.io.IOException;
 import java.nio.file.Files;

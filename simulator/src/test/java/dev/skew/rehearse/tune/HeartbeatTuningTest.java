@@ -2,12 +2,12 @@ package dev.skew.rehearse.tune;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.trial.Score;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.tune.advice.Tuning;
-import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
-import dev.skew.rehearse.tune.trial.Score;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

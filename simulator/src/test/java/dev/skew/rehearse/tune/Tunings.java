@@ -2,6 +2,13 @@ package dev.skew.rehearse.tune;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.advice.Tuner;
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.advice.Tuning.Seeds;
+import dev.skew.alerts.trial.Experiment;
+import dev.skew.alerts.trial.RoutineRates;
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
@@ -16,14 +23,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.advice.Tuner;
-import dev.skew.rehearse.tune.advice.Tuning;
-import dev.skew.rehearse.tune.advice.Tuning.RuleTuning;
-import dev.skew.rehearse.tune.advice.Tuning.Seeds;
 import dev.skew.rehearse.tune.rule.RuleSet;
-import dev.skew.rehearse.tune.trial.Experiment;
-import dev.skew.rehearse.tune.trial.RoutineRates;
-import dev.skew.rehearse.tune.trial.TuningTrial;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

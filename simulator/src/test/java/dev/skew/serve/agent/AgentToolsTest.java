@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.rehearse.course.Responder;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.Responder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

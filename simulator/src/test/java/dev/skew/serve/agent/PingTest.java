@@ -3,9 +3,9 @@ package dev.skew.serve.agent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.testkit.Poll;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.Terminal.Answer;
-import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.http.Server;

@@ -3,10 +3,10 @@ package dev.skew.serve.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.DrillFiles;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.http.scenario.ProjectScenario;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.DrillFiles;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

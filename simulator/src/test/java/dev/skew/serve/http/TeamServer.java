@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.rehearse.course.DrillFiles;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.serve.journal.PostgresServer;
 import dev.skew.testkit.FreePorts;
 import dev.skew.testkit.Poll;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.DrillFiles;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;

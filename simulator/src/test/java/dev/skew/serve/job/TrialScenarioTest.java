@@ -2,6 +2,10 @@ package dev.skew.serve.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.advice.Tuner;
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.trial.Experiment;
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
@@ -9,11 +13,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.advice.Tuner;
-import dev.skew.rehearse.tune.advice.Tuning;
 import dev.skew.rehearse.tune.rule.RuleSet;
-import dev.skew.rehearse.tune.trial.Experiment;
-import dev.skew.rehearse.tune.trial.TuningTrial;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,10 +4,10 @@ import dev.skew.SeededProperties
 import dev.skew.observe.pager.Routing
 import dev.skew.rehearse.compose.ScenarioSections
 import dev.skew.rehearse.simulation.Simulation
-import dev.skew.rehearse.tune.advice.{Tuner, Tuning, TuningPlan}
-import dev.skew.rehearse.tune.coverage.{CoverageMap, FaultResult}
-import dev.skew.rehearse.tune.coverage.FaultResult.Outcome
-import dev.skew.rehearse.tune.trial.RoutineRates
+import dev.skew.alerts.advice.{Tuner, Tuning, TuningPlan}
+import dev.skew.alerts.coverage.{CoverageMap, FaultResult}
+import dev.skew.alerts.coverage.FaultResult.Outcome
+import dev.skew.alerts.trial.RoutineRates
 import dev.skew.testkit.Soak
 import java.util.Optional
 import org.scalacheck.{Gen, Shrink}

@@ -1,6 +1,6 @@
 package dev.skew.serve.agent;
 
-import dev.skew.rehearse.course.CourseDrill;
+import dev.skew.training.course.CourseDrill;
 import java.util.Optional;
 
 /** A drill with the seed that selects its incident. */

@@ -1,9 +1,9 @@
 package dev.skew.serve.agent;
 
 import dev.skew.kernel.text.Suggestions;
-import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.shell.Columns;
-import dev.skew.serve.training.Attempt;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.progress.Attempt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

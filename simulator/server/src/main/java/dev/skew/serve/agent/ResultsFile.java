@@ -1,7 +1,7 @@
 package dev.skew.serve.agent;
 
 import dev.skew.kernel.text.JsonText;
-import dev.skew.serve.file.OutputFile;
+import dev.skew.runs.file.OutputFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;

@@ -1,18 +1,18 @@
 package dev.skew.serve.agent;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.rehearse.course.Responder;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.DrillSession;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.serve.result.DisplayText;
-import dev.skew.serve.training.DrillTool;
-import dev.skew.serve.training.Notice;
-import dev.skew.serve.training.NoticeWatch;
+import dev.skew.runs.result.DisplayText;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.Responder;
+import dev.skew.training.progress.DrillTool;
+import dev.skew.training.progress.Notice;
+import dev.skew.training.progress.NoticeWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.skew.serve.http;
 
 import dev.skew.rehearse.catalog.Catalog;
-import dev.skew.rehearse.course.Course;
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.serve.cluster.ClusterMetrics;
 import dev.skew.serve.http.content.DocsPage;
@@ -61,6 +60,7 @@ import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Pacer;
 import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.training.course.Course;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

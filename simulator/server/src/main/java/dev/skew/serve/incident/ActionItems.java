@@ -1,5 +1,6 @@
 package dev.skew.serve.incident;
 
+import dev.skew.alerts.coverage.PresumedPages;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.alert.RuleFile;
@@ -18,7 +19,6 @@ import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.rehearse.tune.coverage.PresumedPages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

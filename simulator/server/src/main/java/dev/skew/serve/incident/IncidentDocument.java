@@ -11,7 +11,7 @@ import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.incident.metrics.Ranking;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.runs.result.DisplayText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -2,9 +2,9 @@ package dev.skew.serve.incident;
 
 import com.samskivert.mustache.Mustache;
 import dev.skew.rehearse.incident.ReplayCheck;
-import dev.skew.rehearse.review.HtmlPage;
+import dev.skew.runs.page.HtmlPage;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.incident.IncidentDocument.Event;
-import dev.skew.serve.result.DisplayText;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

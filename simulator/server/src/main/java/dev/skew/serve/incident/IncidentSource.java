@@ -1,13 +1,13 @@
 package dev.skew.serve.incident;
 
+import dev.skew.incidents.read.TimelineFile;
+import dev.skew.incidents.read.TimelineReader;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.MetricsDump;
 import dev.skew.rehearse.incident.metrics.MetricsException;
-import dev.skew.rehearse.incident.read.TimelineFile;
-import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.rehearse.incident.sheet.MetricsSheet;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.serve.incident.IncidentException.Kind;

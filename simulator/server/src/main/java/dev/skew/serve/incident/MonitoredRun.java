@@ -1,5 +1,7 @@
 package dev.skew.serve.incident;
 
+import dev.skew.alerts.advice.ReplayedFaults;
+import dev.skew.alerts.coverage.PresumedPages;
 import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.incident.RecordedImpact;
 import dev.skew.rehearse.incident.draft.Draft;
@@ -16,10 +18,8 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.rehearse.tune.advice.ReplayedFaults;
-import dev.skew.rehearse.tune.coverage.PresumedPages;
-import dev.skew.serve.report.RunOverview;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.runs.report.RunOverview;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.world.fault.TimelineEntry;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package dev.skew.serve.incident;
 
+import dev.skew.alerts.advice.ReplayedFaults;
+import dev.skew.alerts.coverage.PresumedPages;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
@@ -11,8 +13,6 @@ import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.tune.advice.ReplayedFaults;
-import dev.skew.rehearse.tune.coverage.PresumedPages;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import java.util.ArrayList;

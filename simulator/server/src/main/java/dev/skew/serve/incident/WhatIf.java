@@ -1,5 +1,6 @@
 package dev.skew.serve.incident;
 
+import dev.skew.alerts.coverage.PresumedPages;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.incident.ImpactChange;
@@ -7,7 +8,6 @@ import dev.skew.rehearse.incident.impact.Ending;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.tune.coverage.PresumedPages;
 import dev.skew.rehearse.whatif.ComparisonJson;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.world.fault.Quantities;

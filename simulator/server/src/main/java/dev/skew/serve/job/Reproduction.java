@@ -1,13 +1,13 @@
 package dev.skew.serve.job;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.report.MapComponent;
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.tune.advice.Tuning;
-import dev.skew.rehearse.tune.advice.TuningPlan;
-import dev.skew.rehearse.tune.coverage.CoverageMap;
-import dev.skew.rehearse.tune.coverage.Failure;
-import dev.skew.rehearse.tune.trial.TuningTrial;
-import dev.skew.serve.result.MapComponent;
 import dev.skew.serve.sandbox.MissedScrape;
 import java.util.ArrayList;
 import java.util.Comparator;

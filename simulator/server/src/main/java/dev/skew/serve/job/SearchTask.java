@@ -1,14 +1,14 @@
 package dev.skew.serve.job;
 
+import dev.skew.alerts.search.BatchExecutor;
+import dev.skew.alerts.search.NothingToSearchException;
+import dev.skew.alerts.search.Search;
+import dev.skew.alerts.search.SearchJson;
+import dev.skew.alerts.search.SearchRequest;
+import dev.skew.alerts.search.SearchResult;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.search.BatchExecutor;
-import dev.skew.rehearse.search.NothingToSearchException;
-import dev.skew.rehearse.search.Search;
-import dev.skew.rehearse.search.SearchJson;
-import dev.skew.rehearse.search.SearchRequest;
-import dev.skew.rehearse.search.SearchResult;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.Optional;

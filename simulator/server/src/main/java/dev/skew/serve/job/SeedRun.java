@@ -1,6 +1,6 @@
 package dev.skew.serve.job;
 
-import dev.skew.rehearse.ledger.ConflictCounts;
+import dev.skew.alerts.ledger.ConflictCounts;
 import dev.skew.serve.sandbox.PeerMessage;
 import org.jspecify.annotations.Nullable;
 

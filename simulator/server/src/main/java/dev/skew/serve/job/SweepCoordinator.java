@@ -1,10 +1,10 @@
 package dev.skew.serve.job;
 
+import dev.skew.alerts.ledger.ConflictCounts;
+import dev.skew.alerts.ledger.Ledger;
+import dev.skew.alerts.ledger.LedgerJson;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.ledger.ConflictCounts;
-import dev.skew.rehearse.ledger.Ledger;
-import dev.skew.rehearse.ledger.LedgerJson;
 import dev.skew.serve.job.JobCommand.Cancel;
 import dev.skew.serve.job.JobCommand.Read;
 import dev.skew.serve.job.JobStore.Query;

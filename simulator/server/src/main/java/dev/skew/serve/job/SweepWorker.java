@@ -1,9 +1,9 @@
 package dev.skew.serve.job;
 
+import dev.skew.alerts.ledger.ConflictCounter;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.ledger.ConflictCounter;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
@@ -13,8 +13,8 @@ import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.serve.result.FinishedRun;
-import dev.skew.serve.result.RunJson;
+import dev.skew.runs.result.FinishedRun;
+import dev.skew.runs.result.RunJson;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.PeerMessage;
 import java.util.ArrayDeque;

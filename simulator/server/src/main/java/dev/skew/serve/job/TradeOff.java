@@ -1,6 +1,6 @@
 package dev.skew.serve.job;
 
-import dev.skew.rehearse.ledger.Decision;
+import dev.skew.alerts.ledger.Decision;
 import java.time.Duration;
 
 /**

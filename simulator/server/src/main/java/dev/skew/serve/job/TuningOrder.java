@@ -1,10 +1,10 @@
 package dev.skew.serve.job;
 
+import dev.skew.alerts.advice.Tuner.Setup;
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.report.Gate;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.tune.advice.Tuner.Setup;
-import dev.skew.rehearse.tune.advice.TuningPlan;
-import dev.skew.rehearse.tune.report.Gate;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import java.util.Map;
 import java.util.Optional;

@@ -1,18 +1,18 @@
 package dev.skew.serve.job;
 
+import dev.skew.alerts.advice.Tuner;
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.Harm;
+import dev.skew.alerts.report.MapText;
+import dev.skew.alerts.report.RuleFileUpdater;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.simulation.Simulation;
-import dev.skew.rehearse.tune.advice.Tuner;
-import dev.skew.rehearse.tune.advice.Tuning;
-import dev.skew.rehearse.tune.coverage.Failure;
-import dev.skew.rehearse.tune.coverage.Harm;
-import dev.skew.rehearse.tune.report.RuleFileUpdater;
-import dev.skew.rehearse.tune.trial.TrialOutcome;
-import dev.skew.rehearse.tune.trial.TuningTrial;
-import dev.skew.serve.result.MapText;
-import dev.skew.serve.result.TuneReport;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -8,7 +8,7 @@ import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.team.Team;
-import dev.skew.serve.training.Attempt;
+import dev.skew.training.progress.Attempt;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

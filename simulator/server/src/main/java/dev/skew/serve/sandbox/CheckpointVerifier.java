@@ -2,7 +2,7 @@ package dev.skew.serve.sandbox;
 
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.serve.result.DivergenceText;
+import dev.skew.runs.result.DivergenceText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.skew.serve.sandbox;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.sandbox.SandboxRunActor.Built;
 import dev.skew.serve.sandbox.SandboxRunActor.Command;
 import dev.skew.serve.sandbox.SandboxRunActor.Overdue;

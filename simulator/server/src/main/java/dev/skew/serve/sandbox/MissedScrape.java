@@ -1,7 +1,7 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.tune.trial.TuningTrial;
 import java.util.List;
 import java.util.Objects;
 

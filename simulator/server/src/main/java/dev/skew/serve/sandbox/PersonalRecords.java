@@ -5,7 +5,7 @@ import dev.skew.rehearse.drill.Remark;
 import dev.skew.serve.sandbox.ResponderActivity.Acknowledgement;
 import dev.skew.serve.sandbox.ResponderActivity.Line;
 import dev.skew.serve.sandbox.ResponderActivity.StoredSilence;
-import dev.skew.serve.training.Attempt;
+import dev.skew.training.progress.Attempt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

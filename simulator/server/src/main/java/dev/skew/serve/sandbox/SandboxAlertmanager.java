@@ -7,7 +7,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.shell.Alertmanager;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Turn;
-import dev.skew.serve.training.Attempt;
+import dev.skew.training.progress.Attempt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -5,7 +5,7 @@ import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.runbook.TypedText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.TimedCommand;
-import dev.skew.serve.training.Attempt;
+import dev.skew.training.progress.Attempt;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

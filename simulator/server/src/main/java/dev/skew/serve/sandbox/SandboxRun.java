@@ -35,7 +35,7 @@ import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.serve.prometheus.ClockMap;
 import dev.skew.serve.prometheus.PrometheusApi;
 import dev.skew.serve.prometheus.QueryLimits;
-import dev.skew.serve.training.Notice;
+import dev.skew.training.progress.Notice;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.skew.serve.sandbox;
 
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.sandbox.SandboxException.Kind;
 import dev.skew.world.fault.FaultSyntaxException;
 import java.time.Clock;

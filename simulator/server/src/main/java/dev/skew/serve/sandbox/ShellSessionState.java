@@ -5,7 +5,7 @@ import dev.skew.rehearse.shell.Jump;
 import dev.skew.rehearse.shell.SavedSession;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Shell;
-import dev.skew.serve.training.Notice;
+import dev.skew.training.progress.Notice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

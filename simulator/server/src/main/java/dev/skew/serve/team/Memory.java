@@ -1,8 +1,8 @@
 package dev.skew.serve.team;
 
-import dev.skew.rehearse.maturity.Answers;
-import dev.skew.rehearse.maturity.PastRun;
 import dev.skew.serve.journal.Stored;
+import dev.skew.training.maturity.Answers;
+import dev.skew.training.maturity.PastRun;
 import java.util.ArrayList;
 import java.util.List;
 

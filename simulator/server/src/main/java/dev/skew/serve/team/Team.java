@@ -1,9 +1,9 @@
 package dev.skew.serve.team;
 
-import dev.skew.rehearse.maturity.Answers;
-import dev.skew.rehearse.maturity.PastRun;
-import dev.skew.serve.training.Attempt;
-import dev.skew.serve.training.Progress;
+import dev.skew.training.maturity.Answers;
+import dev.skew.training.maturity.PastRun;
+import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

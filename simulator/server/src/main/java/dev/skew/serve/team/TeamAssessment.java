@@ -1,7 +1,7 @@
 package dev.skew.serve.team;
 
-import dev.skew.rehearse.maturity.Maturity;
 import dev.skew.serve.sandbox.PeerMessage;
+import dev.skew.training.maturity.Maturity;
 import java.time.LocalDate;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.skew.serve.team;
 
-import dev.skew.rehearse.maturity.Answers;
-import dev.skew.rehearse.maturity.Maturity;
-import dev.skew.rehearse.maturity.PastRun;
 import dev.skew.serve.journal.Stored;
 import dev.skew.serve.sandbox.PeerMessage;
 import dev.skew.serve.team.TeamAssessment.Point;
+import dev.skew.training.maturity.Answers;
+import dev.skew.training.maturity.Maturity;
+import dev.skew.training.maturity.PastRun;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;

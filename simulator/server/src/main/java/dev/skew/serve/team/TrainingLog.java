@@ -2,8 +2,8 @@ package dev.skew.serve.team;
 
 import dev.skew.serve.journal.Stored;
 import dev.skew.serve.sandbox.PeerMessage;
-import dev.skew.serve.training.Attempt;
-import dev.skew.serve.training.Progress;
+import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

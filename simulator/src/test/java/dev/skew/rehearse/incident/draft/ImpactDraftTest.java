@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.incidents.read.TimelineFile;
+import dev.skew.incidents.read.TimelineReader;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.drill.Drills;
@@ -16,8 +18,6 @@ import dev.skew.rehearse.incident.impact.FactSummary;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
-import dev.skew.rehearse.incident.read.TimelineFile;
-import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.skew.rehearse.backtest.MemoryLimit;
+import dev.skew.alerts.backtest.MemoryLimit;
+import dev.skew.alerts.history.ScriptedServer;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.input.OpenMetricsFile;
-import dev.skew.serve.history.ScriptedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.skew.serve.cli.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.rehearse.tune.verdict.Verdict.Kind;
+import dev.skew.alerts.verdict.Verdict.Kind;
 import dev.skew.serve.cli.TuneFixture;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.course.Course;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.server.PrivateServer;
 import dev.skew.serve.cli.server.RemoteSandbox;
-import dev.skew.serve.training.MemberDown;
+import dev.skew.training.course.Course;
+import dev.skew.training.progress.MemberDown;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.skew.serve.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.input.ExampleCourse;
-import dev.skew.serve.training.Briefing;
-import dev.skew.serve.training.MemberDown;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.progress.Briefing;
+import dev.skew.training.progress.MemberDown;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

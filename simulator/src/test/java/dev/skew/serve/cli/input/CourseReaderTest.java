@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.SourceText;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

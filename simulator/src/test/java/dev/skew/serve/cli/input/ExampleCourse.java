@@ -2,8 +2,8 @@ package dev.skew.serve.cli.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.rehearse.course.Course;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.training.course.Course;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,8 +3,10 @@ package dev.skew.serve.cli.input;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileKind;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.scenario.InitProject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.skew.serve.cli.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.alerts.history.ScriptedServer;
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.history.ScriptedServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.skew.rehearse.init.Notes;
-import dev.skew.rehearse.init.read.SourceFile;
 import dev.skew.serve.cli.Terminal;
+import dev.skew.setup.read.SourceFile;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

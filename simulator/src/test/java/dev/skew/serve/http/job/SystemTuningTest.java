@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.DrillFiles;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.serve.http.Contract;
 import dev.skew.serve.http.RunningServer;
 import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.testkit.Poll;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.DrillFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.alerts.report.Gate;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.tune.report.Gate;
 import dev.skew.serve.http.Contract;
 import dev.skew.serve.http.RunningServer;
 import java.io.IOException;

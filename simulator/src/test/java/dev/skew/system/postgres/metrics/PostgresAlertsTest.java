@@ -2,6 +2,7 @@ package dev.skew.system.postgres.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.observe.pager.Routing;
 import dev.skew.oracle.PublicRules;
 import dev.skew.rehearse.monitor.Monitoring;
@@ -11,7 +12,6 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.Tunings;
-import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,14 +3,14 @@ package dev.skew.system.service.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.incidents.read.TimelineFile;
+import dev.skew.incidents.read.TimelineReader;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.draft.ReplayKind;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.SimulatedIncident;
-import dev.skew.rehearse.incident.read.TimelineFile;
-import dev.skew.rehearse.incident.read.TimelineReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

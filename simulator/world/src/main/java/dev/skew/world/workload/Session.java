@@ -1,8 +1,9 @@
 package dev.skew.world.workload;
 
-import dev.skew.world.replica.GtidSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
 
 /** One of a client's concurrent sessions. */
 final class Session {
@@ -13,7 +14,8 @@ final class Session {
 
   private final Map<String, String> contexts = new LinkedHashMap<>();
 
-  private GtidSet seen = GtidSet.EMPTY;
+  /** Null until a response has carried a position. */
+  private @Nullable SessionPosition seen;
 
   long lastBeginNanos;
   long beginHandle = NONE;
@@ -32,12 +34,12 @@ final class Session {
 
   /** Merges a log position into the session's, so that a late response cannot move it back. */
   void advancePosition(String position) {
-    seen = seen.union(GtidSet.parse(position));
+    seen = (seen == null ? Start.POSITION : seen).advancedBy(position);
   }
 
   /** The union of all positions that the session has seen. */
   String position() {
-    return seen.toString();
+    return seen == null ? "" : seen.text();
   }
 
   /** The context for the next request for a key; empty until the store has returned one. */
@@ -55,5 +57,13 @@ final class Session {
   /** Estimated heap of the causal contexts. */
   long estimatedBytes() {
     return contexts.size() * 140L;
+  }
+
+  /** Loads the service on first use, because most systems have no log positions. */
+  private static final class Start {
+    static final SessionPosition POSITION =
+        ServiceLoader.load(SessionPosition.class, SessionPosition.class.getClassLoader())
+            .findFirst()
+            .orElseThrow(() -> new IllegalStateException("no system provides log positions"));
   }
 }

@@ -1,14 +1,14 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.alerts.backtest.Backtest;
+import dev.skew.alerts.backtest.EvaluationSettings;
+import dev.skew.alerts.backtest.History;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
-import dev.skew.rehearse.backtest.Backtest;
-import dev.skew.rehearse.backtest.EvaluationSettings;
-import dev.skew.rehearse.backtest.History;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;

@@ -1,12 +1,12 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.alerts.backtest.Backtest;
+import dev.skew.alerts.backtest.Firing;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.rehearse.backtest.Backtest;
-import dev.skew.rehearse.backtest.Firing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

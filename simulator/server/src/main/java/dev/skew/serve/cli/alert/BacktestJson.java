@@ -1,5 +1,10 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.alerts.backtest.Backtest;
+import dev.skew.alerts.backtest.Firing;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.RuleResult;
+import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.kernel.text.JsonNumbers;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
@@ -8,11 +13,6 @@ import dev.skew.observe.pager.Page;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.telemetry.FloatText;
-import dev.skew.rehearse.backtest.Backtest;
-import dev.skew.rehearse.backtest.Firing;
-import dev.skew.rehearse.backtest.History;
-import dev.skew.rehearse.backtest.RuleResult;
-import dev.skew.rehearse.backtest.TimeRange;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;

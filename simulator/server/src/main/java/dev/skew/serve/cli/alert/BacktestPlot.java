@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.observe.promql.Durations;
-import dev.skew.rehearse.backtest.TimeRange;
-import dev.skew.rehearse.backtest.TimeRanges;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;

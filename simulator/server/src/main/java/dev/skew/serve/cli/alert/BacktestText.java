@@ -2,6 +2,12 @@ package dev.skew.serve.cli.alert;
 
 import static dev.skew.serve.cli.console.Console.printable;
 
+import dev.skew.alerts.backtest.Backtest;
+import dev.skew.alerts.backtest.Firing;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.RuleResult;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.pager.Page;
@@ -9,12 +15,6 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.AlertTemplate;
-import dev.skew.rehearse.backtest.Backtest;
-import dev.skew.rehearse.backtest.Firing;
-import dev.skew.rehearse.backtest.History;
-import dev.skew.rehearse.backtest.RuleResult;
-import dev.skew.rehearse.backtest.TimeRange;
-import dev.skew.rehearse.backtest.TimeRanges;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.serve.cli.console.Console;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package dev.skew.serve.cli.alert;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.skew.rehearse.tune.trial.RunCache;
-import dev.skew.serve.file.OutputException;
-import dev.skew.serve.file.OutputFile;
+import dev.skew.alerts.trial.RunCache;
+import dev.skew.runs.file.OutputException;
+import dev.skew.runs.file.OutputFile;
 import dev.skew.serve.sandbox.AccessTokens;
 import java.io.File;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleSource;
-import dev.skew.rehearse.tune.advice.Tuning;
-import dev.skew.rehearse.tune.report.RuleFileUpdater;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.file.OutputFile;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.input.RuleFiles;
-import dev.skew.serve.file.OutputFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

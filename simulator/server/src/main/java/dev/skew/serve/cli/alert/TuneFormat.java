@@ -1,14 +1,14 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.rehearse.tune.coverage.CoverageMap;
-import dev.skew.rehearse.tune.coverage.FaultResult;
-import dev.skew.rehearse.tune.coverage.FaultResult.Outcome;
-import dev.skew.rehearse.tune.verdict.Verdict;
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.FaultResult;
+import dev.skew.alerts.coverage.FaultResult.Outcome;
+import dev.skew.alerts.report.MapText;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.runs.result.JunitResults;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.JunitResults;
-import dev.skew.serve.result.MapText;
-import dev.skew.serve.result.TuneReport;
-import dev.skew.serve.result.TuneSections;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

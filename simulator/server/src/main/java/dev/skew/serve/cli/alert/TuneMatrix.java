@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.rehearse.tune.report.FaultResponse;
-import dev.skew.rehearse.tune.report.TuningFormat;
+import dev.skew.alerts.report.FaultResponse;
+import dev.skew.alerts.report.TuningFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,14 +1,14 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.rehearse.tune.advice.Tuner;
-import dev.skew.rehearse.tune.advice.Tuning;
-import dev.skew.rehearse.tune.coverage.Failure;
-import dev.skew.rehearse.tune.trial.TuningTrial;
+import dev.skew.alerts.advice.Tuner;
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.report.MapText;
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Sweep;
-import dev.skew.serve.result.MapText;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;

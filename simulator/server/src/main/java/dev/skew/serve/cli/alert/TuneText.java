@@ -2,13 +2,13 @@ package dev.skew.serve.cli.alert;
 
 import static dev.skew.serve.cli.console.Console.printable;
 
-import dev.skew.rehearse.tune.report.FaultResponse;
+import dev.skew.alerts.report.FaultResponse;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.report.TuneSection;
+import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.report.TuneSummary;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
-import dev.skew.serve.result.TuneReport;
-import dev.skew.serve.result.TuneSection;
-import dev.skew.serve.result.TuneSections;
-import dev.skew.serve.result.TuneSummary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.assess;
 
-import dev.skew.rehearse.ledger.Account;
-import dev.skew.rehearse.ledger.ConflictCounts;
-import dev.skew.rehearse.ledger.Decision;
-import dev.skew.rehearse.ledger.Estimate;
-import dev.skew.rehearse.ledger.Ledger;
+import dev.skew.alerts.ledger.Account;
+import dev.skew.alerts.ledger.ConflictCounts;
+import dev.skew.alerts.ledger.Decision;
+import dev.skew.alerts.ledger.Estimate;
+import dev.skew.alerts.ledger.Ledger;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.world.fault.Quantities;

@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.assess;
 
 import dev.skew.rehearse.scenario.NodeSettings.Profile;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;

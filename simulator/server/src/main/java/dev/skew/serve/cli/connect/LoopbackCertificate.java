@@ -2,7 +2,7 @@ package dev.skew.serve.cli.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.sandbox.AccessTokens;
 import java.io.IOException;
 import java.nio.file.Files;

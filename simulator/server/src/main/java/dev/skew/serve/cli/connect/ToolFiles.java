@@ -3,8 +3,8 @@ package dev.skew.serve.cli.connect;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.file.OutputFile;
+import dev.skew.runs.file.OutputFile;
+import dev.skew.runs.input.BadInputException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;

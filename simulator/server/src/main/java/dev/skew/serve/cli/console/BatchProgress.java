@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.console;
 
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.runs.result.DisplayText;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 

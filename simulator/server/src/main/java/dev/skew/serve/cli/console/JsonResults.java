@@ -3,10 +3,10 @@ package dev.skew.serve.cli.console;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.Criterion.Judgement;
-import dev.skew.serve.result.FinishedRun;
-import dev.skew.serve.result.ResultWriter;
-import dev.skew.serve.result.RunJson;
-import dev.skew.serve.result.SweepSummary;
+import dev.skew.runs.result.FinishedRun;
+import dev.skew.runs.result.ResultWriter;
+import dev.skew.runs.result.RunJson;
+import dev.skew.runs.result.SweepSummary;
 import java.io.PrintStream;
 
 /**

@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.console;
 
-import dev.skew.serve.result.JunitResults;
-import dev.skew.serve.result.ResultWriter;
+import dev.skew.runs.result.JunitResults;
+import dev.skew.runs.result.ResultWriter;
 import java.util.Locale;
 
 /** The output formats of run results. */

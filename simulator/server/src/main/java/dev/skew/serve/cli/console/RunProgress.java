@@ -2,7 +2,7 @@ package dev.skew.serve.cli.console;
 
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.runs.result.DisplayText;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 

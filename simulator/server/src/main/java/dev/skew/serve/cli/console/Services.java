@@ -3,7 +3,7 @@ package dev.skew.serve.cli.console;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.serve.result.FinishedRun;
+import dev.skew.runs.result.FinishedRun;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongSupplier;

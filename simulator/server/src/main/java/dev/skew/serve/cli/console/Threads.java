@@ -1,7 +1,8 @@
 package dev.skew.serve.cli.console;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.skew.rehearse.search.BatchExecutor;
+import dev.skew.alerts.search.BatchExecutor;
+import dev.skew.runs.input.BadInputException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;

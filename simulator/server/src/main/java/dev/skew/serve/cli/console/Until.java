@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.console;
 
+import dev.skew.runs.input.BadInputException;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;

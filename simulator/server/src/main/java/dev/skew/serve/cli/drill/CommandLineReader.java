@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.rehearse.shell.interpreter.Shell;
-import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,10 +1,8 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.connect.LoopbackCertificate;
 import dev.skew.serve.cli.connect.ToolFiles;
-import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -15,7 +13,9 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.server.PrivateServer;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
-import dev.skew.serve.training.Progress;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.progress.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

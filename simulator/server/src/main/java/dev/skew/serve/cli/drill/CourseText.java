@@ -1,17 +1,17 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.course.Level;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.cli.drill.Training.Debrief;
-import dev.skew.serve.result.DisplayText;
-import dev.skew.serve.training.Attempt;
-import dev.skew.serve.training.Briefing;
-import dev.skew.serve.training.DrillTool;
-import dev.skew.serve.training.Progress;
-import dev.skew.serve.training.Syllabus;
+import dev.skew.training.course.Level;
+import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.Briefing;
+import dev.skew.training.progress.DrillTool;
+import dev.skew.training.progress.Progress;
+import dev.skew.training.progress.Syllabus;
 import java.io.PrintStream;
 import java.time.LocalDate;
 import java.time.ZoneId;

@@ -1,12 +1,12 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.kernel.text.Suggestions;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.input.CourseReader;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

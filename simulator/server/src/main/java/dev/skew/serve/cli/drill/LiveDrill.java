@@ -1,6 +1,5 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.DrillSession;
 import dev.skew.rehearse.drill.PlayedDrill;
@@ -11,10 +10,11 @@ import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.serve.cli.terminal.Session;
-import dev.skew.serve.training.Briefing;
-import dev.skew.serve.training.DrillTool;
-import dev.skew.serve.training.Notice;
-import dev.skew.serve.training.NoticeWatch;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.progress.Briefing;
+import dev.skew.training.progress.DrillTool;
+import dev.skew.training.progress.Notice;
+import dev.skew.training.progress.NoticeWatch;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;

@@ -2,21 +2,21 @@ package dev.skew.serve.cli.drill;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.drill.Score;
+import dev.skew.runs.file.OutputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.agent.AgentTools;
 import dev.skew.serve.agent.Assignment;
 import dev.skew.serve.agent.DrillServer;
 import dev.skew.serve.agent.Exam;
 import dev.skew.serve.agent.ResultsFile;
-import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Threads;
-import dev.skew.serve.cli.input.InputFiles;
-import dev.skew.serve.file.OutputException;
+import dev.skew.training.course.CourseDrill;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

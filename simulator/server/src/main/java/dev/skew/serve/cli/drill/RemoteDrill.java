@@ -1,20 +1,20 @@
 package dev.skew.serve.cli.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.rehearse.course.DrillFiles;
 import dev.skew.rehearse.drill.ScoreReader;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.file.OutputFile;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.input.CourseReader;
 import dev.skew.serve.cli.input.MonitoringOptions;
-import dev.skew.serve.cli.input.ScenarioFile;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
-import dev.skew.serve.file.OutputFile;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.DrillFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,11 +1,10 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.rehearse.course.Responder;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.agent.Assignment;
 import dev.skew.serve.agent.Play;
 import dev.skew.serve.agent.Scoreboard;
-import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
@@ -13,7 +12,8 @@ import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
-import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.course.Responder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,9 +1,8 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.kernel.text.Suggestions;
-import dev.skew.rehearse.course.Course;
-import dev.skew.rehearse.course.CourseDrill;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
@@ -13,9 +12,10 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.terminal.LineEditor;
-import dev.skew.serve.result.DisplayText;
-import dev.skew.serve.training.Attempt;
-import dev.skew.serve.training.Syllabus;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.Syllabus;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.drill;
 
-import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.training.Attempt;
-import dev.skew.serve.training.ProgressFile;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.training.progress.Attempt;
+import dev.skew.training.progress.ProgressFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

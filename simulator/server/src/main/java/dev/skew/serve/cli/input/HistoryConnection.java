@@ -1,11 +1,12 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.alerts.history.HttpTransport;
+import dev.skew.alerts.history.PrometheusClient;
+import dev.skew.alerts.history.RemoteEndpoint;
 import dev.skew.observe.promql.Durations;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.history.HttpTransport;
-import dev.skew.serve.history.PrometheusClient;
-import dev.skew.serve.history.RemoteEndpoint;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

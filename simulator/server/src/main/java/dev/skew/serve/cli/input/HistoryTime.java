@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.observe.promql.Durations;
-import dev.skew.rehearse.backtest.TimeRange;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;

@@ -2,7 +2,7 @@ package dev.skew.serve.cli.input;
 
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.input;
 
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;

@@ -2,11 +2,12 @@ package dev.skew.serve.cli.input;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.observe.exposition.OpenMetricsReader;
 import dev.skew.observe.telemetry.TimeSeriesStore;
-import dev.skew.rehearse.backtest.MemoryLimit;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.runs.input.RuleDirectory;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
 import java.nio.file.Files;

@@ -1,7 +1,8 @@
 package dev.skew.serve.cli.input;
 
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
 import java.nio.file.Files;

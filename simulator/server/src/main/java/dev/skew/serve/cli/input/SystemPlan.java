@@ -1,11 +1,12 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.tune.advice.TuningPlan;
 import dev.skew.rehearse.tune.rule.RuleSet;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.Console;
 import java.util.Optional;
 

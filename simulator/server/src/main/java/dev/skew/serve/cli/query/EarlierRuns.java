@@ -3,7 +3,7 @@ package dev.skew.serve.cli.query;
 import dev.skew.observe.dashboard.Trend;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Services;

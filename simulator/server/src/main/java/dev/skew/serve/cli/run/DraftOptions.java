@@ -1,9 +1,9 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.rehearse.incident.draft.Draft;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.file.OutputFile;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Until;
-import dev.skew.serve.file.OutputFile;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

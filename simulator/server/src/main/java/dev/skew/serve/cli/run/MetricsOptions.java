@@ -1,8 +1,9 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.alerts.backtest.MemoryLimit;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.history.MetricsDownload;
 import dev.skew.observe.telemetry.LabelMatcher;
-import dev.skew.rehearse.backtest.MemoryLimit;
-import dev.skew.rehearse.backtest.TimeRange;
 import dev.skew.rehearse.incident.fit.Fit;
 import dev.skew.rehearse.incident.fit.Fitter;
 import dev.skew.rehearse.incident.metrics.Analysis;
@@ -11,13 +12,12 @@ import dev.skew.rehearse.incident.metrics.MetricsDump;
 import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.incident.metrics.RecordedMetrics;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.HistoryConnection;
 import dev.skew.serve.cli.input.HistoryTime;
-import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.MatchOption;
-import dev.skew.serve.history.MetricsDownload;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

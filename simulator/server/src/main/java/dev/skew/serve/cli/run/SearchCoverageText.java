@@ -1,8 +1,8 @@
 package dev.skew.serve.cli.run;
 
-import dev.skew.rehearse.search.FaultCoverage;
-import dev.skew.rehearse.search.PairCoverage;
-import dev.skew.rehearse.search.SearchResult;
+import dev.skew.alerts.search.FaultCoverage;
+import dev.skew.alerts.search.PairCoverage;
+import dev.skew.alerts.search.SearchResult;
 import dev.skew.serve.cli.console.Console;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.alerts.search.SearchResult;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.search.SearchResult;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Threads;
-import dev.skew.serve.result.DisplayText;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;

@@ -1,16 +1,16 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.alerts.search.Finding;
+import dev.skew.alerts.search.SearchRequest;
+import dev.skew.alerts.search.SearchResult;
+import dev.skew.alerts.search.SilentAlert;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.search.Finding;
-import dev.skew.rehearse.search.SearchRequest;
-import dev.skew.rehearse.search.SearchResult;
-import dev.skew.rehearse.search.SilentAlert;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Console.Paint;
 import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.input.AlertAndExportOptions;
-import dev.skew.serve.result.DisplayText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

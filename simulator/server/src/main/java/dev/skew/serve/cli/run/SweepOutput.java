@@ -1,10 +1,10 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.runs.result.DisplayText;
+import dev.skew.runs.result.FinishedRun;
+import dev.skew.runs.result.ResultWriter;
+import dev.skew.runs.result.SweepSummary;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.result.DisplayText;
-import dev.skew.serve.result.FinishedRun;
-import dev.skew.serve.result.ResultWriter;
-import dev.skew.serve.result.SweepSummary;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 

@@ -1,18 +1,18 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.incidents.read.SlackExport;
+import dev.skew.incidents.read.TimelineFile;
+import dev.skew.incidents.read.TimelineReader;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.MetricsException;
-import dev.skew.rehearse.incident.read.SlackExport;
-import dev.skew.rehearse.incident.read.TimelineFile;
-import dev.skew.rehearse.incident.read.TimelineReader;
 import dev.skew.rehearse.incident.sheet.MetricsSheet;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.input.InputFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

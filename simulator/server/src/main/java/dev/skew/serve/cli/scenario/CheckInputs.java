@@ -1,12 +1,12 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.rehearse.catalog.ScenarioBase;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileKind;
+import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.RuleDirectory;
 import dev.skew.serve.cli.input.CourseReader;
-import dev.skew.serve.cli.input.FileKind;
-import dev.skew.serve.cli.input.InputFiles;
 import dev.skew.serve.cli.input.Project;
-import dev.skew.serve.cli.input.RuleDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,20 +1,20 @@
 package dev.skew.serve.cli.scenario;
 
+import dev.skew.alerts.ledger.Decision;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.Finding;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.ruletest.RuleTestFile;
-import dev.skew.rehearse.ledger.Decision;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.shell.interpreter.Shell;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.input.Project;
-import dev.skew.serve.cli.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.skew.serve.cli.scenario;
 
+import dev.skew.alerts.report.CheckedRules;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.serve.cli.input.FileKind;
-import dev.skew.serve.cli.input.ScenarioFile;
-import dev.skew.serve.result.CheckedRules;
+import dev.skew.runs.input.FileKind;
+import dev.skew.runs.input.ScenarioFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -1,18 +1,18 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.rehearse.course.CourseDrill;
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileKind;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.agent.Assignment;
 import dev.skew.serve.agent.CauseCheck;
-import dev.skew.serve.cli.console.BadInputException;
 import dev.skew.serve.cli.console.BatchProgress;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.input.CourseReader;
-import dev.skew.serve.cli.input.FileKind;
-import dev.skew.serve.result.DisplayText;
+import dev.skew.training.course.CourseDrill;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.skew.serve.cli.scenario;
 
 import dev.skew.kernel.text.LineMerge;
-import dev.skew.rehearse.init.draft.Starter;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.file.OutputException;
+import dev.skew.runs.file.OutputFile;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.input.InputFiles;
-import dev.skew.serve.file.OutputException;
-import dev.skew.serve.file.OutputFile;
+import dev.skew.setup.draft.Starter;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.skew.serve.cli.scenario;
 
+import dev.skew.alerts.coverage.PresumedPages;
 import dev.skew.rehearse.init.Notes;
-import dev.skew.rehearse.init.read.Documents;
-import dev.skew.rehearse.init.read.Inputs;
-import dev.skew.rehearse.tune.coverage.PresumedPages;
-import dev.skew.serve.cli.console.BadInputException;
-import dev.skew.serve.cli.input.InputFiles;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.RuleDirectory;
 import dev.skew.serve.cli.input.Project;
-import dev.skew.serve.cli.input.RuleDirectory;
+import dev.skew.setup.read.Documents;
+import dev.skew.setup.read.Inputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

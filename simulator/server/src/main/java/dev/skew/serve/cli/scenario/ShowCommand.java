@@ -2,10 +2,10 @@ package dev.skew.serve.cli.scenario;
 
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.catalog.ScenarioBase;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.BuiltIns;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.input.BuiltIns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.server;
 
 import com.typesafe.config.ConfigException;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.journal.JournalBackup;

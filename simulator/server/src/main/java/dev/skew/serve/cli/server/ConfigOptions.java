@@ -2,7 +2,7 @@ package dev.skew.serve.cli.server;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSettings;
 import java.nio.file.Files;

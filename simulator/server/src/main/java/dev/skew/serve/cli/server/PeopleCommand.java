@@ -2,7 +2,7 @@ package dev.skew.serve.cli.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.people.People;

@@ -2,11 +2,11 @@ package dev.skew.serve.cli.server;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.skew.rehearse.course.Course;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.http.Server;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.sandbox.AccessTokens;
+import dev.skew.training.course.Course;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

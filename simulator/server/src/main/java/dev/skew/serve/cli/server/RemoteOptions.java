@@ -1,7 +1,7 @@
 package dev.skew.serve.cli.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Console;
 import java.net.URI;
 import java.util.regex.Matcher;

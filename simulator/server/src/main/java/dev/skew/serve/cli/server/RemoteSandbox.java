@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.sandbox.SandboxException;
 import java.io.IOException;
 import java.net.URI;

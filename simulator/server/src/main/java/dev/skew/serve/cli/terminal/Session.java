@@ -2,7 +2,7 @@ package dev.skew.serve.cli.terminal;
 
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
-import dev.skew.serve.training.Notice;
+import dev.skew.training.progress.Notice;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package dev.skew.serve.http.content;
 
 import dev.skew.rehearse.handbook.Handbook;
 import dev.skew.rehearse.handbook.Handbook.Page;
-import dev.skew.rehearse.review.HtmlPage;
+import dev.skew.runs.page.HtmlPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

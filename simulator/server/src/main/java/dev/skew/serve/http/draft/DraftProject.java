@@ -2,9 +2,9 @@ package dev.skew.serve.http.draft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.skew.rehearse.init.draft.Starter;
 import dev.skew.rehearse.scenario.ScenarioSchema;
 import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.setup.draft.Starter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,11 +5,11 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.search.PropertyKind;
+import dev.skew.alerts.search.SearchRequest;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.search.PropertyKind;
-import dev.skew.rehearse.search.SearchRequest;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;

@@ -2,12 +2,12 @@ package dev.skew.serve.http.job;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.advice.Tuning.Seeds;
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.report.Gate;
+import dev.skew.alerts.report.Requirement;
+import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.tune.advice.Tuning.Seeds;
-import dev.skew.rehearse.tune.advice.TuningPlan;
-import dev.skew.rehearse.tune.report.Gate;
-import dev.skew.rehearse.tune.report.Requirement;
-import dev.skew.rehearse.tune.trial.RoutineRates;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;

@@ -11,7 +11,7 @@ import dev.skew.serve.people.People;
 import dev.skew.serve.people.Person;
 import dev.skew.serve.people.PersonRole;
 import dev.skew.serve.people.PersonalData;
-import dev.skew.serve.training.Attempt;
+import dev.skew.training.progress.Attempt;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,7 @@
 package dev.skew.serve.http.routing;
 
 import dev.skew.serve.people.PersonRole;
-import dev.skew.serve.training.Attempt;
+import dev.skew.training.progress.Attempt;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.sandbox.ShellWait;
-import dev.skew.serve.training.DrillTool;
+import dev.skew.training.progress.DrillTool;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -15,7 +15,7 @@ import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.sandbox.SelfPacedSettings;
 import dev.skew.serve.team.Team;
-import dev.skew.serve.training.Attempt;
+import dev.skew.training.progress.Attempt;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -3,6 +3,8 @@ package dev.skew.serve.http.sandbox;
 import static dev.skew.serve.http.routing.Endpoint.SANDBOX;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.trial.Experiment;
+import dev.skew.alerts.trial.NamedFault;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceJson;
@@ -13,8 +15,6 @@ import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.tune.trial.Experiment;
-import dev.skew.rehearse.tune.trial.NamedFault;
 import dev.skew.rehearse.whatif.ScheduledAction;
 import dev.skew.serve.http.alertmanager.AlertShape;
 import dev.skew.serve.http.routing.Bodies;

@@ -17,7 +17,7 @@ import dev.skew.serve.http.sandbox.ShellSession.ShellReply;
 import dev.skew.serve.http.telemetry.SqlQueue;
 import dev.skew.serve.journal.JournalProbe;
 import dev.skew.serve.sandbox.ShellSessionId;
-import dev.skew.serve.training.Notice;
+import dev.skew.training.progress.Notice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -23,7 +23,7 @@ import dev.skew.serve.sandbox.ShellSessionId;
 import dev.skew.serve.sandbox.ShellSessionState;
 import dev.skew.serve.sandbox.ShellWait;
 import dev.skew.serve.sandbox.StoredShells;
-import dev.skew.serve.training.Notice;
+import dev.skew.training.progress.Notice;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.UUID;

@@ -2,8 +2,8 @@ package dev.skew.serve.http.scenario;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.skew.rehearse.course.DrillFiles;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.training.course.DrillFiles;
 import org.jspecify.annotations.Nullable;
 
 /** The scenario of the project in which the server was started, with the team's files. */

@@ -1,5 +1,6 @@
 package dev.skew.serve.http.scenario;
 
+import dev.skew.alerts.report.CheckedRules;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.observe.lint.RuleLint;
 import dev.skew.rehearse.catalog.Catalog;
@@ -11,7 +12,6 @@ import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.Responses;
-import dev.skew.serve.result.CheckedRules;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import java.util.List;
 import java.util.concurrent.Executor;

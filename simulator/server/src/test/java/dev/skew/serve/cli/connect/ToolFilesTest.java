@@ -3,7 +3,7 @@ package dev.skew.serve.cli.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.skew.serve.cli.console.BadInputException;
+import dev.skew.runs.input.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.skew.serve.cli.input;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.history.ScriptedServer;
+import dev.skew.alerts.history.ServerSettings;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.history.ScriptedServer;
-import dev.skew.serve.history.ServerSettings;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;

@@ -1,12 +1,12 @@
 package dev.skew.rehearse.incident.draft;
 
+import dev.skew.incidents.read.TimelineFile;
+import dev.skew.incidents.read.TimelineReader;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.incident.Timeline;
-import dev.skew.rehearse.incident.read.TimelineFile;
-import dev.skew.rehearse.incident.read.TimelineReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

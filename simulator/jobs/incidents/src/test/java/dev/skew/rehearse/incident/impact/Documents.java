@@ -1,9 +1,9 @@
 package dev.skew.rehearse.incident.impact;
 
+import dev.skew.incidents.read.TimelineFile;
+import dev.skew.incidents.read.TimelineReader;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.incident.Timeline;
-import dev.skew.rehearse.incident.read.TimelineFile;
-import dev.skew.rehearse.incident.read.TimelineReader;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

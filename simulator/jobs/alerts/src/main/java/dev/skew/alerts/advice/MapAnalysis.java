@@ -1,0 +1,117 @@
+package dev.skew.alerts.advice;
+
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.FailureReader;
+import dev.skew.alerts.coverage.FaultAccounting;
+import dev.skew.alerts.coverage.SymptomRule;
+import dev.skew.alerts.trial.NamedFault;
+import dev.skew.alerts.trial.RuleRuns;
+import dev.skew.alerts.trial.Score;
+import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.lint.SelectorCoverage;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.rehearse.tune.rule.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Draws the coverage maps of a tuning on a team's own system, and suggests rules for their gaps.
+ */
+record MapAnalysis(
+    TuningPlan plan,
+    SystemPlanner planner,
+    List<SymptomRule> symptoms,
+    List<TrialOutcome> outcomes) {
+  /** The rules that could close a gap, with the labels of one of the team's that page. */
+  static List<SymptomRule> symptomRules(SystemPlanner planner, Adoption adoption, RuleSet team) {
+    List<Labels> paging =
+        team.alerts().stream()
+            .filter(planner::mayPage)
+            .map(each -> SelectorCoverage.staticLabels(each).with(AlertTransition.ALERT_NAME, ""))
+            .toList();
+    Map<String, String> labels =
+        new TreeMap<>(paging.isEmpty() ? Map.of("severity", "critical") : paging.get(0).toMap());
+    labels
+        .entrySet()
+        .removeIf(
+            label ->
+                !Severity.isLabel(label.getKey())
+                    && !paging.stream()
+                        .allMatch(each -> each.get(label.getKey()).equals(label.getValue())));
+    return SymptomRule.of(planner.system(), adoption, team, labels);
+  }
+
+  CoverageMap of(JudgedRules rules) {
+    List<String> names = rules.ruleSet().names();
+    List<String> untested = new ArrayList<>();
+    Set<String> assumed = new TreeSet<>();
+    for (int i = 0; i < names.size(); i++) {
+      Rule.Alerting rule = rules.ruleSet().alerts().get(i);
+      boolean isOpen =
+          rules.verdicts().get(i).kind() == Verdict.Kind.NOT_TESTED
+              || (!rules.runs().get(i).gaps().isEmpty() && rules.runs().get(i).isSimulated());
+      if (isOpen && planner.mayPage(rule) && !ExpressionTraits.isHeartbeat(rule)) {
+        untested.add(names.get(i));
+      }
+      if (!rules.facts().get(i).assumed().isEmpty()) {
+        assumed.add(names.get(i));
+      }
+    }
+    List<ApplicableFault> faults = plan.mapFaults();
+    FailureReader reader =
+        new FailureReader(
+            planner.components(),
+            outcomes,
+            rules.runs().get(0).setIndex(),
+            names,
+            assumed,
+            symptoms,
+            planner.presumed());
+    return new CoverageMap(
+        planner.system().name(),
+        planner.components(),
+        new FaultAccounting(faults, planner.representatives(), reader).results(),
+        planner.applicable().size() - faults.size(),
+        untested,
+        reader.healthy(),
+        rules.ruleSet().alerts().stream().anyMatch(planner.presumed()::includes));
+  }
+
+  /**
+   * The rules on the team's own metrics that would page for the gaps.
+   *
+   * @param runs those of the symptom rules
+   */
+  List<Tuning.Addition> additions(CoverageMap map, List<RuleRuns> runs, RuleSet team) {
+    List<Tuning.Addition> all = new ArrayList<>();
+    for (SymptomRule each : map.catchers()) {
+      Score score = runs.get(symptoms.indexOf(each)).score();
+      Set<String> caught =
+          map.gaps().stream()
+              .filter(gap -> gap.catcher().equals(Optional.of(each)))
+              .map(Failure::name)
+              .collect(Collectors.toSet());
+      if (each.missingMetric().isEmpty() && !caught.isEmpty()) {
+        List<NamedFault> faults =
+            score.detections().keySet().stream().filter(it -> caught.contains(it.label())).toList();
+        String file = team.groups().get(team.groups().size() - 1).file();
+        all.add(new Tuning.Addition("symptoms", each.rule(), List.of(), score, faults, file));
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,162 @@
+package dev.skew.alerts.advice;
+
+import dev.skew.alerts.advice.Tuning.Advice;
+import dev.skew.alerts.trial.AimedEvent;
+import dev.skew.alerts.trial.FiringPeriod;
+import dev.skew.alerts.trial.RuleEvaluator;
+import dev.skew.alerts.trial.RuleRuns;
+import dev.skew.alerts.verdict.AlertFacts;
+import dev.skew.alerts.verdict.Judge;
+import dev.skew.alerts.verdict.RuleShape;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.observe.alert.Rule;
+import dev.skew.rehearse.adopt.RuleView;
+import dev.skew.rehearse.tune.CatalogEvent.Blame;
+import dev.skew.rehearse.tune.rule.Candidates;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The corrected versions of the rules under test. They are evaluated in the same runs, and judged
+ * in the same way.
+ */
+final class Repairs {
+
+  private record Version(Rule.Alerting original, Repair repair) {}
+
+  private final RuleEvaluator evaluator;
+  private final IdentityHashMap<Rule.Alerting, Version> versions = new IdentityHashMap<>();
+  private final List<RuleShape> shapes;
+
+  /**
+   * @param isPlanned whether faults are aimed at the rules, without which nothing confirms a
+   *     version
+   */
+  Repairs(RuleEvaluator tuned, List<AimedEvent> events, boolean isPlanned) {
+    IdentityHashMap<Rule.Alerting, List<Rule.Alerting>> byAlert = new IdentityHashMap<>();
+    RuleSet written = tuned.ruleSet();
+    for (int i = 0; isPlanned && i < written.alerts().size(); i++) {
+      Rule.Alerting alert = written.alerts().get(i);
+      Set<Blame> blames =
+          events.stream()
+              .filter(each -> each.holds(alert))
+              .map(each -> each.source().blame())
+              .collect(Collectors.toSet());
+      for (Repair each :
+          tuned.untested().get(i).isEmpty() ? Repair.of(alert, blames) : List.<Repair>of()) {
+        Rule.Alerting version = each.applyTo(alert, alert.name() + " " + versions.size());
+        versions.put(version, new Version(alert, each));
+        byAlert.computeIfAbsent(alert, key -> new ArrayList<>()).add(version);
+      }
+    }
+    RuleSet repaired =
+        RuleSet.of(
+            RuleView.replacing(written.groups(), each -> byAlert.getOrDefault(each, List.of())),
+            written.routing());
+    this.shapes = RuleShape.of(repaired);
+    this.evaluator =
+        RuleEvaluator.of(
+            repaired,
+            false,
+            rule -> Optional.empty(),
+            tuned.views().stream()
+                .map(view -> view.with(each -> byAlert.getOrDefault(each, List.of())))
+                .filter(view -> !view.alerts().isEmpty())
+                .toList());
+  }
+
+  RuleEvaluator evaluator() {
+    return evaluator;
+  }
+
+  /** The alert that a rule is a version of, or else the rule itself. */
+  Rule.Alerting originalOf(Rule.Alerting rule) {
+    return versions.containsKey(rule) ? versions.get(rule).original : rule;
+  }
+
+  /**
+   * The smallest correction of a defective rule that detects all that it does, and more than
+   * nothing. One that is still too sensitive will do if nothing better removes an error of logic.
+   */
+  Optional<Advice> adviceFor(JudgedRules rules, int index) {
+    Verdict before = rules.verdicts().get(index);
+    RuleRuns original = rules.runs().get(index);
+    AlertFacts facts = rules.facts().get(index);
+    // A match that never works needs other labels, which only its author knows.
+    boolean neverEvaluates =
+        original.outcomes().stream()
+            .anyMatch(each -> each.isIdle() && original.in(each).failure().isPresent());
+    if (!before.kind().isProblem() || facts.proof().isPresent() || neverEvaluates) {
+      return Optional.empty();
+    }
+    Optional<Advice> partial = Optional.empty();
+    for (RuleRuns version : RuleRuns.of(evaluator, RuleRuns.REPAIRED, original.outcomes())) {
+      if (originalOf(version.rule()).equals(original.rule())) {
+        Verdict after = Judge.of(version, facts, shapes.get(version.index()));
+        boolean keepsAll =
+            !after.detected().isEmpty()
+                && after.detectedFaults().containsAll(before.detectedFaults())
+                && keepsHistory(original, version);
+        if (keepsAll && after.kind() == Verdict.Kind.DETECTS) {
+          return Optional.of(advice(original, version, after));
+        }
+        if (keepsAll
+            && before.isLogicError()
+            && !after.isLogicError()
+            && after.kind() == Verdict.Kind.NOISY
+            && partial.isEmpty()) {
+          partial = Optional.of(advice(original, version, after));
+        }
+      }
+    }
+    return partial;
+  }
+
+  /** Whether history tests the version if it tests the rule, and it fires in the same incidents. */
+  private static boolean keepsHistory(RuleRuns original, RuleRuns version) {
+    List<FiringPeriod> kept = version.incidentAlarms(version.candidates().current());
+    return original.outcomes().stream()
+            .filter(each -> each.trial().isEmpty() && original.in(each).isEvaluated())
+            .allMatch(each -> version.in(each).isEvaluated())
+        && original.incidentAlarms(original.candidates().current()).stream()
+            .allMatch(each -> kept.stream().anyMatch(other -> each.isFiringAt(other.fromMillis())));
+  }
+
+  /** The names of the labels that the alerts of a rule had. */
+  private static Set<String> labelsOf(RuleRuns rule) {
+    return rule.outcomes().stream()
+        .flatMap(each -> each.results().get(rule.setIndex()).alerts().stream())
+        .filter(each -> each.rule() == rule.index())
+        .flatMap(each -> each.labels().toMap().keySet().stream())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private Advice advice(RuleRuns original, RuleRuns version, Verdict after) {
+    Repair repair = Objects.requireNonNull(versions.get(version.rule())).repair;
+    List<String> remarks = new ArrayList<>(repair.reasons());
+    Set<String> lost = labelsOf(original);
+    lost.removeAll(labelsOf(version));
+    if (!lost.isEmpty()) {
+      remarks.add(
+          "its alerts no longer have these labels; check annotations and routes: "
+              + String.join(", ", lost));
+    }
+    if (after.kind().isProblem()) {
+      remarks.add("it still " + after.reason());
+    }
+    return new Advice(
+        new Candidates.RuleVariant(
+            repair.applyTo(original.rule(), original.rule().name()), repair.reasons().size()),
+        original.with(RuleRuns.Credit.FULL).half(true).score(),
+        version.half(true).score(),
+        List.of(),
+        remarks);
+  }
+}

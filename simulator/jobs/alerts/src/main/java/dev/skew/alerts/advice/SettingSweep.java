@@ -1,0 +1,88 @@
+package dev.skew.alerts.advice;
+
+import dev.skew.alerts.trial.Score;
+import dev.skew.alerts.trial.Score.Detection;
+import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The result of sweeping a rule's settings.
+ *
+ * @param tried all variants with their scores, the current one first
+ * @param front the Pareto front of time to detect and false positives, fastest first
+ * @param best the recommended variant; empty if none is better
+ */
+public record SettingSweep(
+    List<ScoredVariant> tried, List<ScoredVariant> front, Optional<ScoredVariant> best) {
+
+  /** A variant with its score. */
+  public record ScoredVariant(RuleVariant variant, Score score) {
+
+    private boolean isNoWorseThan(ScoredVariant other) {
+      return undetectedSeconds() <= other.undetectedSeconds()
+          && falsePositivesPerWeek() <= other.falsePositivesPerWeek();
+    }
+
+    private double undetectedSeconds() {
+      return score.undetectedSeconds();
+    }
+
+    private double falsePositivesPerWeek() {
+      return score.noise().stream().mapToDouble(each -> each.firings() / each.weeks()).sum();
+    }
+  }
+
+  /**
+   * Computes the Pareto front.
+   *
+   * @param tried the current rule first
+   */
+  public static SettingSweep of(List<ScoredVariant> tried, Optional<ScoredVariant> best) {
+    List<ScoredVariant> front = new ArrayList<>();
+    for (ScoredVariant each :
+        tried.stream()
+            .sorted(
+                Comparator.comparingDouble(ScoredVariant::undetectedSeconds)
+                    .thenComparingDouble(ScoredVariant::falsePositivesPerWeek)
+                    .thenComparingInt(other -> other.variant().steps()))
+            .toList()) {
+      if (each.score().detectsAnything()
+          && front.stream().noneMatch(other -> other.isNoWorseThan(each))) {
+        front.add(each);
+      }
+    }
+    return new SettingSweep(tried, front, best);
+  }
+
+  /** The mean undetected time with this variant, over the faults that any variant detects. */
+  public double meanUndetectedSeconds(ScoredVariant variant) {
+
+    return variant.score().detections().entrySet().stream()
+        .filter(
+            each ->
+                tried.stream().anyMatch(other -> other.score().detectedCount(each.getKey()) > 0))
+        .map(Map.Entry::getValue)
+        .mapToDouble(Detection::meanUndetectedSeconds)
+        .average()
+        .orElse(0);
+  }
+
+  /** One variant per distinct result, the current one first. */
+  public List<ScoredVariant> distinct() {
+    List<ScoredVariant> others = new ArrayList<>(tried.subList(1, tried.size()));
+    others.removeIf(each -> !each.score().detectsAnything());
+    others.sort(Comparator.comparingInt(each -> each.variant().steps()));
+    List<ScoredVariant> distinct = new ArrayList<>(tried.subList(0, 1));
+    for (ScoredVariant each : others) {
+      if (distinct.stream()
+          .noneMatch(kept -> kept.isNoWorseThan(each) && each.isNoWorseThan(kept))) {
+        distinct.add(each);
+      }
+    }
+    return distinct;
+  }
+}

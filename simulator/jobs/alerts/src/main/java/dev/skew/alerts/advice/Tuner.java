@@ -1,0 +1,370 @@
+package dev.skew.alerts.advice;
+
+import dev.skew.alerts.advice.Tuning.Seeds;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.SymptomRule;
+import dev.skew.alerts.trial.AimedEvent;
+import dev.skew.alerts.trial.Experiment;
+import dev.skew.alerts.trial.RoutineRates;
+import dev.skew.alerts.trial.RoutineRuns;
+import dev.skew.alerts.trial.RuleEvaluator;
+import dev.skew.alerts.trial.RuleRuns;
+import dev.skew.alerts.trial.RunCache;
+import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.alerts.trial.TrialRunner;
+import dev.skew.alerts.trial.TuningTrial;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.RuleView;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.tune.rule.Candidates;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Drives a tuning: it hands out batches of runs, collects their outcomes and produces the result.
+ * The caller decides how many runs execute in parallel; only {@link #run} is thread-safe.
+ */
+public final class Tuner {
+
+  private static final int MAX_SEEDS = 100_000;
+
+  /**
+   * The inputs of a tuning.
+   *
+   * @param experiments scenarios with distinct names, and the same model and monitoring profile
+   * @param old other rules to compare with
+   * @param quiet additional seeds that run without a fault
+   * @param rates overrides of the weekly rates of routine events
+   * @param untested gives the reason if the experiments cannot test a rule
+   * @param plan the automatic plan, if the experiments are its own
+   */
+  public record Setup(
+      RuleSet ruleSet,
+      List<Experiment> experiments,
+      Seeds seeds,
+      Optional<RuleSet> old,
+      Optional<Seeds> quiet,
+      Map<String, Double> rates,
+      Optional<History> history,
+      Function<Rule.Alerting, Optional<String>> untested,
+      Optional<TuningPlan> plan) {
+
+    /** The adopted names, or else the rules as written under the profile of the experiments. */
+    public Adoption adoption() {
+      return adopted()
+          .orElseGet(
+              () ->
+                  Adoption.asWritten(
+                      ruleSet.groups(),
+                      experiments.isEmpty()
+                          ? MonitoringProfile.DEFAULT
+                          : experiments.get(0).scenario().monitoring()));
+    }
+
+    private Optional<Adoption> adopted() {
+      return plan.map(TuningPlan::adoption);
+    }
+
+    boolean isLeftOut(Rule.Alerting rule, Scenario scenario, boolean isRoutine) {
+      return plan.filter(each -> each.isLeftOut(rule, scenario.name(), isRoutine)).isPresent();
+    }
+
+    Setup planned(TuningPlan source) {
+      return new Setup(
+          ruleSet, experiments, seeds, old, quiet, rates, history, untested, Optional.of(source));
+    }
+
+    public static Setup of(RuleSet ruleSet, List<Experiment> experiments, Seeds seeds) {
+      return new Setup(
+          ruleSet,
+          List.copyOf(experiments),
+          seeds,
+          Optional.empty(),
+          Optional.empty(),
+          Map.of(),
+          Optional.empty(),
+          rule -> Optional.empty(),
+          Optional.empty());
+    }
+
+    public Setup against(RuleSet other) {
+      return new Setup(
+          ruleSet, experiments, seeds, Optional.of(other), quiet, rates, history, untested, plan);
+    }
+
+    public Setup quietSeeds(long first, long last) {
+      Optional<Seeds> range = Optional.of(Seeds.of(first, last));
+      return new Setup(ruleSet, experiments, seeds, old, range, rates, history, untested, plan);
+    }
+
+    public Setup rates(Map<String, Double> overrides) {
+      Map<String, Double> checked = RoutineRates.checked(overrides);
+      return new Setup(ruleSet, experiments, seeds, old, quiet, checked, history, untested, plan);
+    }
+
+    public Setup history(History evidence) {
+      return new Setup(
+          ruleSet, experiments, seeds, old, quiet, rates, Optional.of(evidence), untested, plan);
+    }
+
+    public Setup untested(Function<Rule.Alerting, Optional<String>> reason) {
+      return new Setup(ruleSet, experiments, seeds, old, quiet, rates, history, reason, plan);
+    }
+  }
+
+  private final Setup setup;
+  private final AddedHistory filled;
+  private final List<RuleEvaluator> evaluators = new ArrayList<>();
+  private final TrialRunner runner;
+  private final List<TuningTrial> faultTrials = new ArrayList<>();
+  private final Optional<TrialOutcome> history;
+  private final List<SymptomRule> symptoms;
+  private final Optional<MapRuns> map;
+  private final List<AimedEvent> events;
+  private final Repairs repairs;
+  private final int routineRuns;
+  private int batched;
+  private int done;
+  private boolean isRoutineBatched;
+  private final List<TrialOutcome> outcomes = new ArrayList<>();
+  private final Deque<TuningTrial> waiting = new ArrayDeque<>();
+
+  /**
+   * Validates the setup, and evaluates the rules on its history, if any.
+   *
+   * @throws IllegalArgumentException if there is nothing to tune or a limit is exceeded
+   */
+  public Tuner(SimulationRunner simulation, Setup setup, RunCache cache) {
+    this.setup = setup;
+    validate();
+    this.filled = AddedHistory.to(setup);
+    Optional<SystemPlanner> own = setup.plan.flatMap(TuningPlan::systemPlanner);
+    this.symptoms =
+        own.map(each -> MapAnalysis.symptomRules(each, setup.adoption(), setup.ruleSet))
+            .orElse(List.of());
+    List<RuleGroup> builtIn = own.isPresent() ? symptomGroups() : suggestible();
+    evaluators.add(evaluator(setup.ruleSet, true, setup.untested, setup.adopted()));
+    evaluators.add(
+        evaluator(
+            RuleSet.of(builtIn, setup.ruleSet.routing()),
+            false,
+            rule -> Optional.empty(),
+            Optional.empty()));
+    List<RuleSet> versions = Stream.concat(Stream.of(setup.ruleSet), setup.old.stream()).toList();
+    this.events = setup.plan.map(each -> each.eventsFor(versions)).orElse(List.of());
+    this.repairs = new Repairs(evaluators.get(RuleRuns.TUNED), events, setup.plan.isPresent());
+    evaluators.add(repairs.evaluator());
+    setup.old.ifPresent(
+        old -> evaluators.add(evaluator(old, false, setup.untested, setup.adopted())));
+    this.runner = new TrialRunner(simulation, List.copyOf(evaluators), this::isLeftOut, cache);
+    Seeds seeds = setup.seeds;
+    for (Experiment each : filled.experiments()) {
+      faultTrials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
+      faultTrials.addAll(each.trials(seeds.lastSelection() + 1, seeds.last(), true));
+      setup.quiet.stream()
+          .flatMapToLong(quiet -> LongStream.rangeClosed(quiet.first(), quiet.last()))
+          .filter(seed -> seed < seeds.first() || seed > seeds.last())
+          .forEach(seed -> faultTrials.add(each.idle(seed, true)));
+    }
+    this.map = own.map(each -> new MapRuns(setup.plan.orElseThrow(), seeds));
+    this.routineRuns = routineTrials().size();
+    batchFaults();
+    this.history = setup.history.map(each -> HistoryEvidence.of(each, evaluators));
+  }
+
+  /** A tuner that simulates every run. */
+  public Tuner(SimulationRunner simulation, Setup setup) {
+    this(simulation, setup, RunCache.NONE);
+  }
+
+  private boolean isLeftOut(Rule.Alerting version, TuningTrial trial) {
+    Rule.Alerting rule = repairs.originalOf(version);
+    return trial
+        .event()
+        .flatMap(TuningTrial.Event::aimed)
+        .map(each -> !each.holds(rule))
+        .orElseGet(() -> setup.isLeftOut(rule, trial.scenario(), trial.event().isPresent()));
+  }
+
+  private List<RuleGroup> suggestible() {
+    return setup.experiments.isEmpty()
+        ? List.of()
+        : BuiltInRuleAdvisor.suggestible(
+            setup.experiments.get(0).scenario().builtInRules(), setup.ruleSet);
+  }
+
+  /** They are evaluated as the group that {@code --write} would add. */
+  private List<RuleGroup> symptomGroups() {
+    return List.of(
+        setup
+            .ruleSet
+            .groups()
+            .get(0)
+            .with(symptoms.stream().<Rule>map(SymptomRule::rule).toList()));
+  }
+
+  private RuleEvaluator evaluator(
+      RuleSet rules,
+      boolean variesThresholds,
+      Function<Rule.Alerting, Optional<String>> untested,
+      Optional<Adoption> adopted) {
+    var sampled = SampledRules.in(rules, setup.experiments);
+    return RuleEvaluator.of(
+        rules,
+        variesThresholds,
+        rule -> untested.apply(rule).or(() -> sampled.apply(rule)),
+        adopted
+            .map(each -> each.views(rules.alerts()))
+            .orElseGet(() -> List.of(RuleView.of(rules.groups()))));
+  }
+
+  private void validate() {
+    if (setup.ruleSet.alerts().isEmpty()) {
+      throw new IllegalArgumentException("no alerting rules to evaluate; add at least one");
+    }
+    if (setup.seeds.last() <= setup.seeds.first()) {
+      throw new IllegalArgumentException("at least two seeds are required");
+    }
+    if (Stream.concat(Stream.of(setup.seeds), setup.quiet.stream())
+        .anyMatch(each -> Long.compareUnsigned(each.last() - each.first(), MAX_SEEDS) >= 0)) {
+      throw new IllegalArgumentException(
+          "a seed range is limited to %,d seeds".formatted(MAX_SEEDS));
+    }
+    if (setup.experiments.isEmpty() && setup.plan.filter(TuningPlan::hasSystem).isPresent()) {
+      throw new IllegalArgumentException(
+          "no fault of the catalogs applies to this system; write faults in its timeline, and tune on it as a scenario");
+    }
+    for (Experiment each : setup.experiments) {
+      if (each.faults().isEmpty()) {
+        throw new IllegalArgumentException(each.scenario().name() + ": " + each.whyNoFaults());
+      }
+    }
+  }
+
+  /** The number of runs, as far as it is known. On a team's own system, outcomes can add to it. */
+  public int runs() {
+    return batched + (isRoutineBatched ? 0 : routineRuns);
+  }
+
+  /** The number of runs whose outcomes were added. */
+  public int done() {
+    return done;
+  }
+
+  /** The next batch, once all outcomes of the previous one were added; empty at the end. */
+  public List<TuningTrial> next() {
+    // On a map, the length of a fault run depends on which alerts also fire without the fault.
+    boolean onlyIdle = map.isPresent() && done == 0;
+    List<TuningTrial> batch = new ArrayList<>();
+    while (!waiting.isEmpty() && (!onlyIdle || waiting.element().isIdle())) {
+      batch.add(waiting.remove());
+    }
+    return batch;
+  }
+
+  /** Moves the fault runs that are due, and at first the idle runs, to the next batch. */
+  private void batchFaults() {
+    if (map.isPresent()) {
+      batch(map.get().takeDue(faultTrials, outcomes));
+    } else {
+      batch(faultTrials);
+      faultTrials.clear();
+    }
+  }
+
+  private void batch(List<TuningTrial> trials) {
+    waiting.addAll(trials);
+    batched += trials.size();
+  }
+
+  /** These come last because their length depends on the rules that proved testable. */
+  private List<TuningTrial> routineTrials() {
+    Seeds seeds = setup.seeds;
+    List<TuningTrial> trials = new ArrayList<>();
+    for (Experiment experiment : filled.experiments()) {
+      List<TrialOutcome> own =
+          outcomes.stream()
+              .filter(each -> each.scenario().equals(experiment.scenario().name()))
+              .toList();
+      List<Candidates> testable =
+          RuleRuns.ofUser(evaluators, own).stream()
+              .filter(each -> own.isEmpty() || each.isEvaluated())
+              .map(RuleRuns::candidates)
+              .toList();
+      RoutineRuns routine = new RoutineRuns(experiment, setup.rates, testable);
+      trials.addAll(routine.trials(seeds.first(), seeds.lastSelection(), false));
+      trials.addAll(routine.trials(seeds.lastSelection() + 1, seeds.last(), true));
+      events.stream()
+          .filter(each -> each.scenario().equals(experiment.scenario().name()))
+          .forEach(
+              each -> trials.addAll(routine.trials(each, seeds.lastSelection() + 1, seeds.last())));
+      setup
+          .quiet
+          .filter(quiet -> quiet.first() > seeds.last() || quiet.last() < seeds.first())
+          .ifPresent(quiet -> trials.addAll(routine.trials(quiet.first(), quiet.last(), true)));
+    }
+    return trials;
+  }
+
+  public TrialOutcome run(TuningTrial trial) {
+    TrialOutcome outcome = runner.run(trial);
+    return map.flatMap(each -> each.longer(outcome)).map(runner::run).orElse(outcome);
+  }
+
+  /** Outcomes must be added in the order of their batch. */
+  public void add(TrialOutcome outcome) {
+    if (map.isPresent() && outcome.isIdle()) {
+      // A longer idle run replaces the one that it repeats.
+      outcomes.removeIf(each -> each.isIdle() && each.key().equals(outcome.key()));
+    }
+    outcomes.add(outcome);
+    done++;
+    map.ifPresent(each -> each.add(outcome, outcomes));
+    if (done() == batched && !isRoutineBatched) {
+      batchFaults();
+    }
+    if (done() == batched && !isRoutineBatched) {
+      isRoutineBatched = true;
+      batch(routineTrials());
+    }
+  }
+
+  /** The gaps of the coverage map that are final so far, in the order in which they were found. */
+  public List<Failure> gaps() {
+    return map.map(MapRuns::gaps).orElse(List.of());
+  }
+
+  /** By fault of the map, the run that shows it best: the first with a gap, or else the first. */
+  public Map<String, TuningTrial> examples() {
+    return map.map(MapRuns::examples).orElse(Map.of());
+  }
+
+  /** The result, after the last run. */
+  public Tuning tuning() {
+    String name =
+        setup.experiments.stream()
+            .map(each -> each.scenario().name())
+            .collect(Collectors.joining(", "));
+    return new TuningAnalysis(
+            evaluators,
+            Stream.concat(outcomes.stream(), history.stream()).toList(),
+            setup,
+            symptoms,
+            repairs)
+        .tuning(name, filled.notesWithWarnings(setup.seeds.first(), runner));
+  }
+}

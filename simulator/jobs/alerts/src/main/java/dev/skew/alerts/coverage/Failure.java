@@ -1,0 +1,123 @@
+package dev.skew.alerts.coverage;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.tune.ApplicableFault;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * One fault of one component: how it hurts users, and what it alerts.
+ *
+ * @param harm the median of the runs with the worst level of harm
+ * @param millis how long the fault lasted
+ * @param alerts those that it fired in any run, from the first to the last
+ * @param burst the most separate pages within five minutes
+ * @param alike the faults of equivalent components, which did not run
+ * @param catcher a rule that fires for it and on no routine event; empty if it always pages
+ */
+public record Failure(
+    ApplicableFault fault,
+    Harm harm,
+    long millis,
+    int runs,
+    int pagedRuns,
+    List<Alert> alerts,
+    int burst,
+    List<ApplicableFault> alike,
+    Optional<SymptomRule> catcher) {
+  /** From this many pages at once, on-call must sort them before working on the failure. */
+  private static final int MANY_PAGES = 4;
+
+  /** A drill tolerates this share of failed requests. */
+  private static final double MIN_DRILL_SHARE = 0.06;
+
+  /** The strongest response, from the best to the worst. */
+  public enum Response implements Keyword {
+    PAGES,
+    /** It pages in some runs only. */
+    SOMETIMES,
+    WARNS,
+    SILENT
+  }
+
+  /**
+   * The response of one rule.
+   *
+   * @param level {@link Response#SILENT} if it fired, but reached nobody
+   * @param millis the median time from the start of the fault to its page, or else its notification
+   *     or firing
+   * @param namesComponent whether its name, labels or annotations name the failing component
+   * @param quietAfterMillis when it resolved although the harm continued, in most runs
+   * @param isAssumed whether it rests on an assumed binding
+   */
+  public record Alert(
+      String rule,
+      Response level,
+      long millis,
+      boolean namesComponent,
+      OptionalLong quietAfterMillis,
+      boolean isAssumed) {
+    public boolean isPaging() {
+      return level.compareTo(Response.SOMETIMES) <= 0;
+    }
+  }
+
+  public String name() {
+    return fault.name();
+  }
+
+  /** The same result for the fault of an equivalent component. */
+  Failure at(ApplicableFault other) {
+    return new Failure(other, harm, millis, runs, pagedRuns, alerts, burst, List.of(), catcher);
+  }
+
+  public Response response() {
+    if (pagedRuns > 0) {
+      return pagedRuns == runs ? Response.PAGES : Response.SOMETIMES;
+    }
+    return alerts.stream().map(Alert::level).sorted().findFirst().orElse(Response.SILENT);
+  }
+
+  public boolean hurts() {
+    return harm.level() == Harm.Level.LASTING;
+  }
+
+  /** The damage that requests do not show, such as messages that wait; empty for none. */
+  public String risk() {
+    return hurts() ? "" : fault.risk();
+  }
+
+  /** Whether it hurts users, and cannot be relied on to page. */
+  public boolean isGap() {
+    return hurts() && response() != Response.PAGES;
+  }
+
+  /** Whether it does other damage, and notifies nobody. */
+  public boolean isUnnoticedRisk() {
+    return !risk().isEmpty() && response() == Response.SILENT;
+  }
+
+  public boolean pagesWithoutHarm() {
+    return pagedRuns > 0 && harm.level() == Harm.Level.NONE && risk().isEmpty();
+  }
+
+  public boolean sendsManyPages() {
+    return burst >= MANY_PAGES;
+  }
+
+  /** The alerts that page, from the first to the last. */
+  public List<Alert> pages() {
+    return alerts.stream().filter(Alert::isPaging).toList();
+  }
+
+  /** The paging alerts that resolve while users are still hurt. */
+  public List<Alert> quiet() {
+    return pages().stream().filter(each -> each.quietAfterMillis.isPresent()).toList();
+  }
+
+  /** Whether {@code skew train} can play it. */
+  public boolean hasDrill() {
+    return hurts() && harm.share() > MIN_DRILL_SHARE && fault.fault().incident().isPresent();
+  }
+}

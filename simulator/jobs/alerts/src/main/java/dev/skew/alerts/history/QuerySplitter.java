@@ -1,0 +1,200 @@
+package dev.skew.alerts.history;
+
+import dev.skew.alerts.backtest.HistoryException;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.backtest.TimeRanges;
+import dev.skew.alerts.history.QueryLimitException.Limit;
+import dev.skew.observe.promql.Durations;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Splits queries by time and by label to fit the server's limits, and notes which parts were
+ * incomplete.
+ */
+final class QuerySplitter {
+  private static final long HOUR_MILLIS = 3_600_000;
+  private static final long MAX_RAW_MILLIS = 48 * HOUR_MILLIS;
+
+  /** Prometheus allows 11,000 points per series. */
+  private static final long MAX_POINTS = 10_000;
+
+  private static final long TARGET_SAMPLES = 250_000;
+  private static final int MAX_WARNINGS = 10;
+
+  /** Successful requests after which a size that once failed is tried again. */
+  private static final int PROBE_AFTER = 20;
+
+  /** Receives the response for a closed range. Parts arrive in time order. */
+  @FunctionalInterface
+  interface PartHandler {
+    void accept(TimeRange part, ApiResponse response);
+  }
+
+  private final PrometheusClient client;
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> partial = new LinkedHashSet<>();
+  private final Map<String, List<TimeRange>> incomplete = new LinkedHashMap<>();
+  private final Map<String, Shards> shardsBySelector = new HashMap<>();
+
+  QuerySplitter(PrometheusClient client) {
+    this.client = client;
+  }
+
+  void samples(String selector, TimeRange range, PartHandler handler) {
+    split(
+        selector, range, new Sizes(1, 1000, HOUR_MILLIS, MAX_RAW_MILLIS), client::samples, handler);
+  }
+
+  /** The values of a selector at each step. */
+  void range(String selector, TimeRange range, long step, PartHandler handler) {
+    evaluate(selector, shard -> shard, range, step, handler);
+  }
+
+  /** The number of a selector's series at each step. */
+  void count(String selector, TimeRange range, long step, PartHandler handler) {
+    evaluate(selector, shard -> "count(" + shard + ")", range, step, handler);
+  }
+
+  /** The number of a selector's series that have a sample within each step. */
+  void countSampled(String selector, TimeRange range, long step, PartHandler handler) {
+    String window = Durations.format(step);
+    evaluate(
+        selector,
+        shard -> "count(count_over_time(%s[%s]))".formatted(shard, window),
+        range,
+        step,
+        handler);
+  }
+
+  /** Evaluates at multiples of the step, because query frontends may align requests to them. */
+  private void evaluate(
+      String selector,
+      UnaryOperator<String> query,
+      TimeRange range,
+      long step,
+      PartHandler handler) {
+    TimeRange aligned =
+        new TimeRange(
+            range.fromMillis() + Math.floorMod(-range.fromMillis(), step),
+            range.toMillis() - Math.floorMod(range.toMillis(), step));
+    split(
+        selector,
+        aligned,
+        new Sizes(step, 1, 1000, MAX_POINTS),
+        (shard, part) -> client.range(query.apply(shard), part, step),
+        handler);
+  }
+
+  /** Request sizes, in units. */
+  private record Sizes(long unitMillis, long min, long first, long max) {}
+
+  private void split(
+      String selector,
+      TimeRange range,
+      Sizes sizes,
+      BiFunction<String, TimeRange, ApiResponse> request,
+      PartHandler handler) {
+    long size = sizes.first;
+    long from = range.fromMillis();
+    int timeouts = 0;
+    int holdFor = 0;
+    // The limits that fewer series are expected to help with.
+    Set<Limit> byLabel = EnumSet.of(Limit.SERIES);
+    while (from <= range.toMillis()) {
+      size = Math.min(size, (range.toMillis() - from) / sizes.unitMillis + 1);
+      TimeRange part = new TimeRange(from, from + (size - 1) * sizes.unitMillis);
+      ApiResponse response;
+      try {
+        response = requestShards(selector, part, request, byLabel);
+      } catch (QueryLimitException e) {
+        if (e.limit() == Limit.TIME && ++timeouts > client.retries()) {
+          throw new HistoryException(explain(e, selector));
+        }
+        if (e.limit() == Limit.TIME || size > sizes.min) {
+          size = Math.max(sizes.min, size / 2);
+        } else if (byLabel.add(e.limit())) {
+          size = sizes.first;
+        } else {
+          throw new SelectorTooLargeException(explain(e, selector));
+        }
+        holdFor = PROBE_AFTER;
+        continue;
+      }
+      timeouts = 0;
+      from = part.toMillis() + sizes.unitMillis;
+      note(selector, new TimeRange(part.fromMillis(), from), response);
+      handler.accept(part, response);
+      long growth = holdFor-- > 0 ? 1 : 4;
+      long fitting = size * TARGET_SAMPLES / Math.max(1, response.sampleCount());
+      size = Math.max(sizes.min, Math.min(Math.min(size * growth, fitting), sizes.max));
+    }
+  }
+
+  private ApiResponse requestShards(
+      String selector,
+      TimeRange part,
+      BiFunction<String, TimeRange, ApiResponse> request,
+      Set<Limit> byLabel) {
+    Shards shards = shardsBySelector.computeIfAbsent(selector, any -> new Shards(client, selector));
+    List<ApiResponse> responses = new ArrayList<>();
+    while (responses.size() < shards.count()) {
+      int next = responses.size();
+      try {
+        responses.add(request.apply(shards.selector(next), part));
+      } catch (QueryLimitException e) {
+        if (!byLabel.contains(e.limit()) || !shards.split(next, part)) {
+          throw e;
+        }
+      }
+    }
+    responses.stream().skip(1).forEach(responses.get(0)::add);
+    return responses.get(0);
+  }
+
+  private static String explain(QueryLimitException e, String selector) {
+    return "%s; splitting %s did not help, so narrow the selector or raise the limit"
+        .formatted(e.getMessage(), selector);
+  }
+
+  private void note(String selector, TimeRange part, ApiResponse response) {
+    for (String warning : response.warnings()) {
+      incomplete.computeIfAbsent(selector, any -> new ArrayList<>()).add(part);
+      if (partial.size() < MAX_WARNINGS) {
+        partial.add(client.endpoint().sanitize(warning));
+      }
+    }
+    if (response.hasHistograms()) {
+      warnings.add(selector + " has native histograms, which are not supported and were ignored");
+    }
+  }
+
+  /** The server's own words for why responses were partial. */
+  List<String> partial() {
+    return List.copyOf(partial);
+  }
+
+  List<String> warnings() {
+    return Stream.concat(
+            partial.stream().map("data may be incomplete; the server warns: "::concat),
+            warnings.stream())
+        .toList();
+  }
+
+  TimeRanges incomplete() {
+    return new TimeRanges(incomplete.values().stream().flatMap(List::stream).toList());
+  }
+
+  TimeRanges incomplete(String selector) {
+    return new TimeRanges(incomplete.getOrDefault(selector, List.of()));
+  }
+}

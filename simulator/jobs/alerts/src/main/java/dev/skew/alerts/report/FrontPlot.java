@@ -1,0 +1,103 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.advice.SettingSweep;
+import dev.skew.alerts.advice.SettingSweep.ScoredVariant;
+import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.runs.page.HtmlPage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Plots undetected time against false positives for all settings of a rule; the best are at the
+ * bottom left.
+ */
+public final class FrontPlot {
+
+  // The ends of the axes in front.mustache.
+  private static final int LEFT = 60;
+  private static final int RIGHT = 610;
+  private static final int TOP = 30;
+  private static final int BOTTOM = 200;
+
+  private final RuleTuning rule;
+  private final double maxFalsePositives;
+  private final double maxUndetectedSeconds;
+
+  private FrontPlot(RuleTuning rule) {
+    this.rule = rule;
+    List<ScoredVariant> tried = rule.sweep().tried();
+    this.maxFalsePositives =
+        Math.max(1, tried.stream().mapToDouble(FrontPlot::falsePositives).max().orElse(1));
+    this.maxUndetectedSeconds =
+        Math.max(1, tried.stream().mapToDouble(this::undetectedSeconds).max().orElse(1));
+  }
+
+  public static String of(RuleTuning rule) {
+    return new FrontPlot(rule).draw();
+  }
+
+  private static double falsePositives(ScoredVariant tried) {
+    return tried.score().falseAlarmsPerWeek().value();
+  }
+
+  private double undetectedSeconds(ScoredVariant tried) {
+    return rule.sweep().meanUndetectedSeconds(tried);
+  }
+
+  private double x(ScoredVariant tried) {
+    return LEFT + falsePositives(tried) / maxFalsePositives * (RIGHT - LEFT);
+  }
+
+  private double y(ScoredVariant tried) {
+    return BOTTOM - undetectedSeconds(tried) / maxUndetectedSeconds * (BOTTOM - TOP);
+  }
+
+  record Point(String x, String y, String title) {}
+
+  record Mark(Point point, String colour, String word, int x, int y, String anchor) {}
+
+  private String draw() {
+    SettingSweep choice = rule.sweep();
+    List<Mark> marks = new ArrayList<>(List.of(mark(choice.tried().get(0), "bad", "current")));
+    if (rule.advice().isPresent()) {
+      choice.best().ifPresent(best -> marks.add(mark(best, "gold", "recommended")));
+    }
+    List<ScoredVariant> front =
+        choice.front().stream()
+            .sorted(Comparator.comparingDouble(FrontPlot::falsePositives))
+            .toList();
+    return HtmlPage.render(
+        FrontPlot.class,
+        "front.mustache",
+        Map.of(
+            "name",
+            rule.name(),
+            "longest",
+            TuningFormat.delay(maxUndetectedSeconds),
+            "mostInVain",
+            TuningFormat.number(maxFalsePositives),
+            "front",
+            front.stream().map(this::point).toList(),
+            "points",
+            choice.tried().stream().map(this::point).toList(),
+            "marks",
+            marks));
+  }
+
+  private Point point(ScoredVariant tried) {
+    List<String> changes = TuningFormat.changes(rule, tried.variant());
+    return new Point(
+        String.format(Locale.ROOT, "%.1f", x(tried)),
+        String.format(Locale.ROOT, "%.1f", y(tried)),
+        changes.isEmpty() ? "current" : String.join(", ", changes));
+  }
+
+  private Mark mark(ScoredVariant tried, String colour, String word) {
+    boolean isLeft = 2 * x(tried) < LEFT + RIGHT;
+    int x = (int) x(tried) + (isLeft ? 10 : -10);
+    return new Mark(point(tried), colour, word, x, (int) y(tried) + 4, isLeft ? "start" : "end");
+  }
+}

@@ -1,0 +1,216 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.Tuning.GroupResult;
+import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.advice.Tuning.Scores;
+import dev.skew.alerts.advice.UntestedRule;
+import dev.skew.alerts.report.Requirement.RequirementResult;
+import dev.skew.alerts.report.Requirement.Status;
+import dev.skew.alerts.trial.NamedFault;
+import dev.skew.alerts.trial.Score;
+import dev.skew.observe.lint.DeliveryCheck;
+import dev.skew.observe.pager.Undelivered;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.rule.Severity;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Checks requirements, and that they are not met vacuously.
+ *
+ * @param isRouted whether the user gave a routing configuration, so that notifications count
+ *     instead of firing alerts
+ * @param allowsUntested accept untested rules, provided that some rule was tested
+ * @param allowsUndelivered accept alerts that the routing drops; they still detect nothing
+ * @param allowsAssumed count the rules whose bindings are assumed; otherwise they are untested
+ */
+public record Gate(
+    List<Requirement> requirements,
+    boolean isRouted,
+    boolean allowsUntested,
+    boolean allowsUndelivered,
+    boolean allowsAssumed) {
+
+  public static final String ALL_TESTED = "rule coverage";
+  public static final String ALL_CONFIRMED = "assumed bindings";
+  public static final String ALL_DELIVERED = "alert delivery";
+
+  public Gate {
+    requirements = List.copyOf(requirements);
+  }
+
+  /** The result of each requirement, followed by any implicit check that failed. */
+  public List<RequirementResult> evaluate(
+      Tuning tuning, List<UntestedRule> untested, Supplier<DeliveryCheck> routes) {
+    if (requirements.isEmpty()) {
+      return List.of();
+    }
+    List<RuleTuning> evaluated = FaultResponse.evaluated(tuning.rules(), untested);
+    List<RuleTuning> assumed = evaluated.stream().filter(each -> !counts(each)).toList();
+    List<RequirementResult> results = new ArrayList<>();
+    List<GroupResult> tested =
+        tuning.groups().stream().filter(each -> isTested(each, untested)).toList();
+    for (Requirement each : requirements) {
+      if (each.needsMap()) {
+        results.add(new MapGate(tuning, allowsUntested, allowsAssumed).evaluate(each));
+        continue;
+      }
+      if (tested.isEmpty()) {
+        String reason =
+            assumed.isEmpty()
+                ? "no rule could be tested"
+                : "all tested rules have assumed bindings";
+        results.add(new RequirementResult(each.text(), Status.NOT_TESTED, reason, List.of()));
+      }
+      for (GroupResult group : allowsUntested || tested.isEmpty() ? tested : tuning.groups()) {
+        boolean isNamed = tuning.groups().size() > 1 && !group.name().isEmpty();
+        evaluate(each, group, untested).stream()
+            .map(result -> isNamed ? result.in(group.name()) : result)
+            .forEach(results::add);
+      }
+    }
+    if (!allowsUntested) {
+      results.addAll(
+          untested(
+              ALL_TESTED,
+              untested.stream().map(each -> each.rule() + ": " + each.reason()).toList()));
+      results.addAll(
+          untested(
+              ALL_CONFIRMED,
+              assumed.stream()
+                  .map(
+                      each -> each.name() + ": " + String.join(", ", each.facts().assumedMetrics()))
+                  .toList()));
+    }
+    List<String> dropped =
+        isRouted && !allowsUndelivered ? dropped(evaluated, routes.get()) : List.of();
+    if (!dropped.isEmpty()) {
+      results.add(
+          new RequirementResult(
+              ALL_DELIVERED, Status.NOT_MET, dropped.size() + " undelivered", dropped));
+    }
+    return results;
+  }
+
+  private boolean counts(RuleTuning rule) {
+    return allowsAssumed || !rule.isAssumed();
+  }
+
+  private boolean isTested(GroupResult group, List<UntestedRule> untested) {
+    return !group.scores().fired().detections().isEmpty()
+        && FaultResponse.evaluated(group.rules(), untested).stream().anyMatch(this::counts);
+  }
+
+  private static List<RequirementResult> untested(String subject, List<String> rules) {
+    String count = rules.size() + (rules.size() == 1 ? " rule" : " rules");
+    return rules.isEmpty()
+        ? List.of()
+        : List.of(new RequirementResult(subject, Status.NOT_TESTED, count, rules));
+  }
+
+  private List<RequirementResult> evaluate(
+      Requirement requirement, GroupResult group, List<UntestedRule> untested) {
+    if (!isTested(group, untested)) {
+      return List.of(
+          new RequirementResult(
+              requirement.text(), Status.NOT_TESTED, "no rule could be tested", List.of()));
+    }
+    Scores scores = allowsAssumed ? group.scores() : group.confirmed();
+    Score score = isRouted ? scores.notified() : scores.fired();
+    if (!requirement.isPerFault()) {
+      return List.of(requirement.evaluate(score));
+    }
+    Set<String> open =
+        group.rules().stream()
+            .filter(each -> !each.verdict().kind().isProblem())
+            .map(RuleTuning::name)
+            .collect(Collectors.toSet());
+    boolean isIncomplete =
+        !allowsUntested
+            && untested.stream()
+                .anyMatch(
+                    each ->
+                        open.contains(each.rule()) || each.cause() == UntestedRule.Cause.SKIPPED);
+    Score counted =
+        requirement.measure() == Requirement.Measure.PAGE_RECALL ? scores.paged() : score;
+    return counted.detections().entrySet().stream()
+        .filter(each -> each.getValue().detectedCount() > 0 || !hasLargerSize(each.getKey(), group))
+        .map(
+            each ->
+                explained(
+                    requirement.evaluate(each.getKey(), each.getValue()),
+                    each.getKey(),
+                    group,
+                    isIncomplete))
+        .toList();
+  }
+
+  /** Small sizes only show where a threshold lies, which is the team's choice. */
+  private static boolean hasLargerSize(NamedFault fault, GroupResult group) {
+    List<PlannedFault> aimed =
+        group.rules().stream().flatMap(each -> each.facts().aimed().stream()).distinct().toList();
+    return aimed.stream()
+        .filter(each -> each.name().equals(fault.label()))
+        .anyMatch(
+            own ->
+                aimed.stream()
+                    .anyMatch(
+                        other -> other.family().equals(own.family()) && other.size() > own.size()));
+  }
+
+  private RequirementResult explained(
+      RequirementResult result, NamedFault fault, GroupResult group, boolean isIncomplete) {
+    if (result.status() != Status.NOT_MET) {
+      return result;
+    }
+    List<RuleTuning> detecting =
+        group.rules().stream()
+            .filter(rule -> FaultResponse.detection(rule.score(), fault).isPresent())
+            .toList();
+    if (detecting.isEmpty() ? isIncomplete : detecting.stream().noneMatch(this::counts)) {
+      String reason =
+          detecting.isEmpty()
+              ? "no tested rule detects it, but an untested rule might"
+              : "only rules with assumed bindings detect it";
+      return new RequirementResult(
+          result.subject(), Status.NOT_TESTED, result.measured(), List.of(reason));
+    }
+    List<String> reasons =
+        detecting.stream()
+            .filter(rule -> isRouted)
+            .flatMap(
+                rule ->
+                    TuningFormat.undelivered(rule).stream()
+                        .map(reason -> rule.name() + ": " + reason))
+            .toList();
+    return new RequirementResult(result.subject(), result.status(), result.measured(), reasons);
+  }
+
+  /** Inhibition is intended, and so is dropping heartbeats and informational alerts. */
+  private static List<String> dropped(List<RuleTuning> rules, DeliveryCheck check) {
+    long start = ReferenceSeries.scenario().start().toEpochMilli();
+    Set<String> reasons = new LinkedHashSet<>();
+    for (RuleTuning rule : rules) {
+      if (Severity.of(rule.rule()) == Severity.INFO) {
+        continue;
+      }
+      rule.delivery().problems().stream()
+          .filter(each -> each.cause() != Undelivered.Cause.INHIBITED)
+          .forEach(each -> reasons.add(rule.name() + ": " + each.message()));
+      if (!rule.score().detectsAnything()) {
+        // It never fired for a fault, so its route follows from the labels that it would have.
+        check
+            .whyUndeliveredDuring(rule.rule(), start, start)
+            .flatMap(now -> check.whyNeverDelivered(rule.rule(), start))
+            .ifPresent(reason -> reasons.add(rule.name() + ": " + reason));
+      }
+    }
+    return List.copyOf(reasons);
+  }
+}

@@ -1,0 +1,132 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.FaultResult;
+import dev.skew.alerts.coverage.MapChange;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.tune.ApplicableFault;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The JSON form of a coverage map. */
+record MapJson(CoverageMap map, Optional<MapCommands> commands) {
+  void write(JsonObject json, Optional<List<MapChange>> changes) {
+    json.put("system", map.system())
+        .put("summary", MapText.summary(map))
+        .putObjects("components", MapComponent.all(map), MapJson::component)
+        .putObjects(
+            "edges",
+            map.components().edges(),
+            (out, each) -> out.put("from", each.from()).put("to", each.to()))
+        .putObjects("failures", map.failures(), this::failure)
+        .putObjects(
+            "skipped",
+            map.results().stream().filter(each -> each.ownFailure().isEmpty()).toList(),
+            MapJson::skipped)
+        .putObjects("faults", map.results(), MapJson::result)
+        .put("unplanned", map.unplanned())
+        .put("untested", map.untested());
+    changes.ifPresent(
+        all ->
+            json.putObjects(
+                "changes",
+                all,
+                (out, each) ->
+                    out.put("name", each.after().name())
+                        .put("change", each.kind().label())
+                        .put("before", each.before().map(MapText::response).orElse(null))
+                        .put("after", MapText.response(each.after()))));
+  }
+
+  private static void result(JsonObject json, FaultResult result) {
+    json.put("name", result.name())
+        .put("component", result.fault().component())
+        .put("standard", result.fault().isMapped())
+        .put("outcome", result.outcome().label())
+        .put("reason", result.reason().label())
+        .put("reasonText", MapText.reason(result))
+        .put("instead", result.standIn().map(ApplicableFault::name).orElse(null));
+  }
+
+  private static void skipped(JsonObject json, FaultResult result) {
+    boolean isEquivalent = result.failure().isPresent();
+    json.put("name", result.name())
+        .put("component", result.fault().component())
+        .put("reason", (isEquivalent ? FaultResult.Reason.EQUIVALENT : result.reason()).label())
+        .put("instead", isEquivalent ? result.standIn().orElseThrow().name() : null);
+  }
+
+  private static void component(JsonObject json, MapComponent component) {
+    json.put("name", component.name())
+        .put("kind", component.kind())
+        .put("like", component.like())
+        .putObjects(
+            "findings",
+            component.shown(),
+            (out, each) ->
+                out.put("finding", each.label())
+                    .put("count", component.count(each))
+                    .put("text", component.text(each)));
+  }
+
+  private void failure(JsonObject json, Failure failure) {
+    json.put("name", failure.name())
+        .put("component", failure.fault().component())
+        .put("part", failure.fault().target().part())
+        .put("kind", failure.fault().kind())
+        .put("description", failure.fault().fault().description())
+        .put("seconds", failure.millis() / 1000)
+        .put("response", failure.response().label())
+        .put("responseText", MapText.response(failure))
+        .put("runs", failure.runs())
+        .put("pagedRuns", failure.pagedRuns())
+        .put("pagesAtOnce", failure.burst())
+        .put("namesComponent", MapText.namesComponent(failure))
+        .put("risk", failure.risk().isEmpty() ? null : failure.risk())
+        .put("findings", findings(failure))
+        .put("alike", failure.alike().stream().map(ApplicableFault::name).toList())
+        .putObjects("alerts", failure.alerts(), MapJson::alert)
+        .put("watch", commands.map(each -> each.watch(failure.name())).orElse(null))
+        .put("drill", commands.flatMap(each -> each.drill(failure)).orElse(null));
+    json.putObject("harm")
+        .put("level", failure.harm().level().label())
+        .put("share", Math.round(failure.harm().share() * 1e4) / 1e4)
+        .put("text", MapText.harm(failure.harm()));
+    failure
+        .catcher()
+        .ifPresent(
+            each ->
+                json.putObject("catcher")
+                    .put("alert", each.rule().name())
+                    .put("expr", PromqlEngine.format(each.rule().expression()))
+                    .put("for", Durations.format(each.rule().forMillis()))
+                    .put(
+                        "missingMetric",
+                        each.missingMetric().isEmpty() ? null : each.missingMetric()));
+  }
+
+  private List<String> findings(Failure failure) {
+    Map<String, Boolean> all = new LinkedHashMap<>();
+    all.put("gap", failure.isGap());
+    all.put("unnoticed-risk", failure.isUnnoticedRisk());
+    all.put("page-without-harm", failure.pagesWithoutHarm() && map.healthy().total() > 0);
+    all.put("many-pages", failure.sendsManyPages());
+    all.put("goes-quiet", !failure.quiet().isEmpty());
+    all.values().removeIf(applies -> !applies);
+    return List.copyOf(all.keySet());
+  }
+
+  private static void alert(JsonObject json, Failure.Alert alert) {
+    json.put("rule", alert.rule())
+        .put("response", alert.level().label())
+        .put("seconds", alert.millis() / 1000.0)
+        .put("namesComponent", alert.namesComponent())
+        .put("assumed", alert.isAssumed());
+    alert.quietAfterMillis().ifPresent(millis -> json.put("quietAfterSeconds", millis / 1000.0));
+  }
+}

@@ -1,0 +1,205 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.FaultResult;
+import dev.skew.alerts.coverage.FaultResult.Outcome;
+import dev.skew.alerts.coverage.Harm;
+import dev.skew.alerts.coverage.MapChange;
+import dev.skew.alerts.coverage.SymptomRule;
+import dev.skew.kernel.text.Listing;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.promql.Durations;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.meter.Sentences;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The wording of a coverage map, which all formats share. */
+public final class MapText {
+  private MapText() {}
+
+  /** The sentences that open a report. */
+  static List<String> summary(CoverageMap map) {
+    List<String> lines = new ArrayList<>();
+    lines.add(headline(map));
+    if (!map.gaps().isEmpty() && !map.untested().isEmpty()) {
+      lines.add(
+          "Alerts that were not tested may page for them: %s.".formatted(listing(map.untested())));
+    }
+    lines.add(tally(map));
+    List<String> untested =
+        map.results(Outcome.NOT_TESTED).stream().map(FaultResult::name).toList();
+    if (!untested.isEmpty() && map.healthy().total() > 0) {
+      lines.add("Faults that were not tested may be gaps: %s.".formatted(listing(untested)));
+    }
+    if (map.presumesPages()) {
+      lines.add(
+          "No alert has the severity critical or page, so all but warnings count as pages; use --routing for your own routes.");
+    }
+    if (map.healthy().badShare() >= 0.05) {
+      lines.add(
+          "Even without a fault, %s of the requests fail or take over 1 s; harm counts the others."
+              .formatted(percent(map.healthy().badShare())));
+    }
+    return lines;
+  }
+
+  private static String headline(CoverageMap map) {
+    int hurting = map.harmful().size();
+    int gaps = map.results(Outcome.GAP).size();
+    if (map.healthy().total() == 0) {
+      return "The system has no workloads, so no harm to users can be measured.";
+    }
+    String failure = map.results(Outcome.NOT_TESTED).isEmpty() ? "failure" : "tested failure";
+    if (hurting == 0) {
+      return "No tested failure hurt users.";
+    }
+    String all =
+        Sentences.count(hurting, failure)
+            + (hurting == 1 ? " that hurts users" : " that hurt users");
+    if (gaps == 0) {
+      return hurting == 1
+          ? "The only " + failure + " that hurts users pages."
+          : "All " + all + " page.";
+    }
+    boolean neverPage = map.gaps().stream().allMatch(each -> each.pagedRuns() == 0);
+    String verb =
+        neverPage
+            ? (gaps == 1 ? "pages" : "page") + " nobody"
+            : (gaps == 1 ? "does" : "do") + " not always page";
+    return "%,d of %s %s%s."
+        .formatted(
+            gaps,
+            all,
+            verb,
+            map.untested().isEmpty() ? "" : ", by the alerts that could be tested");
+  }
+
+  /** For example, {@code 9 planned faults: 2 gaps, 6 paged, 1 harmless.} */
+  private static String tally(CoverageMap map) {
+    List<String> counts = new ArrayList<>();
+    for (Outcome outcome : Outcome.values()) {
+      int count = map.results(outcome).size();
+      if (count > 0) {
+        counts.add(
+            switch (outcome) {
+              case GAP -> Sentences.count(count, "gap");
+              case PAGES -> "%,d paged".formatted(count);
+              case HARMLESS, NOT_TESTED, SKIPPED -> "%,d %s".formatted(count, outcome(outcome));
+            });
+      }
+    }
+    return "%s: %s."
+        .formatted(
+            Sentences.count(map.results().size(), "planned fault"), String.join(", ", counts));
+  }
+
+  public static String outcome(Outcome outcome) {
+    return outcome.label().replace('-', ' ');
+  }
+
+  /** Why a fault has its outcome. */
+  public static String reason(FaultResult result) {
+    return switch (result.reason()) {
+      case MEASURED -> response(result.failure().orElseThrow());
+      case EQUIVALENT ->
+          "like " + result.standIn().orElseThrow().name() + ", which ran in its place";
+      case SMALLER ->
+          "smaller than " + result.standIn().orElseThrow().name() + ", which harmed no requests";
+      case RARE_JOB -> "its job runs less than hourly";
+      case REFUSED -> "it found nothing to change";
+      case ABORTED -> "a run ended early, or did not inject it";
+      case SAMPLED -> "only a sample ran near a limit, which can hide harm";
+      case NO_REQUESTS -> "no requests to harm; " + response(result.failure().orElseThrow());
+    };
+  }
+
+  /** Announces a gap while other faults still run. */
+  public static String progress(Failure gap) {
+    String runs =
+        gap.pagedRuns() == 0
+            ? ""
+            : " in %d of %d runs".formatted(gap.runs() - gap.pagedRuns(), gap.runs());
+    return "no page for %s (%s)%s".formatted(gap.name(), harm(gap.harm()), runs);
+  }
+
+  static String changes(List<MapChange> changes) {
+    long opened = changes.stream().filter(each -> each.kind().opensGap()).count();
+    return changes.isEmpty()
+        ? "Compared with the baseline, no failure has another result."
+        : "Compared with the baseline, %s another result, with %s."
+            .formatted(
+                Sentences.count(changes.size(), "failure")
+                    + (changes.size() == 1 ? " has" : " have"),
+                opened == 0 ? "no new gap" : Sentences.count(opened, "new gap"));
+  }
+
+  /** For example, {@code 20 % fail} or {@code 100 % slow for 40s}. */
+  public static String harm(Harm harm) {
+    return harm.level() == Harm.Level.NONE
+        ? "none"
+        : percent(harm.share())
+            + (harm.isMostlySlow() ? " slow" : " fail")
+            + (harm.level() == Harm.Level.BRIEF ? " briefly" : "");
+  }
+
+  private static String percent(double share) {
+    return Math.round(100 * share) + " %";
+  }
+
+  static String description(Failure failure) {
+    return failure.fault().fault().description()
+        + (failure.alike().isEmpty() ? "" : " (and " + failure.alike().size() + " alike)");
+  }
+
+  /** What on-call learns first. */
+  static String response(Failure failure) {
+    Optional<Failure.Alert> first =
+        failure.alerts().stream()
+            .min(
+                Comparator.comparing(
+                    each -> each.isPaging() ? Failure.Response.PAGES : each.level()));
+    return switch (failure.response()) {
+      case PAGES -> alert(first.orElseThrow(), "pages");
+      case SOMETIMES ->
+          alert(first.orElseThrow(), "pages")
+              + " in %d of %d runs".formatted(failure.pagedRuns(), failure.runs());
+      case WARNS -> alert(first.orElseThrow(), "only warns");
+      case SILENT ->
+          first
+              .map(each -> each.rule() + " fires, but notifies nobody")
+              .orElse("nothing in " + time(failure.millis()));
+    };
+  }
+
+  private static String alert(Failure.Alert alert, String verb) {
+    return "%s %s after %s%s"
+        .formatted(alert.rule(), verb, time(alert.millis()), alert.isAssumed() ? " (assumed)" : "");
+  }
+
+  static boolean namesComponent(Failure failure) {
+    return failure.pages().stream().anyMatch(Failure.Alert::namesComponent);
+  }
+
+  static String catcher(Failure failure) {
+    return failure.catcher().map(each -> each.rule().name()).orElse("-");
+  }
+
+  /** A suggested rule on one line, with what it lacks. */
+  static String rule(SymptomRule catcher) {
+    Rule.Alerting rule = catcher.rule();
+    return PromqlEngine.format(rule.expression()).replaceAll("\\s*\n\\s*", " ")
+        + (rule.forMillis() == 0 ? "" : " for " + time(rule.forMillis()));
+  }
+
+  static String time(long millis) {
+    return Durations.format(Math.round(millis / 1000.0) * 1000);
+  }
+
+  static String listing(List<String> names) {
+    return Listing.of(names, names.size() <= 4 ? 4 : 3);
+  }
+}

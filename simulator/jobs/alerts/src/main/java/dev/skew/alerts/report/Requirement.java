@@ -1,0 +1,205 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.trial.Interval;
+import dev.skew.alerts.trial.NamedFault;
+import dev.skew.alerts.trial.Score;
+import dev.skew.alerts.trial.Score.Detection;
+import dev.skew.kernel.text.Keyword;
+import dev.skew.world.fault.Quantities;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A requirement on a rule file as a whole, such as {@code p95-delay<=2m}.
+ *
+ * @param text as the user wrote it
+ * @param bound a fraction, a count, seconds, or alarms per week
+ */
+public record Requirement(String text, Measure measure, boolean isUpper, double bound) {
+
+  private static final Pattern FORM = Pattern.compile("([a-z0-9-]+)\\s*(<=|>=)\\s*(\\S+)");
+  private static final Pattern RATE = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)/(week|day|hour)");
+  private static final Pattern FRACTION = Pattern.compile("\\d{1,3}(\\.\\d{1,9})?%?");
+
+  /** The measures that a requirement can bound. */
+  enum Measure implements Keyword {
+    RECALL,
+    PAGE_RECALL,
+    PRECISION,
+    P50_DELAY,
+    P95_DELAY,
+    P99_DELAY,
+    FALSE_PAGES,
+    COVERAGE,
+    SILENT_HARM,
+    NEW_GAPS;
+
+    /** Whether it is a measure of the coverage map. */
+    boolean isOfMap() {
+      return compareTo(COVERAGE) >= 0;
+    }
+
+    private double read(String text) {
+      if (this == FALSE_PAGES) {
+        Matcher rate = RATE.matcher(text);
+        require(rate.matches(), "a rate such as 1/week", text);
+        int perWeek = rate.group(2).equals("week") ? 1 : rate.group(2).equals("day") ? 7 : 168;
+        return Double.parseDouble(rate.group(1)) * perWeek;
+      }
+      if (this == NEW_GAPS) {
+        require(text.matches("\\d{1,9}"), "a number such as 0", text);
+        return Double.parseDouble(text);
+      }
+      if (this == RECALL || this == PAGE_RECALL || this == PRECISION || isOfMap()) {
+        double value =
+            FRACTION.matcher(text).matches()
+                ? Double.parseDouble(text.replace("%", ""))
+                : Double.NaN;
+        double ratio = text.endsWith("%") ? value / 100 : value;
+        require(ratio <= 1, "a ratio such as 0.95 or 95%", text);
+        return ratio;
+      }
+      require(text.matches(Quantities.DURATION_PATTERN), "a duration such as 2m", text);
+      return Quantities.duration(text).toMillis() / 1000.0;
+    }
+
+    private void require(boolean isValid, String form, String text) {
+      if (!isValid) {
+        throw new IllegalArgumentException(label() + " must be " + form + ", got " + text);
+      }
+    }
+  }
+
+  /**
+   * The result of checking a requirement.
+   *
+   * @param subject the requirement and its fault, if any
+   * @param measured the formatted value with its confidence interval
+   * @param reasons why it was not met, beyond the value
+   */
+  public record RequirementResult(
+      String subject, Status status, String measured, List<String> reasons) {
+
+    public boolean isMet() {
+      return status == Status.MET;
+    }
+
+    RequirementResult in(String group) {
+      return new RequirementResult(subject + " in " + group, status, measured, reasons);
+    }
+
+    /** For example, {@code not met, measured 0 % [0, 66]}. */
+    public String verdict() {
+      return status == Status.NOT_TESTED
+          ? "not tested, " + (measured.equals("-") ? "no data" : measured)
+          : (isMet() ? "met" : "not met") + ", measured " + measured;
+    }
+
+    /** The failure message; empty if it is met. */
+    public String failure() {
+      List<String> parts = new ArrayList<>(reasons);
+      parts.add(0, status == Status.NOT_TESTED ? verdict() : "measured " + measured);
+      return isMet() ? "" : String.join("; ", parts);
+    }
+  }
+
+  /** The result of a check. Only {@link #MET} passes a gate. */
+  public enum Status implements Keyword {
+    MET,
+    NOT_MET,
+    NOT_TESTED
+  }
+
+  /**
+   * Parses a comma-separated list.
+   *
+   * @throws IllegalArgumentException if an item is invalid
+   */
+  public static List<Requirement> parse(String text) {
+    List<Requirement> all = new ArrayList<>();
+    for (String each : text.split(",", -1)) {
+      Matcher form = FORM.matcher(each.strip());
+      if (!form.matches()) {
+        throw new IllegalArgumentException(
+            "invalid requirement '%s'; expected a comparison such as recall>=0.95"
+                .formatted(each.strip()));
+      }
+      Measure measure = measure(form.group(1));
+      boolean isUpper = form.group(2).equals("<=");
+      all.add(new Requirement(each.strip(), measure, isUpper, measure.read(form.group(3))));
+    }
+    return all;
+  }
+
+  private static Measure measure(String label) {
+    List<String> known = Stream.of(Measure.values()).map(Measure::label).toList();
+    if (!known.contains(label)) {
+      throw new IllegalArgumentException(
+          "unknown measure '%s'; expected one of %s".formatted(label, String.join(", ", known)));
+    }
+    return Measure.values()[known.indexOf(label)];
+  }
+
+  /**
+   * Checks a measure that is not per fault. If no rule fires, the false positive rate is unknown,
+   * not zero.
+   */
+  RequirementResult evaluate(Score overall) {
+    if (measure == Measure.PRECISION) {
+      return result("", overall.precision().value(), TuningFormat.percentage(overall.precision()));
+    }
+    Interval rate = overall.falseAlarmsPerWeek();
+    return overall.isSilent() || !Double.isFinite(rate.high())
+        ? result("", Double.NaN, "no data (no alert fired or was delivered)")
+        : result("", rate.value(), TuningFormat.rate(rate) + " per week");
+  }
+
+  /** Whether it needs the coverage map of a system. */
+  boolean needsMap() {
+    return measure.isOfMap();
+  }
+
+  /**
+   * Why it cannot be checked with these inputs, if so.
+   *
+   * @param prefix of the names of inputs, such as {@code --}
+   */
+  public Optional<String> missingInput(boolean hasSystem, boolean hasBaseline, String prefix) {
+    if (needsMap() && !hasSystem) {
+      return Optional.of(text() + " needs a coverage map; add " + prefix + "system");
+    }
+    return needsBaseline() && !hasBaseline
+        ? Optional.of(text() + " needs an earlier version; add " + prefix + "against")
+        : Optional.empty();
+  }
+
+  /** Whether it needs earlier rules or an earlier system. */
+  boolean needsBaseline() {
+    return measure == Measure.NEW_GAPS;
+  }
+
+  boolean isPerFault() {
+    return measure != Measure.PRECISION && measure != Measure.FALSE_PAGES;
+  }
+
+  RequirementResult evaluate(NamedFault fault, Detection detection) {
+    String suffix = " for " + fault.label();
+    if (measure == Measure.RECALL || measure == Measure.PAGE_RECALL) {
+      return result(
+          suffix, detection.recall().value(), TuningFormat.percentage(detection.recall()));
+    }
+    int percent = measure == Measure.P50_DELAY ? 50 : measure == Measure.P95_DELAY ? 95 : 99;
+    return result(suffix, detection.delay(percent), TuningFormat.delay(detection.delay(percent)));
+  }
+
+  /** NaN means not measured, and meets no requirement. */
+  RequirementResult result(String suffix, double value, String formatted) {
+    boolean isMet = isUpper ? value <= bound : value >= bound;
+    Status failure = Double.isNaN(value) ? Status.NOT_TESTED : Status.NOT_MET;
+    return new RequirementResult(text + suffix, isMet ? Status.MET : failure, formatted, List.of());
+  }
+}

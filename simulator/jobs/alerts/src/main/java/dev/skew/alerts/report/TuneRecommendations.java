@@ -1,0 +1,223 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.Tuning.RuleTuning;
+import dev.skew.alerts.trial.Score;
+import dev.skew.alerts.trial.Score.Detection;
+import dev.skew.kernel.text.YamlText;
+import dev.skew.observe.alert.PlainRules;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.meter.Sentences;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The changes to make: the defects to fix by hand, and then everything that {@code --write} does,
+ * as YAML with the evidence in comments.
+ */
+final class TuneRecommendations {
+  /** Of each kind of change, unless all are asked for. */
+  private static final int MAX_SHOWN = 10;
+
+  private TuneRecommendations() {}
+
+  static TuneSection of(TuneReport report, boolean showsAll) {
+    Tuning tuning = report.tuning();
+    TuneSection section = TuneSection.of("Changes to make");
+    int limit = showsAll ? Integer.MAX_VALUE : MAX_SHOWN;
+    List<String> fixes = fixes(report);
+    fixes.stream().limit(limit).forEach(section::addParagraph);
+    // The tables of a map already have the added rules, and it has too many faults to list.
+    List<List<String>> edits = edits(report, showsAll || tuning.map().isEmpty());
+    edits.stream().limit(limit).forEach(section.code()::addAll);
+    int hidden = Math.max(0, fixes.size() - limit) + Math.max(0, edits.size() - limit);
+    if (hidden > 0) {
+      section.addParagraph("Use --details for " + Sentences.count(hidden, "more change") + ".");
+    }
+
+    if (!edits.isEmpty()) {
+      section.addParagraph(evidence(tuning) + "; --write applies them:");
+    } else if (fixes.isEmpty()
+        && tuning.map().stream().allMatch(map -> map.gaps().isEmpty())
+        && tuning.rules().stream().anyMatch(each -> each.verdict().kind().isConclusive())) {
+      section.addParagraph(
+          "The evidence supports no other threshold, 'for' duration or added rule.");
+    }
+    if (!showsAll && tuning.map().isPresent() && !tuning.additions().isEmpty()) {
+      section
+          .paragraphs()
+          .add(
+              0,
+              "Add %s; --write does so."
+                  .formatted(
+                      MapText.listing(
+                          tuning.additions().stream().map(each -> each.rule().name()).toList())));
+    }
+    return section;
+  }
+
+  /** A correction of logic is not fitted to the runs, so all of them confirm it. */
+  private static String evidence(Tuning tuning) {
+    Tuning.Seeds seeds = tuning.seeds();
+    List<RuleTuning> changed =
+        tuning.rules().stream().filter(each -> each.advice().isPresent()).toList();
+    long settings = changed.stream().filter(each -> each.sweep().best().isPresent()).count();
+    String halves =
+        "on %s and validated on %s"
+            .formatted(
+                range(seeds.first(), seeds.lastSelection()),
+                range(seeds.lastSelection() + 1, seeds.last()));
+    if (settings == changed.size()) {
+      return "Selected " + halves;
+    }
+    String all = "Corrections hold on " + range(seeds.first(), seeds.last());
+    return settings == 0 && tuning.additions().isEmpty()
+        ? all
+        : all + ", and the other changes were selected " + halves;
+  }
+
+  private static String range(long first, long last) {
+    return first == last ? "seed " + first : "seeds " + first + ".." + last;
+  }
+
+  /** All changes as YAML, with those to make by hand as comments; empty if there are none. */
+  static String text(TuneReport report) {
+    return Stream.concat(
+            fixes(report).stream().map(TuneRecommendations::comment),
+            edits(report, true).stream().flatMap(List::stream))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static List<String> fixes(TuneReport report) {
+    List<String> fixes = new ArrayList<>();
+    for (RuleTuning rule :
+        report.tuning().rules().stream()
+            .sorted(Comparator.comparing(each -> each.verdict().kind()))
+            .toList()) {
+      String name = rule.name() + " (" + place(rule) + "): ";
+      if (rule.verdict().kind().isProblem() && rule.advice().isEmpty()) {
+        fixes.add(name + remedy(rule));
+      }
+      for (String other : rule.delivery().duplicated()) {
+        fixes.add(
+            name
+                + "duplicates %s; their alerts have the same labels and are delivered as one. Remove one, or add a label that tells them apart"
+                    .formatted(other));
+      }
+    }
+    return fixes;
+  }
+
+  /** What the linter suggests, why no setting helps, or else the defect itself. */
+  private static String remedy(RuleTuning rule) {
+    return rule.facts()
+        .proof()
+        .map(each -> "suggestion: " + each.suggestion())
+        .or(rule::whyNotLoosened)
+        .orElse("change it by hand; " + rule.verdict().reason());
+  }
+
+  private static String place(RuleTuning rule) {
+    return Optional.ofNullable(rule.rule().source().get("alert"))
+        .map(each -> each.problem(0, ""))
+        .map(each -> each.file() + ":" + each.line())
+        .orElse("built in");
+  }
+
+  private static List<List<String>> edits(TuneReport report, boolean isFull) {
+    Tuning tuning = report.tuning();
+    List<List<String>> edits = new ArrayList<>();
+    for (RuleTuning rule : tuning.rules()) {
+      rule.advice().ifPresent(advice -> edits.add(change(rule, advice, isFull)));
+    }
+    if (isFull) {
+      RuleFileUpdater.additions(tuning).forEach(group -> edits.add(addition(group, tuning)));
+    }
+    return edits;
+  }
+
+  private static List<String> change(RuleTuning rule, Tuning.Advice advice, boolean isFull) {
+    List<String> lines = new ArrayList<>();
+    lines.add("- alert: " + YamlText.blockValue(rule.rule().name()) + "  " + comment(place(rule)));
+    for (String change : TuningFormat.changes(rule, advice.variant())) {
+      lines.add(
+          "  "
+              + change
+              + (change.startsWith("for:")
+                  ? "  # was " + Durations.format(rule.rule().forMillis())
+                  : ""));
+    }
+    advice.caveats().forEach(each -> lines.add("  " + comment(each)));
+    advice.bounds().forEach(bound -> lines.add("  # " + bound.text()));
+    int shown = lines.size() + 1;
+    advice
+        .after()
+        .detections()
+        .forEach(
+            (fault, found) -> {
+              Detection before = advice.before().detections().get(fault);
+              if (before != null
+                  && found.detectedCount() + before.detectedCount() > 0
+                  && (isFull
+                      || lines.size() < shown
+                      || found.detectedCount() != before.detectedCount())) {
+                lines.add(
+                    "  # %s: %s, was %s"
+                        .formatted(fault.label(), detection(found), detection(before)));
+              }
+            });
+    lines.add(
+        "  # false positives/week: %s, was %s"
+            .formatted(noise(advice.after()), noise(advice.before())));
+    return lines;
+  }
+
+  /** The group exactly as it is written. */
+  private static List<String> addition(RuleGroup group, Tuning tuning) {
+    List<String> lines = new ArrayList<>(List.of(comment("A new group in " + group.file())));
+    for (Tuning.Addition each : tuning.additions()) {
+      if (each.target().equals(group.file())) {
+        each.faults()
+            .forEach(
+                fault ->
+                    lines.add(
+                        comment(
+                            "%s detects %s: %s"
+                                .formatted(
+                                    each.rule().name(),
+                                    fault.label(),
+                                    detection(each.of(fault))))));
+      }
+    }
+    PlainRules.text(List.of(group))
+        .stripTrailing()
+        .substring("groups:\n".length())
+        .stripIndent()
+        .lines()
+        .forEach(lines::add);
+    return lines;
+  }
+
+  private static String comment(String text) {
+    return YamlText.comment(text).stripTrailing();
+  }
+
+  private static String detection(Detection found) {
+    double median = found.delay(50);
+    return found.detectedCount()
+        + " of "
+        + found.total()
+        + (Double.isFinite(median) ? " after " + TuningFormat.delay(median) : "");
+  }
+
+  private static String noise(Score score) {
+    return score.isAlwaysFiring()
+        ? "always firing"
+        : TuningFormat.number(score.falseAlarmsPerWeek().value());
+  }
+}

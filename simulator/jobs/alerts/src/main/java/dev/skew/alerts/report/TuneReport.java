@@ -1,0 +1,166 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.advice.UntestedRule;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.lint.DeliveryCheck;
+import dev.skew.observe.lint.Finding;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.adopt.AssumedBinding;
+import dev.skew.rehearse.adopt.ProfileProposal;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.tune.PlannedScenario;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The result of tuning a set of rules.
+ *
+ * @param findings lint findings
+ * @param gateResults the results of the gate
+ * @param isRouted whether the user gave a routing configuration
+ * @param plan empty if the user chose the scenarios
+ * @param proposal a profile under which more rules can be tested
+ * @param commands empty without a map, and on a server
+ */
+public record TuneReport(
+    String file,
+    List<Finding> findings,
+    Tuning tuning,
+    List<Requirement.RequirementResult> gateResults,
+    boolean isRouted,
+    Optional<TuningPlan> plan,
+    List<UntestedRule> untested,
+    Optional<ProfileProposal> proposal,
+    Optional<MapCommands> commands) {
+  /** A report that is not detailed has the matrices and names of at most this many groups. */
+  static final int MAX_GROUPS = 3;
+
+  public static TuneReport of(
+      RuleFile file,
+      Tuning tuning,
+      Gate gate,
+      Optional<TuningPlan> plan,
+      MonitoringProfile profile,
+      Routing routing) {
+    List<UntestedRule> untested = UntestedRule.in(file, tuning, plan);
+    return new TuneReport(
+        file.name(),
+        RuleLint.findings(file, ReferenceSeries.lintContext(file.groups(), profile)),
+        tuning,
+        gate.evaluate(
+            tuning,
+            untested,
+            () -> new DeliveryCheck(routing, ReferenceSeries.coverage(file.groups(), profile))),
+        gate.isRouted(),
+        plan,
+        untested,
+        untested.isEmpty() || adopts(plan) || tuning.map().isPresent()
+            ? Optional.empty()
+            : ProfileProposal.find(file.groups(), profile),
+        Optional.empty());
+  }
+
+  public TuneReport with(MapCommands other) {
+    return new TuneReport(
+        file,
+        findings,
+        tuning,
+        gateResults,
+        isRouted,
+        plan,
+        untested,
+        proposal,
+        Optional.of(other));
+  }
+
+  /** A plan that has adopted names already tests what a proposed profile would. */
+  private static boolean adopts(Optional<TuningPlan> plan) {
+    return plan.stream()
+        .flatMap(each -> each.adoption().alerts().stream())
+        .anyMatch(each -> !each.names().isEmpty() || !each.assumed().isEmpty());
+  }
+
+  /** Whether the gate passes. */
+  public boolean isMet() {
+    return gateResults.stream().allMatch(Requirement.RequirementResult::isMet);
+  }
+
+  public String title() {
+    return plan.isPresent() && tuning.map().isEmpty()
+        ? file
+        : (file.isEmpty() ? "The built-in rules" : file) + " in " + tuning.scenario();
+  }
+
+  public List<FaultResponse> matrix() {
+    return FaultResponse.matrix(tuning, untested);
+  }
+
+  /** The rows of the matrix by scenario and group, in the order of the plan. */
+  public Map<String, List<FaultResponse>> matrices(boolean isDetailed) {
+    if (tuning.map().isPresent() || (!isDetailed && tuning.groups().size() > MAX_GROUPS)) {
+      return Map.of();
+    }
+    Map<String, String> scenarios = new LinkedHashMap<>();
+    for (PlannedScenario scenario : plan.map(TuningPlan::scenarios).orElse(List.of())) {
+      scenario.faults().forEach(fault -> scenarios.put(fault.name(), scenario.name()));
+    }
+    List<String> order = List.copyOf(scenarios.keySet());
+    Map<String, List<FaultResponse>> blocks = new LinkedHashMap<>();
+    for (FaultResponse row :
+        matrix().stream()
+            .sorted(
+                Comparator.comparing(FaultResponse::group)
+                    .thenComparing(each -> order.indexOf(each.fault().label())))
+            .toList()) {
+      String scenario = scenarios.getOrDefault(row.fault().label(), tuning.scenario());
+      blocks
+          .computeIfAbsent(TuneVerdicts.inGroup(scenario, row.group()), key -> new ArrayList<>())
+          .add(row);
+    }
+    return blocks;
+  }
+
+  /** The bindings that tested rules rest on, although nobody has confirmed them. */
+  List<AssumedBinding> assumed() {
+    return tuning.rules().stream()
+        .flatMap(each -> each.facts().assumed().stream())
+        .distinct()
+        .sorted(Comparator.comparing(AssumedBinding::metric))
+        .toList();
+  }
+
+  /** Empty if the user's profile has all of the bindings, marked as assumed. */
+  static String confirmingProfile(List<AssumedBinding> bindings) {
+    String entries =
+        bindings.stream()
+            .filter(each -> !each.yaml().isEmpty())
+            .map(each -> "  - " + each.yaml() + "\n")
+            .collect(Collectors.joining());
+    return entries.isEmpty() ? "" : "metrics:\n" + entries;
+  }
+
+  /** A pull request comment. */
+  public String markdown(TuneSections content) {
+    return TuneMarkdown.of(this, content);
+  }
+
+  /** A self-contained page. */
+  public String html() {
+    return TunePage.of(this);
+  }
+
+  /** Writes the fields of one object. */
+  public void writeTo(JsonObject json) {
+    TuneReportJson.write(json, this);
+  }
+}

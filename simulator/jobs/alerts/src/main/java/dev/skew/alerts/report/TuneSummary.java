@@ -1,0 +1,140 @@
+package dev.skew.alerts.report;
+
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.report.FaultResponse.Level;
+import dev.skew.alerts.report.Requirement.RequirementResult;
+import dev.skew.alerts.verdict.Verdict.Kind;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.scenario.Assumptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** The few sentences with which every form of a tuning report begins. */
+public final class TuneSummary {
+  private TuneSummary() {}
+
+  /**
+   * The coverage map, or else the verdict on the rules, comes first, unless a requirement is not
+   * met.
+   */
+  public static List<String> of(TuneReport report) {
+    Tuning tuning = report.tuning();
+    List<String> lines = new ArrayList<>(tuning.map().map(MapText::summary).orElse(List.of()));
+    lines.add(alerts(tuning));
+    if (!report.gateResults().isEmpty()) {
+      lines.add(report.isMet() ? 1 : 0, requirements(report.gateResults()));
+    }
+    if (tuning.mapChanges().isPresent()) {
+      lines.add(MapText.changes(tuning.mapChanges().get()));
+    } else if (tuning.against().isPresent()) {
+      lines.add(differences(Difference.in(tuning)));
+    }
+    List<FaultResponse> rows = report.matrix();
+    if (tuning.map().isEmpty() && rows.stream().anyMatch(row -> row.level() != Level.NOT_TESTED)) {
+      int groups = tuning.groups().size();
+      lines.add(
+          "%s: %s."
+              .formatted(
+                  groups == 1
+                      ? "Faults"
+                      : "Faults, counted for each of %,d independent groups".formatted(groups),
+                  faults(rows)));
+    }
+    long assumed = tuning.rules().stream().filter(Tuning.RuleTuning::isAssumed).count();
+    if (assumed > 0) {
+      lines.add(
+          "%s on assumed bindings, which need your review."
+              .formatted(
+                  Sentences.count(assumed, "verdict") + (assumed == 1 ? " rests" : " rest")));
+    }
+    lines.addAll(tuning.runtimes());
+    Assumptions.paragraph(tuning.assumptions()).ifPresent(lines::add);
+    return lines;
+  }
+
+  private static String alerts(Tuning tuning) {
+    List<Kind> kinds = tuning.rules().stream().map(each -> each.verdict().kind()).toList();
+    long problems =
+        tuning.rules().stream()
+            .filter(
+                each ->
+                    each.verdict().kind().isProblem() || !each.delivery().duplicated().isEmpty())
+            .count();
+    String all = Sentences.count(kinds.size(), "alert");
+    if (kinds.stream().allMatch(Kind.NOT_TESTED::equals)) {
+      return "No rule could be tested, so this report says nothing about their quality.";
+    }
+    String answer =
+        problems > 0
+            ? "%,d of %s %s a change".formatted(problems, all, problems == 1 ? "needs" : "need")
+            : (kinds.contains(Kind.DETECTS) ? "No defect found in " : "Inconclusive for ") + all;
+    long twins =
+        tuning.rules().stream().filter(each -> !each.delivery().duplicated().isEmpty()).count();
+    return "%s: %s%s."
+        .formatted(
+            answer,
+            counts(kinds, TuneSummary::phrase),
+            twins == 0 ? "" : "; " + twins + (twins == 1 ? " is a duplicate" : " are duplicates"));
+  }
+
+  private static String phrase(Kind kind, long count) {
+    return switch (kind) {
+      case DETECTS -> count == 1 ? "detects a fault" : "detect a fault";
+      case ALWAYS_FIRES -> count == 1 ? "always fires" : "always fire";
+      case MISSED -> "missed a fault";
+      default -> kind.text();
+    };
+  }
+
+  /** For example, {@code 3 paged, 1 only warned}. */
+  static String faults(List<FaultResponse> rows) {
+    return counts(
+        rows.stream().map(FaultResponse::level).toList(),
+        (level, count) ->
+            switch (level) {
+              case PAGES -> "paged";
+              case WARNS -> "only warned";
+              case UNDELIVERED -> "reached nobody";
+              case MISSED -> "not detected";
+              case NOT_TESTED -> "not tested";
+            });
+  }
+
+  private static String requirements(List<RequirementResult> results) {
+    long unmet = results.stream().filter(each -> !each.isMet()).count();
+    return unmet == 0
+        ? "The requirements are met."
+        : "The requirements are not met: %,d of %s did not pass."
+            .formatted(unmet, Sentences.count(results.size(), "check"));
+  }
+
+  private static String differences(List<Difference> all) {
+    return "Compared with the baseline rules: %s."
+        .formatted(
+            all.isEmpty()
+                ? "no rule or fault has another result"
+                : counts(
+                    all.stream().map(Difference::direction).toList(),
+                    (each, count) -> each.label()));
+  }
+
+  private static <T extends Comparable<T>> String counts(
+      List<T> items, BiFunction<T, Long, String> phrase) {
+    Map<T, Long> counts = new TreeMap<>();
+    items.forEach(each -> counts.merge(each, 1L, Long::sum));
+    return counts.entrySet().stream()
+        .map(
+            each ->
+                String.format(
+                    Locale.ROOT,
+                    "%,d %s",
+                    each.getValue(),
+                    phrase.apply(each.getKey(), each.getValue())))
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,105 @@
+package dev.skew.alerts.search;
+
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.ApplicableFaults;
+import dev.skew.rehearse.tune.FaultUse;
+import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.Targets;
+import dev.skew.world.fault.Fault;
+import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.spi.FaultTypes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The applicable faults as candidates: a family is a kind, and its sizes are its strengths. */
+final class CatalogKinds {
+  /** The kinds of target that are no application, workload or data store. */
+  private static final Set<String> OTHER_TARGETS = Set.of("host", "single", Targets.SYSTEM);
+
+  private CatalogKinds() {}
+
+  /**
+   * @param roles those on whose nodes the search tries the generic faults anyway
+   */
+  static List<FaultKind> of(Scenario scenario, List<String> roles) {
+    Map<String, String> chosen = new HashMap<>(); // by choice; never iterated
+    List<ApplicableFault> faults = new ArrayList<>();
+    for (ApplicableFault each : ApplicableFaults.of(scenario).faults()) {
+      // The families of a choice differ only in a detail, such as a status. The first stands for
+      // all.
+      String choice = each.entry().fault().use().map(FaultUse::choice).orElse("");
+      if (isSearched(each, roles)
+          && (choice.isEmpty()
+              || chosen.computeIfAbsent(choice, key -> each.kind()).equals(each.kind()))) {
+        faults.add(each);
+      }
+    }
+    return group(faults, ApplicableFault::kind).values().stream().map(CatalogKinds::kind).toList();
+  }
+
+  private static boolean isSearched(ApplicableFault each, List<String> roles) {
+    PlannedFault fault = each.fault();
+    boolean canEnd =
+        fault.isSustained()
+            || fault.every().isPresent()
+            || fault.command().contains(ScheduledFault.DURATION);
+    List<Fault> steps = steps(fault.command());
+    return canEnd
+        && !OTHER_TARGETS.contains(each.target().kind())
+        && steps.stream().noneMatch(NodeFault.Lie.class::isInstance)
+        && !(roles.contains(each.component()) && steps.stream().allMatch(CatalogKinds::isGeneric));
+  }
+
+  private static boolean isGeneric(Fault fault) {
+    return FaultTypes.of(fault).searchEntries().stream().anyMatch(each -> each.targets() == null);
+  }
+
+  private static List<Fault> steps(String command) {
+    try {
+      return FaultGrammar.parse(command.replace(ScheduledFault.DURATION, "1m")).steps().stream()
+          .map(step -> step.command().fault())
+          .toList();
+    } catch (FaultSyntaxException e) {
+      throw new IllegalStateException("an applicable fault is invalid: " + command, e);
+    }
+  }
+
+  private static FaultKind kind(List<ApplicableFault> family) {
+    List<PlannedFault> sizes =
+        family.stream().map(each -> each.entry().fault()).distinct().toList();
+    Map<String, List<ApplicableFault>> byTarget =
+        group(family, each -> (each.component() + " " + each.target().part()).strip());
+    return new FaultKind(
+        family.get(0).kind(),
+        sizes.size() == 1 ? List.of("") : sizes.stream().map(PlannedFault::name).toList(),
+        List.copyOf(byTarget.keySet()),
+        byTarget.values().stream()
+            .map(own -> sizes.stream().map(size -> nearest(own, size).command()).toList())
+            .toList(),
+        sizes.get(0).every().orElse(""));
+  }
+
+  /** A target can lack a size: the loss of a service's only instance is the loss of all. */
+  private static PlannedFault nearest(List<ApplicableFault> faults, PlannedFault size) {
+    return faults.stream()
+        .map(ApplicableFault::fault)
+        .min(Comparator.comparingInt(each -> Math.abs(each.size() - size.size())))
+        .orElseThrow();
+  }
+
+  private static Map<String, List<ApplicableFault>> group(
+      List<ApplicableFault> faults, Function<ApplicableFault, String> key) {
+    return faults.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+  }
+}

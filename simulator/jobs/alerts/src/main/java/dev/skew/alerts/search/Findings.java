@@ -1,0 +1,180 @@
+package dev.skew.alerts.search;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.rehearse.measure.Outage;
+import dev.skew.rehearse.meter.Units;
+import dev.skew.rehearse.simulation.Report.Level;
+import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Deduplicates findings. A violation caused by known fault kinds counts toward that finding, and
+ * the run's other faults are examined separately.
+ */
+final class Findings {
+
+  private final TrialRunner runner;
+  private final BatchExecutor executor;
+  private final String scenario;
+  private final List<Entry> entries = new ArrayList<>();
+
+  Findings(TrialRunner runner, BatchExecutor executor, String scenario) {
+    this.runner = runner;
+    this.executor = executor;
+    this.scenario = scenario;
+  }
+
+  /** The smallest violating schedule for a set of fault kinds. */
+  private static final class Entry {
+
+    private final PropertyViolation violation;
+    private final Schedule smallest;
+    private final List<TimelineEntry> timeline;
+    private final List<SilentAlert> silent;
+    private final boolean isMinimal;
+    private int firstRun;
+    private int runs = 1;
+
+    Entry(
+        SearchProperty property,
+        PropertyViolation violation,
+        SearchTrial smallest,
+        boolean isMinimal,
+        int firstRun) {
+      this.isMinimal = isMinimal;
+      this.violation = violation;
+      this.smallest = smallest.schedule();
+      this.timeline = timeline(smallest);
+      this.silent = property instanceof PagingProperty paging ? paging.silent(smallest) : List.of();
+      this.firstRun = firstRun;
+    }
+  }
+
+  /**
+   * Records a violation.
+   *
+   * @param number the run number, from 1
+   * @param shouldMinimize called after a new finding is recorded, to decide whether to minimize it
+   */
+  void add(
+      int number,
+      SearchProperty property,
+      PropertyViolation violation,
+      SearchTrial failing,
+      BooleanSupplier shouldMinimize) {
+    SearchTrial rest = failing;
+    Optional<Entry> cause = causeOf(violation, rest.schedule());
+    while (cause.isPresent()) {
+      Optional<SearchTrial> other = withoutKinds(cause.get(), property, rest.schedule());
+      if (other.isEmpty()) {
+        cause.get().runs++;
+        return;
+      }
+      rest = other.get();
+      cause = causeOf(violation, rest.schedule());
+    }
+    entries.add(new Entry(property, violation, rest, false, number));
+    if (!shouldMinimize.getAsBoolean()) {
+      return;
+    }
+    entries.remove(entries.size() - 1);
+    SearchTrial smallest = minimizer(property, violation, rest.schedule()).minimize();
+    Entry found = new Entry(property, violation, smallest, true, number);
+    mergeSupersets(found);
+    entries.add(found);
+  }
+
+  /** The run without the known cause's fault kinds, if it still violates the property. */
+  private Optional<SearchTrial> withoutKinds(
+      Entry cause, SearchProperty property, Schedule failing) {
+    Set<String> kinds = cause.smallest.kinds();
+    Schedule others = failing.without(fault -> kinds.contains(fault.kind().name()));
+    return others.faults().isEmpty()
+        ? Optional.empty()
+        : minimizer(property, cause.violation, others).reproduce(others);
+  }
+
+  /** Merges findings whose fault kinds are a superset of the new one's. */
+  private void mergeSupersets(Entry found) {
+    Set<String> kinds = found.smallest.kinds();
+    for (Entry each : List.copyOf(entries)) {
+      if (each.violation.equals(found.violation) && each.smallest.kinds().containsAll(kinds)) {
+        found.runs += each.runs;
+        found.firstRun = Math.min(found.firstRun, each.firstRun);
+        entries.remove(each);
+      }
+    }
+  }
+
+  private Optional<Entry> causeOf(PropertyViolation violation, Schedule schedule) {
+    return entries.stream()
+        .filter(each -> each.violation.equals(violation))
+        .filter(each -> schedule.kinds().containsAll(each.smallest.kinds()))
+        .findFirst();
+  }
+
+  private Minimizer minimizer(
+      SearchProperty property, PropertyViolation violation, Schedule schedule) {
+    return new Minimizer(runner, property, violation, executor, schedule);
+  }
+
+  /** All findings, most frequent first. */
+  List<Finding> all() {
+
+    Set<String> names = new HashSet<>();
+    return entries.stream()
+        .sorted(Comparator.comparingInt(each -> -each.runs))
+        .map(each -> finding(each, names))
+        .toList();
+  }
+
+  private Finding finding(Entry each, Set<String> names) {
+    Schedule schedule = each.smallest;
+    String stem = String.join("-", schedule.kinds()).replace(' ', '-');
+    String name = stem;
+    for (int i = 2; !names.add(name); i++) {
+      name = stem + "-" + i;
+    }
+    return new Finding(
+        name,
+        each.violation,
+        List.copyOf(schedule.kinds()),
+        schedule.timeline(),
+        each.isMinimal,
+        each.runs,
+        each.firstRun,
+        schedule.seed(),
+        schedule.scenario(scenario + "-" + name, List.of(each.violation.expectation())),
+        each.timeline,
+        each.silent);
+  }
+
+  /** The run's timeline, with SLO violations and alerts added. */
+  private static List<TimelineEntry> timeline(SearchTrial trial) {
+    List<TimelineEntry> timeline = new ArrayList<>(trial.report().timeline());
+    for (Outage each : trial.outages()) {
+      if (each.nanos() > SimTime.SECOND) {
+        String length = Units.wholeSeconds(Math.toIntExact(each.nanos() / SimTime.SECOND));
+        timeline.add(new TimelineEntry(each.fromNanos(), Level.VIOLATION, "SLO violation starts"));
+        timeline.add(
+            new TimelineEntry(each.toNanos(), Level.NOTE, "SLO violation ends after " + length));
+      }
+    }
+    for (AlertEpisode each : trial.alerts().episodes()) {
+      if (each.firedAtMillis().isPresent()) {
+        long atNanos = trial.alerts().nanosAt(each.firedAtMillis().getAsLong());
+        String text = "%s fires (%s)".formatted(each.alertName(), trial.paging().outcome(each));
+        timeline.add(new TimelineEntry(atNanos, Level.NOTE, text));
+      }
+    }
+    timeline.sort(Comparator.comparingLong(TimelineEntry::atNanos));
+    return timeline;
+  }
+}

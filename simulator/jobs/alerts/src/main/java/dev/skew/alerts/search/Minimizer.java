@@ -1,0 +1,167 @@
+package dev.skew.alerts.search;
+
+import dev.skew.kernel.Batches;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Shrinks a schedule while it still violates the same property with its seed: fewer, narrower,
+ * weaker, earlier and shorter faults, fewer nodes and a shorter run (delta debugging: A. Zeller and
+ * R. Hildebrandt, 2002).
+ */
+final class Minimizer {
+
+  /** Candidates per batch, whatever the executor's parallelism. */
+  private static final int BATCH_SIZE = 4;
+
+  /** Shrinking one dimension may allow shrinking another. */
+  private static final int MAX_ROUNDS = 3;
+
+  /** A smaller group cannot tolerate a failure. */
+  private static final int MIN_MEMBERS = 3;
+
+  private static final int STEP_SECONDS = 5;
+
+  private final TrialRunner runner;
+  private final SearchProperty property;
+  private final PropertyViolation violation;
+  private final BatchExecutor executor;
+  private final Schedule failing;
+  private Schedule smallest;
+  private boolean hasShrunk;
+
+  Minimizer(
+      TrialRunner runner,
+      SearchProperty property,
+      PropertyViolation violation,
+      BatchExecutor executor,
+      Schedule failing) {
+    this.runner = runner;
+    this.property = property;
+    this.violation = violation;
+    this.executor = executor;
+    this.failing = failing;
+    this.smallest = failing;
+  }
+
+  /** Returns the run of the smallest schedule found. */
+  SearchTrial minimize() {
+    for (int round = 0; round < MAX_ROUNDS && (round == 0 || hasShrunk); round++) {
+      hasShrunk = false;
+      dropFaults();
+      for (int i = 0; i < smallest.faults().size(); i++) {
+        shrinkFault(i);
+      }
+      removeNodes();
+      shorten();
+    }
+    return reproduce(smallest).orElseThrow();
+  }
+
+  private void dropFaults() {
+    boolean dropped = true;
+    while (dropped && smallest.faults().size() > 1) {
+      dropped =
+          adoptFirstFailing(
+              smallest.faults().stream().map(each -> smallest.without(each::equals)).toList());
+    }
+  }
+
+  /** Tries fewer targets, then a lower strength, then an earlier start. */
+  private void shrinkFault(int index) {
+    replaceFault(index, fault -> IntStream.range(0, fault.target()).mapToObj(fault::withTarget));
+    replaceFault(
+        index, fault -> IntStream.range(0, fault.strength()).mapToObj(fault::withStrength));
+    replaceFault(
+        index,
+        fault ->
+            Stream.of(fault.withTime(2 * STEP_SECONDS, fault.durationSeconds()))
+                .filter(early -> early.atSeconds() < fault.atSeconds()));
+  }
+
+  private void replaceFault(int index, Function<ScheduledFault, Stream<ScheduledFault>> smaller) {
+    Stream<ScheduledFault> candidates = smaller.apply(smallest.faults().get(index));
+    adoptFirstFailing(candidates.map(each -> smallest.withFault(index, each)).toList());
+  }
+
+  private void removeNodes() {
+    for (Map.Entry<Integer, Integer> group : smallest.template().counts().entrySet()) {
+      List<Schedule> fewer = new ArrayList<>();
+      for (int count = MIN_MEMBERS; count < group.getValue(); count += 2) {
+        smallest
+            .template()
+            .withCount(group.getKey(), count)
+            .ifPresent(stage -> fewer.add(smallest.withTemplate(stage)));
+      }
+      adoptFirstFailing(fewer);
+    }
+  }
+
+  private void shorten() {
+    bisect(smallest.seconds(), smallest::withSeconds);
+    for (int i = 0; i < smallest.faults().size(); i++) {
+      int index = i;
+      ScheduledFault fault = smallest.faults().get(i);
+      int durationSeconds =
+          Math.min(fault.durationSeconds(), smallest.seconds() - fault.atSeconds());
+      if (durationSeconds < fault.durationSeconds()) {
+        adoptFirstFailing(
+            List.of(smallest.withFault(index, fault.withTime(fault.atSeconds(), durationSeconds))));
+      }
+      bisect(
+          durationSeconds,
+          seconds -> smallest.withFault(index, fault.withTime(fault.atSeconds(), seconds)));
+    }
+  }
+
+  /** Finds the shortest failing duration by binary search. */
+  private void bisect(int seconds, IntFunction<Schedule> of) {
+    int tooShort = 0;
+    int enough = (seconds + STEP_SECONDS - 1) / STEP_SECONDS;
+    while (enough - tooShort > 1) {
+      int middle = (tooShort + enough) / 2;
+      if (adoptFirstFailing(List.of(of.apply(middle * STEP_SECONDS)))) {
+        enough = middle;
+      } else {
+        tooShort = middle;
+      }
+    }
+  }
+
+  /** Adopts the first candidate that still fails, if any. */
+  private boolean adoptFirstFailing(List<Schedule> candidates) {
+    for (List<Schedule> batch : Batches.of(candidates, BATCH_SIZE)) {
+      List<Supplier<Boolean>> tasks = new ArrayList<>();
+      batch.forEach(each -> tasks.add(() -> reproduce(each).isPresent()));
+      int first = executor.runAll(tasks).indexOf(true);
+      if (first >= 0) {
+        smallest = batch.get(first);
+        hasShrunk = true;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Runs a schedule; empty unless it violates the property. */
+  Optional<SearchTrial> reproduce(Schedule schedule) {
+    List<String> expectations = List.of(violation.expectation());
+    boolean isResized =
+        schedule.seconds() != failing.seconds() || !schedule.template().equals(failing.template());
+    Optional<SearchTrial> run =
+        isResized
+            ? runner.runResized(schedule, expectations)
+            : Optional.of(runner.run(schedule, expectations));
+    return run.filter(
+        trial ->
+            property.violations(trial).stream()
+                .anyMatch(each -> each.expectation().equals(violation.expectation())));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.skew.alerts.search;
+
+import dev.skew.kernel.text.Keyword;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The kinds of property that a search can check. */
+public enum PropertyKind implements Keyword {
+  /** The core invariants and those that the scenario names. */
+  INVARIANT,
+  /** The scenario's expectations on measures and events for every seed. */
+  SERVICE_LEVEL,
+  /** The gold medal criteria that need no responder: a page within two minutes and no data loss. */
+  MEDAL,
+  /** An alert pages before an SLO violation lasts too long. */
+  ALERT;
+
+  /** All labels, for messages. */
+  public static final String LABELS =
+      Arrays.stream(values()).map(PropertyKind::label).collect(Collectors.joining(", "));
+
+  public static Optional<PropertyKind> of(String label) {
+    return Arrays.stream(values()).filter(each -> each.label().equals(label)).findFirst();
+  }
+
+  /** The kinds checked when none is given. */
+  public static Set<PropertyKind> defaults(boolean hasRules) {
+    return hasRules ? EnumSet.of(ALERT) : EnumSet.of(INVARIANT, SERVICE_LEVEL);
+  }
+
+  /** Whether it requires alert rules. */
+  public boolean needsPager() {
+    return this == ALERT || this == MEDAL;
+  }
+}

@@ -1,0 +1,241 @@
+package dev.skew.alerts.search;
+
+import dev.skew.kernel.RandomSource;
+import dev.skew.kernel.Seed;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.Rule;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.monitor.AlertDelivery;
+import dev.skew.rehearse.scenario.Assumptions;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Runs fault schedules, half of them random and half mutated from earlier ones that came close to a
+ * violation or showed new behavior. The result depends only on the request, not on parallelism.
+ */
+public final class Search {
+
+  /** Runs generated without feedback from one another. */
+  private static final int BATCH_SIZE = 32;
+
+  /** Seeds that must pass without faults. */
+  private static final int BASELINE_SEEDS = 3;
+
+  /** The time within which a new cluster elects its first leader. */
+  private static final Duration STARTUP = Duration.ofSeconds(5);
+
+  private final SearchRequest request;
+  private final Scenario scenario;
+  private final PropertyFactory factory;
+  private final ScenarioTemplate template;
+  private final TrialRunner runner;
+  private final BatchExecutor executor;
+  private final int seconds;
+  private final ScheduleGenerator generator;
+  private final Coverage coverage;
+  private final Findings findings;
+  private final ScheduleCorpus corpus = new ScheduleCorpus();
+  private final List<SearchProperty> properties = new ArrayList<>();
+  private final List<String> expectations;
+  private final Set<String> noise = new TreeSet<>();
+  private final Map<String, SilentAlert> blind = new TreeMap<>();
+  private final Set<String> warnings = new TreeSet<>();
+  private String failure = "";
+  private int completedRuns;
+  private int failedRuns;
+
+  private Search(
+      SearchRequest request, Scenario scenario, SimulationRunner simulation, BatchExecutor executor)
+      throws NothingToSearchException, BadFileException {
+    this.request = request;
+    this.scenario = scenario;
+    this.template = ScenarioTemplate.of(request.file(), request.text(), scenario);
+    Assumptions.paragraph(Assumptions.withoutTimeline(scenario)).ifPresent(warnings::add);
+    this.factory = new PropertyFactory(request, scenario, template);
+    factory.requireFalsifiable();
+    List<FaultKind> kinds = FaultCandidates.of(scenario);
+    if (kinds.isEmpty()) {
+      throw new NothingToSearchException(
+          request.file() + ": no fault targets; add a node that is not a client");
+    }
+    AlertingConfig alerting = new AlertingConfig(request.rules(), List.of(), request.routing());
+    this.runner = new TrialRunner(simulation, alerting, scenario.monitoring());
+    this.executor = executor;
+    this.seconds = Math.toIntExact(Math.max(1, scenario.duration().toSeconds()));
+    this.generator = new ScheduleGenerator(kinds, seconds);
+    this.coverage = new Coverage(kinds);
+    this.findings = new Findings(runner, executor, scenario.name());
+    this.expectations =
+        factory.all(Set.of()).stream()
+            .flatMap(each -> each.expectations().stream())
+            .distinct()
+            .toList();
+  }
+
+  /**
+   * Runs a search.
+   *
+   * @param scenario parsed from the request's text
+   * @param shouldContinue called periodically with the partial result; false stops the search
+   * @throws NothingToSearchException if no schedule can violate a property, or one is violated
+   *     without faults
+   */
+  public static SearchResult run(
+      SearchRequest request,
+      Scenario scenario,
+      SimulationRunner runner,
+      BatchExecutor executor,
+      Predicate<SearchResult> shouldContinue)
+      throws NothingToSearchException, BadFileException {
+    Search search = new Search(request, scenario, runner, executor);
+    search.checkBaseline();
+    search.run(shouldContinue);
+    return search.result();
+  }
+
+  /** Runs a few fault-free schedules, which identify noisy alerts and must violate nothing. */
+  private void checkBaseline() throws NothingToSearchException {
+    List<Supplier<SearchTrial>> tasks = new ArrayList<>();
+    for (int i = 0; i < BASELINE_SEEDS; i++) {
+      Schedule baseline = new Schedule(template, request.seed() + i, seconds, List.of());
+      tasks.add(() -> runner.run(baseline, expectations));
+    }
+    List<SearchTrial> trials = executor.runAll(tasks);
+    for (SearchTrial trial : trials) {
+      for (AlertDelivery page : trial.paging().pages()) {
+        String name = page.episode().alertName();
+        if (!isFromStartup(page.episode(), trial)
+            || trials.stream().allMatch(each -> each.paging().includes(name))) {
+          noise.add(name);
+        }
+      }
+    }
+    failure = trials.get(0).paging().failure();
+    trials.get(0).paging().silent().forEach(each -> blind.put(each.name(), each));
+    properties.addAll(factory.all(noise));
+    for (SearchTrial trial : trials) {
+      requireTested(trial);
+      retainBlindAlerts(trial);
+      for (SearchProperty property : properties) {
+        for (PropertyViolation violation : property.violations(trial)) {
+          throw new NothingToSearchException(
+              ("%s: a property is violated with no fault injected (seed %d): %s; fix the "
+                      + "scenario, or choose another --promise if the expectation depends on the "
+                      + "scenario's timeline")
+                  .formatted(request.file(), trial.schedule().seed(), violation.description()));
+        }
+      }
+    }
+  }
+
+  /** Whether an alert lasted only as long as a scrape taken before the first election. */
+  private boolean isFromStartup(AlertEpisode alert, SearchTrial trial) {
+    Duration replaced = STARTUP.plus(scenario.monitoring().longestScrapeInterval());
+    String name = alert.alertName();
+    long intervalMillis =
+        request.rules().stream()
+            .filter(group -> group.rules().stream().map(Rule::name).anyMatch(name::equals))
+            .mapToLong(RuleGroup::intervalMillis)
+            .max()
+            .orElse(0);
+    return trial.alerts().nanosAt(alert.activeAtMillis()) <= replaced.toNanos()
+        && alert.endedAtMillis().isPresent()
+        && trial.alerts().nanosAt(alert.endedAtMillis().getAsLong())
+            <= replaced.plusMillis(intervalMillis).toNanos();
+  }
+
+  private void requireTested(SearchTrial trial) throws NothingToSearchException {
+    for (ExpectationResult each : trial.report().expectations()) {
+      if (each.untested()) {
+        throw new NothingToSearchException(
+            request.file() + ": " + each.what() + ": " + each.detail());
+      }
+    }
+  }
+
+  private void run(Predicate<SearchResult> shouldContinue) {
+    while (completedRuns < request.runs() && shouldContinue.test(result())) {
+      List<Supplier<SearchTrial>> tasks = new ArrayList<>();
+      for (int i = completedRuns; i < Math.min(completedRuns + BATCH_SIZE, request.runs()); i++) {
+        Schedule schedule = next(i);
+        tasks.add(() -> runner.run(schedule, expectations));
+      }
+      for (SearchTrial trial : executor.runAll(tasks)) {
+        completedRuns++;
+        if (recordTrial(trial, shouldContinue) && !shouldContinue.test(result())) {
+          return;
+        }
+      }
+    }
+  }
+
+  private Schedule next(int number) {
+    RandomSource random = new Seed(request.seed()).fork("search", String.valueOf(number)).random();
+    if (corpus.isEmpty() || random.nextBoolean(0.5)) {
+      return new Schedule(template, request.seed() + number, seconds, generator.generate(random));
+    }
+    Schedule parent = corpus.draw(random);
+    return parent.withFaults(generator.mutate(parent.faults(), random));
+  }
+
+  /** Records a run and returns whether it violated a property. */
+  private boolean recordTrial(SearchTrial trial, Predicate<SearchResult> shouldContinue) {
+    boolean isViolation = properties.stream().anyMatch(each -> !each.violations(trial).isEmpty());
+    retainBlindAlerts(trial);
+    warnings.addAll(trial.paging().warnings());
+    if (trial.paging().failure().isEmpty()) {
+      failure = "";
+    }
+    coverage.add(trial, isViolation);
+    if (!isViolation) {
+      corpus.add(
+          trial, properties.stream().mapToDouble(each -> each.closeness(trial)).max().orElse(0));
+      return false;
+    }
+    failedRuns++;
+    for (SearchProperty property : properties) {
+      for (PropertyViolation violation : property.violations(trial)) {
+        findings.add(
+            completedRuns, property, violation, trial, () -> shouldContinue.test(result()));
+      }
+    }
+    return true;
+  }
+
+  /** An alert is blind if it was untested in every run. */
+  private void retainBlindAlerts(SearchTrial trial) {
+    List<String> names =
+        trial.paging().silent().stream()
+            .filter(each -> each.cause() == SilentAlert.Cause.BLIND)
+            .map(SilentAlert::name)
+            .toList();
+    blind.keySet().retainAll(names);
+  }
+
+  private SearchResult result() {
+    return new SearchResult(
+        scenario.name(),
+        completedRuns,
+        failedRuns,
+        List.copyOf(noise),
+        List.copyOf(blind.values()),
+        findings.all(),
+        coverage.variants(),
+        coverage.pairs(),
+        List.copyOf(warnings),
+        failure);
+  }
+}

@@ -1,0 +1,33 @@
+package dev.skew.alerts.search;
+
+import java.util.List;
+
+/**
+ * The result of a search.
+ *
+ * @param runs schedules tried
+ * @param failedRuns runs that violated a property
+ * @param noise alerts that fire without a fault and did not count as pages
+ * @param blind alerts that had no data in any run
+ * @param findings most frequent first
+ * @param coverage every fault variant, ordered by kind
+ * @param pairs every pair of kinds
+ * @param warnings about the routing of pages and the assumptions of the scenario
+ * @param failure why the search fails even without findings; empty if it does not
+ */
+public record SearchResult(
+    String scenario,
+    int runs,
+    int failedRuns,
+    List<String> noise,
+    List<SilentAlert> blind,
+    List<Finding> findings,
+    List<FaultCoverage> coverage,
+    List<PairCoverage> pairs,
+    List<String> warnings,
+    String failure) {
+
+  public boolean passed() {
+    return findings.isEmpty() && failure.isEmpty();
+  }
+}

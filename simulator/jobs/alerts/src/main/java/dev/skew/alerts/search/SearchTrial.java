@@ -1,0 +1,33 @@
+package dev.skew.alerts.search;
+
+import dev.skew.rehearse.measure.Outage;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.Report.ExpectationResult;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One run of a search with its results.
+ *
+ * @param expectationResults the result of each expectation, by its text
+ * @param paging the pages, and why other alerts did not page
+ */
+record SearchTrial(
+    Schedule schedule,
+    Report report,
+    Map<String, ExpectationResult> expectationResults,
+    List<Outage> outages,
+    AlertHistory alerts,
+    Paging paging) {
+
+  /** Whether a violation stopped the run, so that other properties cannot be checked. */
+  boolean isStopped() {
+    return !report.violations().isEmpty()
+        && report.violations().stream().anyMatch(each -> !each.lastEvents().isEmpty());
+  }
+
+  double longestOutageSeconds() {
+    return outages.stream().mapToLong(Outage::nanos).max().orElse(0) / 1e9;
+  }
+}

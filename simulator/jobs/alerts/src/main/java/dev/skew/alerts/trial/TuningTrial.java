@@ -1,0 +1,95 @@
+package dev.skew.alerts.trial;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.tune.CatalogEvent;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One run of a tuning: with a fault, with a routine event, or idle.
+ *
+ * @param scenario with the exact timeline and duration of this run
+ * @param isHeldOut whether it validates settings instead of selecting them
+ */
+public record TuningTrial(
+    Scenario scenario,
+    long seed,
+    boolean isHeldOut,
+    Optional<NamedFault> fault,
+    Optional<Event> event) {
+
+  /**
+   * An occurrence of a routine event.
+   *
+   * @param fromMillis when it starts, from the start of the run
+   * @param missedScrapes the nodes whose targets miss their first scrape from then on
+   * @param aimed present if it is from a catalog
+   */
+  public record Event(
+      String label,
+      double perWeek,
+      long fromMillis,
+      List<String> missedScrapes,
+      Optional<AimedEvent> aimed) {
+
+    public Event(String label, double perWeek, long fromMillis, List<String> missedScrapes) {
+      this(label, perWeek, fromMillis, missedScrapes, Optional.empty());
+    }
+
+    /** Whether it is from a catalog, and shows this about a rule. */
+    public boolean blames(CatalogEvent.Blame blame) {
+      return aimed.filter(each -> each.source().blame() == blame).isPresent();
+    }
+
+    /** Makes the missed scrapes fail. Call it before the run. */
+    public void applyTo(Monitoring monitoring) {
+      long fromNanos = fromMillis * SimTime.MILLISECOND;
+      if (!missedScrapes.isEmpty()) {
+        monitoring.failScrapes(
+            (target, atNanos, intervalNanos) ->
+                atNanos >= fromNanos
+                    && atNanos < fromNanos + intervalNanos
+                    && missedScrapes.stream()
+                        .anyMatch(node -> target.get("instance").startsWith(node + ":")));
+      }
+    }
+  }
+
+  /** The name of the fault or routine event, or {@code quiet}. */
+  public String label() {
+    return fault.map(NamedFault::label).or(() -> event.map(Event::label)).orElse("quiet");
+  }
+
+  public RunRequest request() {
+    return RunRequest.of(scenario, seed);
+  }
+
+  /** A new monitoring system for this run, without rules. */
+  public Monitoring monitoring() {
+    Monitoring monitoring = new Monitoring(request(), List.of());
+    event.ifPresent(each -> each.applyTo(monitoring));
+    return monitoring;
+  }
+
+  public boolean isIdle() {
+    return fault.isEmpty() && event.isEmpty();
+  }
+
+  public TuningTrial withProfile(MonitoringProfile profile) {
+    return new TuningTrial(scenario.withMonitoring(profile), seed, isHeldOut, fault, event);
+  }
+
+  public TuningTrial withDuration(Duration duration) {
+    return new TuningTrial(
+        Experiment.variant(scenario, scenario.timeline(), duration, scenario.workloads()),
+        seed,
+        isHeldOut,
+        fault,
+        event);
+  }
+}

@@ -1,9 +1,0 @@
-package dev.skew.rehearse.search;
-
-/**
- * How often two fault kinds were scheduled together; possibly never.
- *
- * @param runs runs that included both
- * @param violations those that violated a property
- */
-public record PairCoverage(String first, String second, int runs, int violations) {}

@@ -1,9 +1,0 @@
-package dev.skew.rehearse.search;
-
-/**
- * A violation of a property.
- *
- * @param description a short description
- * @param expectation the scenario expectation that it fails
- */
-public record PropertyViolation(String description, String expectation) {}

@@ -1,0 +1,64 @@
+package dev.skew.alerts.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LedgerTest {
+
+  private static final LocalDate SINCE = LocalDate.of(2026, 11, 1);
+
+  private static final Decision DECISION =
+      new Decision(
+          "Last-write-wins for shopping carts",
+          "",
+          "carts.yaml",
+          List.of(),
+          Duration.ofDays(2),
+          SINCE,
+          Duration.ofDays(30),
+          new Prices(60, 6, 4, 1000));
+
+  private static final ConflictCounts NO_REPAIRS = new ConflictCounts(50, 0, 0, 0);
+
+  @Test
+  void aConflictCostsWorkAndRevenue() {
+    assertThat(DECISION.prices().cost(10)).isEqualTo(10 * 0.1 * 60 + 10 * 4);
+  }
+
+  @Test
+  void runsAreScaledToDaysAndPriced() {
+    Ledger ledger =
+        Ledger.of(
+            DECISION,
+            Duration.ofMinutes(1),
+            List.of(NO_REPAIRS, NO_REPAIRS),
+            List.of(new ConflictCounts(9, 2, 3, 1), new ConflictCounts(9, 2, 1, 3)));
+
+    assertThat(ledger.with().dailyCost()).isEqualTo(new Estimate(25, 25, 25));
+    assertThat(ledger.with().totalDebt().mean()).isEqualTo(750);
+    assertThat(ledger.with().budgetExhaustedOn(25)).contains(SINCE.plusDays(40));
+    assertThat(ledger.without().dailyCost().mean()).isZero();
+    assertThat(ledger.without().budgetExhaustedOn(0)).isEmpty();
+    assertThat(ledger.interest().mean()).isEqualTo(25);
+  }
+
+  @Test
+  void intervalUsesStudentsT() {
+    Estimate estimate = Estimate.of(1, 2, 3, 4, 5);
+
+    assertThat(estimate.mean()).isEqualTo(3);
+    assertThat(estimate.high() - 3).isCloseTo(2.776445 * Math.sqrt(0.5), within(1e-6));
+    assertThat(3 - estimate.low()).isCloseTo(2.776445 * Math.sqrt(0.5), within(1e-6));
+  }
+
+  @Test
+  void lowerBoundOfANonNegativeSampleIsAtLeastZero() {
+    assertThat(Estimate.of(0, 0, 9).low()).isZero();
+    assertThat(Estimate.of(-1, 0, 9).low()).isNegative();
+  }
+}

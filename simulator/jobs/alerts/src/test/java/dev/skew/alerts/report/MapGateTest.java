@@ -1,0 +1,134 @@
+package dev.skew.alerts.report;
+
+import static dev.skew.alerts.coverage.Maps.NEVER;
+import static dev.skew.alerts.coverage.Maps.NONE;
+import static dev.skew.alerts.coverage.Maps.OUTAGE;
+import static dev.skew.alerts.coverage.Maps.failure;
+import static dev.skew.alerts.coverage.Maps.fault;
+import static dev.skew.alerts.coverage.Maps.map;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.FaultResult;
+import dev.skew.alerts.coverage.FaultResult.Reason;
+import dev.skew.alerts.coverage.Harm;
+import dev.skew.alerts.report.Requirement.RequirementResult;
+import dev.skew.alerts.report.Requirement.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class MapGateTest {
+  private static Status status(String requirement, CoverageMap map, boolean allowsUntested) {
+    return result(requirement, map, map, allowsUntested, false).status();
+  }
+
+  @SuppressWarnings("NullAway") // the gate reads only the map
+  private static RequirementResult result(
+      String requirement,
+      CoverageMap map,
+      CoverageMap baseline,
+      boolean allowsUntested,
+      boolean allowsAssumed) {
+    Tuning tuning =
+        new Tuning(
+            "",
+            null,
+            0,
+            0,
+            0,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            Optional.empty(),
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            Optional.of(map),
+            Optional.of(baseline));
+    return new MapGate(tuning, allowsUntested, allowsAssumed)
+        .evaluate(Requirement.parse(requirement).get(0));
+  }
+
+  @Test
+  void boundsTheWorstGap() {
+    CoverageMap small = map(failure(new Harm(Harm.Level.LASTING, 0.03, false), NEVER));
+
+    assertThat(status("silent-harm<=5%", small, false)).isEqualTo(Status.MET);
+    assertThat(status("silent-harm<=2%", small, false)).isEqualTo(Status.NOT_MET);
+    assertThat(status("coverage>=50%", small, false)).isEqualTo(Status.NOT_MET);
+  }
+
+  @Test
+  void isNotMetByASystemThatNothingHurts() {
+    assertThat(status("coverage>=90%", map(failure(NONE, NEVER)), true))
+        .isEqualTo(Status.NOT_TESTED);
+  }
+
+  @Test
+  void anUntestedRuleLeavesAGapOpen() {
+    CoverageMap map = map(map(failure(OUTAGE, NEVER)).results(), List.of("Heap"));
+
+    assertThat(status("coverage>=90%", map, false)).isEqualTo(Status.NOT_TESTED);
+    assertThat(status("coverage>=90%", map, true)).isEqualTo(Status.NOT_MET);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ABORTED", "RARE_JOB", "SAMPLED"})
+  void aFaultWithoutAResultDoesNotPass(Reason reason) {
+    CoverageMap map = map(failure(OUTAGE, 60), FaultResult.unmeasured(fault("b"), reason));
+
+    for (String each : List.of("coverage>=100%", "silent-harm<=1%", "new-gaps<=0")) {
+      assertThat(status(each, map, false)).isEqualTo(Status.NOT_TESTED);
+      assertThat(result(each, map, map, true, false).verdict())
+          .startsWith("met")
+          .endsWith("without 1 untested fault");
+    }
+  }
+
+  @Test
+  void aGapIsNewIfTheBaselineSkippedItAndOpenIfItWasNotTested() {
+    CoverageMap now = map(failure(OUTAGE, NEVER));
+
+    assertThat(result("new-gaps<=0", now, map(Reason.REFUSED), false, false).status())
+        .isEqualTo(Status.NOT_MET);
+    assertThat(result("new-gaps<=0", now, map(Reason.ABORTED), false, false).failure())
+        .startsWith("not tested")
+        .endsWith("down-a has no result in the baseline");
+  }
+
+  @Test
+  void theFaultOfAnEquivalentComponentIsNotTestedIfItsStandInIsNot() {
+    FaultResult alike = FaultResult.unmeasured(fault("b"), Reason.ABORTED).standingFor(fault("c"));
+
+    assertThat(status("coverage>=100%", map(failure(OUTAGE, 60), alike), false))
+        .isEqualTo(Status.NOT_TESTED);
+  }
+
+  @Test
+  void aPageOnAnAssumedBindingCountsOnlyIfAllowed() {
+    Failure.Alert page =
+        new Failure.Alert("Down", Failure.Response.PAGES, 60_000, true, OptionalLong.empty(), true);
+    CoverageMap map =
+        map(
+            new Failure(
+                fault("a"), OUTAGE, 600_000, 1, 1, List.of(page), 0, List.of(), Optional.empty()));
+
+    RequirementResult strict = result("coverage>=100%", map, map, true, false);
+
+    assertThat(strict.status()).isEqualTo(Status.NOT_TESTED);
+    assertThat(strict.failure()).contains("down-a pages only on assumed bindings");
+    assertThat(result("coverage>=100%", map, map, false, true).status()).isEqualTo(Status.MET);
+  }
+}

@@ -1,0 +1,248 @@
+package dev.skew.runs.input;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Where the files of a course are: as its {@code course.yaml} says, or else by their names.
+ *
+ * @param shared the paths for drills that name none of their own; lacks the parts that are not read
+ */
+public record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> shared) {
+
+  public static final Pattern MANIFEST = Pattern.compile("course\\.ya?ml");
+
+  private static final String DRILLS = "drills";
+  private static final Pattern YAML = Pattern.compile("(?i)\\.ya?ml$");
+  private static final YamlTree.Kind KIND = new YamlTree.Kind("a course", "name or title");
+  private static final int MAX_NAME_LENGTH = 80;
+
+  /** A kind of file, with the names by which it is found. */
+  public enum Part implements Keyword {
+    RULES("rules|alerts|(.*[.-])?(rules|alerts)\\.ya?ml"),
+    ROUTING("(alertmanager|routing)\\.ya?ml"),
+    PROFILE("profile\\.ya?ml"),
+    RUNBOOKS("runbooks"),
+    DASHBOARDS("dashboards");
+
+    private final Pattern usualName;
+
+    Part(String usualName) {
+      this.usualName = Pattern.compile(usualName, Pattern.CASE_INSENSITIVE);
+    }
+
+    public boolean isSingle() {
+      return this == ROUTING || this == PROFILE;
+    }
+  }
+
+  /**
+   * The directory of the course that contains a drill: its own, or the one above {@code drills/}.
+   * Deeper below {@code drills/}, only a {@code course.yaml} shows where the course begins.
+   */
+  public static Path rootOf(Path drill) {
+    Path own = drill.resolveSibling("");
+    Path directory = own;
+    for (Path each = own.toAbsolutePath().normalize();
+        each != null && !hasManifest(directory);
+        each = each.getParent()) {
+      Path parent = directory.resolve("..").normalize();
+      if (each.endsWith(DRILLS) && (directory.equals(own) || hasManifest(parent))) {
+        return parent;
+      }
+      directory = parent;
+    }
+    return own;
+  }
+
+  /** The directory for new drills of the course that contains a file. */
+  public static Path drillsOf(Path file) {
+    Path own = file.resolveSibling("");
+    return rootOf(file).equals(own) ? own.resolve(DRILLS) : own;
+  }
+
+  /** The files in a directory that have the usual names of some parts. */
+  public static List<Path> usualFiles(Path root, Set<Part> parts) {
+    List<Path> children = children(root);
+    return parts.stream()
+        .flatMap(part -> named(children, part.usualName).stream())
+        .filter(each -> !isDrill(each))
+        .toList();
+  }
+
+  /**
+   * @param parts those to look for
+   */
+  public static CourseLayout of(Path root, Set<Part> parts) {
+    Map<Part, List<Path>> shared = new EnumMap<>(Part.class);
+    parts.forEach(part -> shared.put(part, usualFiles(root, Set.of(part))));
+    Map<String, String> texts = new HashMap<>();
+    for (Path manifest : manifests(root)) {
+      readManifest(manifest, texts, shared);
+    }
+    shared.forEach(
+        (part, paths) -> {
+          if (part.isSingle() && paths.size() > 1) {
+            throw new BadInputException(
+                "%s: a course has one %s; remove one, or set %2$s in course.yaml"
+                    .formatted(RuleDirectory.listing(paths), part.label()));
+          }
+        });
+    Path directory = root.toAbsolutePath().normalize().getFileName();
+    String name = texts.getOrDefault("name", Objects.toString(directory, "course"));
+    return new CourseLayout(root, name, texts.getOrDefault("title", name), shared);
+  }
+
+  private static void readManifest(
+      Path file, Map<String, String> texts, Map<Part, List<Path>> shared) {
+    Problems problems = new Problems(file.toString());
+    YamlValue manifest = YamlValue.read(InputFiles.text(file, "a course"), KIND, problems);
+    if (manifest != null) {
+      Map<String, YamlValue> fields =
+          manifest.fields("name", "title", "rules", "routing", "profile", "runbooks", "dashboards");
+      for (String key : List.of("name", "title")) {
+        YamlValue value = fields.get(key);
+        if (value != null) {
+          String text = value.text().strip();
+          if (value.isScalar() && !text.matches("\\P{Cc}{1," + MAX_NAME_LENGTH + "}")) {
+            value.reject("must be one line of 1 to " + MAX_NAME_LENGTH + " characters");
+          }
+          texts.put(key, text);
+        }
+      }
+      override(shared, file, manifest);
+    }
+    throwIfAny(problems);
+  }
+
+  public static boolean hasManifest(Path root) {
+    return !manifests(root).isEmpty();
+  }
+
+  /** A scenario with the name of a manifest is none. */
+  private static List<Path> manifests(Path root) {
+    return Stream.of("course.yaml", "course.yml")
+        .map(root::resolve)
+        .filter(Files::isRegularFile)
+        .filter(
+            file ->
+                InputFiles.anyText(file).lines().noneMatch(line -> line.startsWith("topology:")))
+        .toList();
+  }
+
+  /** The files that may be drills: YAML in the course's directory, and below {@code drills}. */
+  public static List<Path> candidates(Path root) {
+    Path drills = root.resolve(DRILLS);
+    return Stream.concat(
+            children(root).stream()
+                .filter(file -> YAML.matcher(fileName(file)).find() && !Files.isDirectory(file))
+                .filter(file -> !MANIFEST.matcher(fileName(file)).matches()),
+            Files.isDirectory(drills) ? RuleDirectory.files(drills, YAML).stream() : Stream.of())
+        .toList();
+  }
+
+  /** Whether a file has a {@code drill} section, even if it has errors. */
+  public static boolean isDrill(Path file) {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    String text = InputFiles.anyText(file);
+    YamlValue root = YamlValue.read(text, KIND, new Problems(""));
+    return root == null
+        ? Pattern.compile("(?m)^\\W?drill *:").matcher(text).find()
+        : root.at("drill") != null;
+  }
+
+  /** The paths for one scenario. Its {@code monitoring} key replaces the shared profile. */
+  public Map<Part, List<Path>> pathsOf(ScenarioFile scenario) {
+    Map<Part, List<Path>> paths = new EnumMap<>(shared);
+    Problems problems = new Problems(scenario.file().toString());
+    YamlValue root = Objects.requireNonNull(YamlValue.read(scenario.text(), KIND, problems));
+    if (root.at("monitoring") != null) {
+      paths.replace(Part.PROFILE, List.of());
+    }
+    YamlValue drill = root.at("drill");
+    if (drill != null) {
+      override(paths, scenario.file(), drill);
+    }
+    throwIfAny(problems);
+    return paths;
+  }
+
+  /** The script that a drill names, or else the one of the same name beside it. */
+  public static Optional<Path> responderOf(ScenarioFile drill) {
+    Problems problems = new Problems(drill.file().toString());
+    YamlValue root = Objects.requireNonNull(YamlValue.read(drill.text(), KIND, problems));
+    YamlValue named = root.at("drill", "responder");
+    Path beside =
+        drill.file().resolveSibling(YAML.matcher(fileName(drill.file())).replaceFirst("") + ".sh");
+    Optional<Path> script =
+        named == null ? Optional.of(beside).filter(Files::exists) : resolve(drill.file(), named);
+    throwIfAny(problems);
+    return script;
+  }
+
+  private static void override(Map<Part, List<Path>> paths, Path file, YamlValue keys) {
+    for (Part part : List.copyOf(paths.keySet())) {
+      YamlValue value = keys.at(part.label());
+      if (value != null && !value.isEmpty()) {
+        List<YamlValue> names = value.isList() && !part.isSingle() ? value.items() : List.of(value);
+        paths.put(part, names.stream().flatMap(name -> resolve(file, name).stream()).toList());
+      }
+    }
+  }
+
+  public static Optional<Path> resolve(Path file, YamlValue value) {
+    String name = value.text().strip().replace('\\', '/');
+    if (name.matches("\\P{Cc}+") && Files.exists(file.resolveSibling(name))) {
+      return Optional.of(file.resolveSibling(name).normalize());
+    }
+    if (value.isScalar()) {
+      value.reject(
+          "no such file or directory: '%s'; give a path relative to this file".formatted(name));
+    }
+    return Optional.empty();
+  }
+
+  /** YAML with an entry for the level of a drill that has none. */
+  public static String withFirstLevel(String text) {
+    YamlValue root = Objects.requireNonNull(YamlValue.read(text, KIND, new Problems("")));
+    return Objects.requireNonNull(root.at("drill")).withEntry("level: 1");
+  }
+
+  private static void throwIfAny(Problems problems) {
+    if (problems.count() > 0) {
+      throw new BadInputException(problems.inOrder());
+    }
+  }
+
+  private static List<Path> named(List<Path> files, Pattern name) {
+    return files.stream().filter(file -> name.matcher(fileName(file)).matches()).toList();
+  }
+
+  public static String fileName(Path file) {
+    return String.valueOf(file.getFileName());
+  }
+
+  private static List<Path> children(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.filter(file -> !fileName(file).startsWith(".")).sorted().toList();
+    } catch (IOException e) {
+      throw new BadInputException(directory + ": cannot list the directory");
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package dev.skew.runs.input;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.compose.ScenarioSections;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scenario and its source text.
+ *
+ * @param file the path as specified by the user
+ */
+public record ScenarioFile(Path file, String text, Scenario scenario) {
+
+  /** Reads a file, or a built-in scenario by name, such as {@code truth-crisis}. */
+  public static ScenarioFile read(Path argument, @Nullable Model model) {
+    Path file = InputFiles.locate(argument, EntryKind.SCENARIO);
+    String text = InputFiles.scenarioText(file);
+    return new ScenarioFile(file, text, parse(file.toString(), text, model));
+  }
+
+  /** The scenario with the text of its own profile, so that adopted names can be added to it. */
+  public Scenario asSystem() {
+    try {
+      return new ScenarioSections(file.toString(), text, scenario).asSystem();
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems());
+    }
+  }
+
+  /** Parses a scenario. A model that is not null overrides the file's own. */
+  public static Scenario parse(String file, String text, @Nullable Model model) {
+    try {
+      return ScenarioReader.read(file, text, model);
+    } catch (ScenarioException e) {
+      throw new BadInputException(e.problems());
+    }
+  }
+}

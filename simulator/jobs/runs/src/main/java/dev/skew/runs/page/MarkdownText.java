@@ -1,0 +1,44 @@
+package dev.skew.runs.page;
+
+import java.util.regex.Pattern;
+
+/** Writes arbitrary text inside a line of CommonMark or GitHub Flavored Markdown. */
+public final class MarkdownText {
+
+  /** Inline markup, bare URLs, and underscores that are not inside a word. */
+  private static final Pattern MARKUP =
+      Pattern.compile(
+          "[\\\\`*\\[\\]<>&|~#$@]|:(?=//)|(?<=(?i:www))\\.|(?<!\\p{Alnum})_|_(?!\\p{Alnum})");
+
+  private static final Pattern BREAK = Pattern.compile("\\R|\\p{Cc}");
+
+  private MarkdownText() {}
+
+  /** For any position but the start of a line. Control characters become spaces. */
+  public static String escape(String text) {
+    return MARKUP.matcher(oneLine(text)).replaceAll("\\\\$0");
+  }
+
+  /** A code span outside a table. Its delimiter is longer than any run of backticks in it. */
+  public static String code(String text) {
+    String content = oneLine(text).strip();
+    String delimiter = "`";
+    while (content.contains(delimiter)) {
+      delimiter += "`";
+    }
+    String padding = content.isEmpty() || content.contains("`") ? " " : "";
+    return delimiter + padding + content + padding + delimiter;
+  }
+
+  /** A paragraph whose only markup is its code spans. */
+  public static String paragraph(String text) {
+    StringBuilder line = new StringBuilder();
+    TextSpan.of(text)
+        .forEach(each -> line.append(each.isCode() ? code(each.text()) : escape(each.text())));
+    return line.toString().strip().replaceFirst("^(\\d*)([-+=.)])", "$1\\\\$2");
+  }
+
+  private static String oneLine(String text) {
+    return BREAK.matcher(text).replaceAll(" ");
+  }
+}

@@ -1,0 +1,85 @@
+package dev.skew.runs.report;
+
+import dev.skew.runs.result.DisplayText;
+import dev.skew.world.fault.FaultCommand;
+import dev.skew.world.fault.TimeFault;
+import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.spi.FaultTypes;
+import dev.skew.world.topology.NodeId;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A fault or operator action of a run. Repetitions of one timeline entry count as one. */
+public final class InjectedFault {
+  private final int number;
+  private final FaultCommand command;
+  private final long startNanos;
+  private final Set<String> nodes = new TreeSet<>();
+  private int injections;
+  private int active;
+  private long clearedNanos;
+
+  InjectedFault(int number, FaultCommand command, long startNanos) {
+    this.number = number;
+    this.command = command;
+    this.startNanos = startNanos;
+  }
+
+  void onInjected(List<NodeId> targets) {
+    targets.forEach(node -> nodes.add(node.name()));
+    injections++;
+    active++;
+  }
+
+  void onCleared(long atNanos) {
+    active--;
+    clearedNanos = atNanos;
+  }
+
+  /** Counted from 1, in order of start time. */
+  public int number() {
+    return number;
+  }
+
+  public long startNanos() {
+    return startNanos;
+  }
+
+  /** Empty if it was never cleared, which includes one-time commands such as a clock step. */
+  public OptionalLong endNanos() {
+    return active > 0 ? OptionalLong.empty() : OptionalLong.of(clearedNanos);
+  }
+
+  /** For example {@code 1:26-4:26}, or only the start if it was never cleared. */
+  public String span() {
+    return DisplayText.shortClock(startNanos)
+        + (active > 0 ? "" : "-" + DisplayText.shortClock(clearedNanos));
+  }
+
+  /** The command, with the number of repetitions. */
+  public String description() {
+    return (isRepeated() ? injections + " x " : "") + FaultGrammar.render(command);
+  }
+
+  public boolean isRepeated() {
+    return injections > 1;
+  }
+
+  public String nodes() {
+    return String.join(", ", nodes);
+  }
+
+  /** Whether it stays in effect until it is cleared. */
+  boolean isPersistent() {
+    return isFault()
+        && !FaultTypes.isInstantaneous(command)
+        && !(command.fault() instanceof TimeFault.Jump);
+  }
+
+  /** False for an operator action. */
+  boolean isFault() {
+    return !FaultTypes.classify(command.fault()).isEmpty();
+  }
+}

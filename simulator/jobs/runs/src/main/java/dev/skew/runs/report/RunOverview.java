@@ -1,0 +1,174 @@
+package dev.skew.runs.report;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Page;
+import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.measure.ClientTraffic;
+import dev.skew.rehearse.monitor.AlertAudit;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.scenario.Expectation.Probe;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.RunDates;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.world.fault.nemesis.FaultEvent;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Collects faults, alerts and client traffic of a run. It has no effect on the verdict. */
+public final class RunOverview implements RunListener {
+
+  /** Monitoring keeps every sample, so larger runs are monitored only on request. */
+  private static final long MAX_NODE_MINUTES = 3_000;
+
+  private final long durationNanos;
+  private final ClientTraffic traffic;
+  private final Optional<UserImpact> impact;
+  private final @Nullable Monitoring monitoring;
+  private final boolean ownsMonitoring;
+  private final Map<String, InjectedFault> faults = new LinkedHashMap<>();
+  private final Set<String> failedCommands = new LinkedHashSet<>();
+
+  private RunOverview(RunRequest request, @Nullable Monitoring monitoring, boolean ownsMonitoring) {
+    this.durationNanos = request.endNanos();
+    this.traffic = new ClientTraffic(durationNanos);
+    this.impact = UserImpact.of(request);
+    this.monitoring = monitoring;
+    this.ownsMonitoring = ownsMonitoring;
+  }
+
+  /** Takes alerts from a monitoring system that listens to the same run. */
+  public static RunOverview reading(RunRequest request, Monitoring monitoring) {
+    return new RunOverview(request, monitoring, false);
+  }
+
+  /** Evaluates rules itself, unless the run is too large to do so by default. */
+  public static RunOverview evaluating(RunRequest request, List<RuleGroup> rules) {
+    Scenario scenario = request.scenario();
+    long nodeMinutes =
+        Duration.ofNanos(request.endNanos()).toSeconds() * scenario.topology().nodes().size() / 60;
+    boolean isMonitoredAnyway =
+        scenario.expect().stream().anyMatch(each -> each.probe() instanceof Probe.OfAlert);
+    return new RunOverview(
+        request,
+        isMonitoredAnyway || nodeMinutes <= MAX_NODE_MINUTES
+            ? new Monitoring(request, rules)
+            : null,
+        true);
+  }
+
+  @Override
+  public List<Onlooker> onlookers(Cluster cluster) {
+    cluster.trace().listen(this::onFaultEvent, List.of(FaultEvent.class));
+    traffic.attach(cluster);
+    impact.ifPresent(each -> cluster.observeCompletions(each.requests()::onCompleted));
+    return monitoring != null && ownsMonitoring ? monitoring.onlookers(cluster) : List.of();
+  }
+
+  private void onFaultEvent(long atNanos, TraceEvent event) {
+    if (event instanceof FaultEvent fault && fault.command().fault().isTelemetryOnly()) {
+      return;
+    }
+    if (event instanceof FaultEvent.Injected injected) {
+      InjectedFault next = new InjectedFault(faults.size() + 1, injected.command(), atNanos);
+      faults.computeIfAbsent(key(injected), key -> next).onInjected(injected.nodes());
+    } else if (event instanceof FaultEvent.Cleared cleared) {
+      Optional.ofNullable(faults.get(key(cleared))).ifPresent(fault -> fault.onCleared(atNanos));
+    } else if (event instanceof FaultEvent.Refused refused) {
+      failedCommands.add(refused.line() + ": " + refused.reason());
+    } else if (event instanceof FaultEvent.Answered answered && !answered.done()) {
+      failedCommands.add(answered.line() + ": " + answered.answer());
+    }
+  }
+
+  private static String key(FaultEvent event) {
+    return event.entry() + " " + event.line();
+  }
+
+  /** The planned duration; a violated invariant can stop the run sooner. */
+  public long durationNanos() {
+    return durationNanos;
+  }
+
+  public ClientTraffic traffic() {
+    return traffic;
+  }
+
+  /** Empty unless the scenario is an application. */
+  public Optional<UserImpact> impact() {
+    return impact;
+  }
+
+  public List<InjectedFault> faults() {
+    return List.copyOf(faults.values());
+  }
+
+  /** Commands that were refused or failed, each with the reason. */
+  public List<String> failedCommands() {
+    return List.copyOf(failedCommands);
+  }
+
+  public List<Detection> detections() {
+    if (monitoring == null) {
+      return List.of();
+    }
+    AlertAudit audit =
+        new AlertAudit(
+            monitoring,
+            AlertingConfig.of(monitoring.ruleGroups()),
+            new RuleErrors(monitoring),
+            durationNanos);
+    return Detection.of(
+        new AlertHistory(new RunDates(monitoring.millisAt(0)), monitoring.episodes(), List.of()),
+        faults(),
+        audit::isSpurious);
+  }
+
+  /** When each of the {@link #detections} first paged someone, in order of time. */
+  public Map<Detection, Long> pagedNanos(Routing routing, long endNanos) {
+    Map<Detection, Long> paged = new LinkedHashMap<>();
+    if (monitoring == null) {
+      return paged;
+    }
+    List<Detection> detections = detections();
+    AlertHistory history = monitoring.alerts(routing, endNanos);
+    for (Page page : history.pages()) {
+      for (Page.Alert alert : page.alerts()) {
+        if (alert.isFiring() && PagingPolicy.isPaging(routing, page.receiver(), alert.labels())) {
+          detections.stream()
+              .filter(each -> each.includes(alert.labels()))
+              .forEach(each -> paged.putIfAbsent(each, history.nanosAt(page.atMillis())));
+        }
+      }
+    }
+    return paged;
+  }
+
+  /** A time worth inspecting: a second after the median alert fired, or else mid-run. */
+  public long incidentNanos(long endNanos) {
+    List<Detection> detections = detections();
+    return detections.isEmpty()
+        ? endNanos / 2
+        : Math.min(
+            endNanos - 1, detections.get(detections.size() / 2).firedNanos() + SimTime.SECOND);
+  }
+
+  /** The explanation for an empty list of {@link #detections}. */
+  public String noDetectionsReason() {
+    return monitoring == null ? "not evaluated for a run of this size; add --alerts" : "none fired";
+  }
+}

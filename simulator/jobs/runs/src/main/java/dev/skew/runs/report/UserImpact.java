@@ -1,0 +1,183 @@
+package dev.skew.runs.report;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
+import dev.skew.rehearse.scenario.WorkloadTarget.Feature;
+import dev.skew.rehearse.simulation.Criterion;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.runs.result.DisplayText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The requests of an application's users that failed or were slow, by the time of their start. */
+public final class UserImpact {
+  private static final int MAX_STEPS = 20_000;
+
+  /** The share of failed or slow requests up to which they are background noise. */
+  private static final double TOLERATED = 0.01;
+
+  /** A period has at least this many such requests beyond the tolerated share. */
+  private static final int MIN_EXCESS = 4;
+
+  /** A period ends after this many steps that have requests and do not add to its excess. */
+  private static final int QUIET_STEPS = 30;
+
+  /** The margin of error of a sample is shown from this many percentage points. */
+  private static final int MIN_MARGIN_POINTS = 4;
+
+  private final long stepNanos;
+  private final boolean isSampled;
+  private final boolean hasStore;
+  private final int steps;
+  private final RequestCounts requests;
+
+  UserImpact(long durationNanos, boolean hasStore, boolean isSampled) {
+    this.isSampled = isSampled;
+    this.stepNanos = (1 + durationNanos / SimTime.SECOND / MAX_STEPS) * SimTime.SECOND;
+    this.hasStore = hasStore;
+    this.steps = (int) (durationNanos / stepNanos + 1);
+    this.requests = new RequestCounts(stepNanos / SimTime.MILLISECOND);
+  }
+
+  /** Whether a scenario has workloads, and all of them target services. */
+  public static boolean isApplication(Scenario scenario) {
+    return !scenario.workloads().isEmpty()
+        && scenario.workloads().stream()
+            .allMatch(each -> WorkloadTarget.named(each.targetName()).has(Feature.APPLICATION));
+  }
+
+  static Optional<UserImpact> of(RunRequest request) {
+    Scenario scenario = request.scenario();
+    boolean hasStore =
+        WorkloadTarget.all().stream()
+            .filter(target -> !target.has(Feature.APPLICATION))
+            .anyMatch(target -> !scenario.topology().withRole(target.role()).isEmpty());
+    return isApplication(scenario)
+        ? Optional.of(
+            new UserImpact(
+                request.endNanos(),
+                hasStore,
+                scenario.workloads().stream().anyMatch(Workload::isSampled)))
+        : Optional.empty();
+  }
+
+  RequestCounts requests() {
+    return requests;
+  }
+
+  private RequestCounts.Count count(int from, int to) {
+    long millis = stepNanos / SimTime.MILLISECOND;
+    return requests.between(from * millis, to * millis);
+  }
+
+  /** What users saw in each period of harm, and then in the whole run. */
+  public Map<String, String> rows() {
+    Map<String, String> rows = new LinkedHashMap<>();
+    for (int from = 0; from < steps; ) {
+      int to = periodEnd(from);
+      if (to > from) {
+        rows.put(span(from, to), shares(from, to));
+      }
+      from = Math.max(to, from + 1);
+    }
+    rows.put("whole run", shares(0, steps));
+    return rows;
+  }
+
+  /** The step after the period that starts at a step, or that step if none does. */
+  private int periodEnd(int from) {
+    double excess = 0;
+    double peak = 0;
+    int end = from;
+    for (int step = from, quiet = 0; step < steps && quiet < QUIET_STEPS; step++) {
+      RequestCounts.Count count = count(step, step + 1);
+      excess += count.failed() + count.slow() - TOLERATED * count.total();
+      if (excess <= 0) {
+        break;
+      } else if (excess > peak) {
+        peak = excess;
+        end = step + 1;
+        quiet = 0;
+      } else if (count.total() > 0) {
+        quiet++;
+      }
+    }
+    return peak >= MIN_EXCESS ? end : from;
+  }
+
+  private String span(int from, int to) {
+    return "%s-%s (%s)"
+        .formatted(
+            DisplayText.shortClock(from * stepNanos),
+            DisplayText.shortClock(to * stepNanos),
+            DisplayText.roughDuration((to - from) * stepNanos / 1e9));
+  }
+
+  private String shares(int from, int to) {
+    RequestCounts.Count count = count(from, to);
+    return count.total() == 0
+        ? "no requests completed"
+        : "%s of requests failed, %s took over 1 s%s"
+            .formatted(
+                percent(count.failed(), count.total()),
+                percent(count.slow(), count.total()),
+                margin(count));
+  }
+
+  /** Two standard errors of the less certain share, if the sample is so small that they matter. */
+  private String margin(RequestCounts.Count count) {
+    double failed = (double) count.failed() / count.total();
+    double slow = (double) count.slow() / count.total();
+    double variance = Math.max(failed * (1 - failed), slow * (1 - slow)) / count.total();
+    long points = Math.round(100 * 2 * Math.sqrt(variance));
+    return isSampled && points >= MIN_MARGIN_POINTS
+        ? " (sample: +/-%d points)".formatted(points)
+        : "";
+  }
+
+  private static String percent(long part, long all) {
+    double percent = 100.0 * part / all;
+    if (percent < 0.1) {
+      return part == 0 ? "0 %" : "under 0.1 %";
+    }
+    return String.format(Locale.ROOT, "%.1f %%", percent);
+  }
+
+  /** The measures of a run, without those of data stores if there is none. */
+  public Map<String, String> measures(Report report) {
+    Map<String, String> shown = ReportText.measures(report);
+    if (!hasStore) {
+      shown
+          .keySet()
+          .removeIf(name -> name.matches("(read|write)-(availability|p..)|longest-write-gap"));
+      for (String loss : List.of("acknowledged-writes-lost", "data-loss")) {
+        if (report.measures().getOrDefault(loss, 0).doubleValue() == 0) {
+          shown.remove(loss);
+        }
+      }
+    }
+    return shown;
+  }
+
+  /** The criteria of a run, without those about conflicts or stored data that it does not have. */
+  public List<Criterion> criteria(Report report) {
+    return report.criteria().stream()
+        .filter(
+            each ->
+                switch (each.name()) {
+                  case "no-data-loss" ->
+                      hasStore || each.judgement() == Criterion.Judgement.NOT_MET;
+                  case "conflicts-resolved" ->
+                      each.judgement() != Criterion.Judgement.NOT_APPLICABLE;
+                  default -> true;
+                })
+        .toList();
+  }
+}

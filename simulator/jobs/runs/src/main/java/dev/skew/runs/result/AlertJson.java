@@ -1,0 +1,71 @@
+package dev.skew.runs.result;
+
+import dev.skew.kernel.text.JsonNumbers;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.simulation.AlertHistory;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Writes alerts and pages as JSON. */
+public final class AlertJson {
+
+  private static final long FNV_OFFSET = 0xcbf29ce484222325L;
+  private static final long FNV_PRIME = 0x100000001b3L;
+  private static final char SEPARATOR = 0xff;
+
+  private AlertJson() {}
+
+  /**
+   * Writes the fields {@code alerts} and {@code pages}; times are seconds since the start of the
+   * run.
+   */
+  public static void write(JsonObject json, AlertHistory alerts) {
+    json.putObjects(
+        "alerts",
+        alerts.episodes(),
+        (out, each) ->
+            out.put("fingerprint", fingerprint(each.labels()))
+                .put("alertname", each.alertName())
+                .put("labels", each.labels().toMap())
+                .put("state", each.state().label())
+                .putSeconds("activeAt", alerts.nanosAt(each.activeAtMillis()))
+                .put("firedAt", time(alerts, each.firedAtMillis()))
+                .put("resolvedAt", time(alerts, each.endedAtMillis()))
+                .put("value", JsonNumbers.finite(each.value()))
+                .put("annotations", each.annotations()));
+    json.putObjects(
+        "pages",
+        alerts.pages(),
+        (out, page) -> {
+          out.putSeconds("at", alerts.nanosAt(page.atMillis()))
+              .put("receiver", page.receiver())
+              .put("status", page.isFiring() ? "firing" : "resolved");
+          out.put(
+              "alerts", page.alerts().stream().map(alert -> alert.labels().toString()).toList());
+        });
+  }
+
+  /** Seconds since the start of the run, or null if there is no time. */
+  private static @Nullable BigDecimal time(AlertHistory alerts, OptionalLong millis) {
+    return millis.isPresent() ? JsonNumbers.seconds(alerts.nanosAt(millis.getAsLong())) : null;
+  }
+
+  /** The Alertmanager fingerprint: FNV-1a of the labels, as 16 hexadecimal digits. */
+  public static String fingerprint(Labels labels) {
+    long hash = FNV_OFFSET;
+    for (Map.Entry<String, String> label : labels.toMap().entrySet()) {
+      for (String text : new String[] {label.getKey(), label.getValue()}) {
+        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+          hash = (hash ^ (each & 0xff)) * FNV_PRIME;
+        }
+        hash = (hash ^ SEPARATOR) * FNV_PRIME;
+      }
+    }
+    return String.format(Locale.ROOT, "%016x", hash);
+  }
+}

@@ -1,5 +1,0 @@
-/** Derives a call graph from an inventory, and writes the scenario and the profile. */
-@NullMarked
-package dev.skew.rehearse.init.draft;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds the services, traffic and metric names of a team in its real metrics. */
-@NullMarked
-package dev.skew.rehearse.init.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,373 @@
+package dev.skew.setup.draft;
+
+import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Product;
+import dev.skew.world.application.Application;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Turns stated dependencies into a graph that a scenario can run. It follows the calls outward from
+ * the ingresses, so a cycle loses the call that leads back toward the users.
+ */
+final class CallTree {
+
+  /** With more applications, a guess at the users of a data store is mostly wrong. */
+  private static final int MAX_GUESSED_CALLERS = 3;
+
+  /** The edges to the queues of one broker. */
+  private static final int MAX_PUBLICATIONS = 300;
+
+  private static final String OUTSIDE = "stands in for other systems";
+
+  private final Nodes nodes;
+  private final Notes notes;
+
+  /** The calls that have been neither accepted nor rejected. */
+  private final Map<Node, List<Node.Call>> pending = new LinkedHashMap<>();
+
+  private final Set<Node> reached = new LinkedHashSet<>();
+
+  private CallTree(Nodes nodes, Notes notes) {
+    this.nodes = nodes;
+    this.notes = notes;
+  }
+
+  /** All nodes, each before those that it calls. */
+  static List<Node> build(
+      List<Node> ingresses, Nodes nodes, CorrectedCalls corrected, Notes notes) {
+    CallTree tree = new CallTree(nodes, notes);
+    tree.assumeDataUsers();
+    for (Node node : nodes.all()) {
+      node.calls.removeIf(each -> node.subscriptions.contains(each.to) && !each.isCertain());
+      tree.pending.put(node, new ArrayList<>(node.calls));
+      node.calls.clear();
+    }
+    ingresses.forEach(tree::follow);
+    tree.followListedCalls();
+    tree.connectQueues();
+    tree.followBackground();
+    tree.followListedCalls();
+    corrected.apply(false);
+    nodes.with(Node.Role.STAND_IN).forEach(tree::settle);
+    tree.explain();
+    return tree.sorted(ingresses);
+  }
+
+  /**
+   * A data store that nothing names belongs to the service in its name, or else to those that state
+   * no call.
+   */
+  private void assumeDataUsers() {
+    List<Node> applications =
+        nodes.with(Node.Role.APPLICATION).stream().filter(each -> each.product.isEmpty()).toList();
+    List<Node> silent =
+        applications.stream()
+            .filter(
+                each ->
+                    applications.size() == 1
+                        || each.calls.stream().allMatch(call -> call.isOptional))
+            .filter(each -> applications.size() <= MAX_GUESSED_CALLERS)
+            .toList();
+    for (Node data : nodes.all()) {
+      if (!data.holdsData() || data.isUsedBySystem || !nodes.callersOf(data).isEmpty()) {
+        continue;
+      }
+      String name = Nodes.plain(data.component.name());
+      List<Node> owners =
+          applications.stream()
+              .filter(each -> name.startsWith(each.name + "-") || name.endsWith("-" + each.name))
+              .max(Comparator.comparingInt(each -> each.name.length()))
+              .map(List::of)
+              .orElse(silent);
+      boolean isReplica =
+          nodes.all().stream()
+              .filter(each -> each.product.equals(data.product))
+              .anyMatch(each -> owners.stream().anyMatch(owner -> owner.calls(each)));
+      if (!isReplica) {
+        owners.forEach(each -> each.call(data, Node.Basis.ASSUMED, "assumed"));
+      }
+    }
+  }
+
+  private List<Node.Call> pending(Node node) {
+    return pending.computeIfAbsent(node, key -> new ArrayList<>());
+  }
+
+  private void follow(Node start) {
+    Deque<Node> open = new ArrayDeque<>();
+    if (reached.add(start)) {
+      open.add(start);
+    }
+    while (!open.isEmpty()) {
+      Node caller = open.remove();
+      for (Node.Call call : List.copyOf(pending(caller))) {
+        if (call.basis != Node.Basis.DIRECTORY && accept(caller, call) && reached.add(call.to)) {
+          open.add(call.to);
+        }
+      }
+    }
+  }
+
+  private boolean accept(Node caller, Node.Call call) {
+    pending(caller).remove(call);
+    if (call.to.reach().contains(caller)) {
+      notes.omit("Calls that would close a cycle", caller.arrow(call.to));
+      return false;
+    }
+    caller.calls.add(call);
+    return true;
+  }
+
+  /** An address from a shared list counts only if nothing else leads to its service. */
+  private void followListedCalls() {
+    for (Node caller : List.copyOf(reached)) {
+      for (Node.Call call : List.copyOf(pending(caller))) {
+        if (!reached.contains(call.to) && accept(caller, call)) {
+          follow(call.to);
+        }
+      }
+    }
+  }
+
+  /** The users of a broker that requests reach publish, and the others consume. */
+  private void connectQueues() {
+    Set<Node> done = new HashSet<>(); // never iterated
+    while (true) {
+      Optional<Node> next =
+          Stream.concat(
+                  reached.stream(),
+                  nodes.all().stream().flatMap(each -> each.subscriptions.stream()))
+              .filter(
+                  each ->
+                      each.carriesMessages()
+                          && each.role != Node.Role.QUEUE
+                          && !done.contains(each))
+              .min(Comparator.comparing(each -> !each.is(Product.Kind.BROKER)));
+      if (next.isEmpty()) {
+        return;
+      }
+      done.add(next.get());
+      connect(next.get());
+    }
+  }
+
+  /** A program that only has the address of a cache must look like a worker to consume from it. */
+  private boolean consumes(Node node, Node broker) {
+    boolean mayConsume =
+        node.isWorker() || (broker.is(Product.Kind.BROKER) && !Words.SCHEDULER.areIn(node.name));
+    return !broker.excluded.contains(node)
+        && (node.subscriptions.contains(broker)
+            || (mayConsume
+                && !reached.contains(node)
+                && pending(node).stream().anyMatch(call -> call.to == broker)));
+  }
+
+  /** Each message goes to one of the consumers, which has a queue of its own. */
+  private void connect(Node broker) {
+    List<Node> producers = new ArrayList<>(nodes.callersOf(broker));
+    List<Node> consumers =
+        nodes.with(Node.Role.APPLICATION).stream()
+            .filter(
+                each ->
+                    consumes(each, broker) && producers.stream().noneMatch(each.reach()::contains))
+            .limit(
+                1
+                    + Math.min(
+                        Application.MAX_SERVICES - nodes.all().size(),
+                        MAX_PUBLICATIONS / (1 + producers.size())))
+            .toList();
+    if (producers.isEmpty() && !consumers.isEmpty()) {
+      producers.add(outsidePublishers(broker));
+    }
+    for (Node consumer : consumers) {
+      pending(consumer).removeIf(call -> call.to == broker);
+      Node queue =
+          consumer == consumers.get(0)
+              ? broker
+              : nodes.add(
+                  Component.named(broker.name + "-" + consumer.name, 1),
+                  broker.product,
+                  Node.Role.QUEUE);
+      queue.role = Node.Role.QUEUE;
+      queue.broker = broker;
+
+      queue.call(consumer, Node.Basis.ADDRESS, "");
+      reached.add(queue);
+      producers.forEach(each -> publish(each, broker, queue, consumers.size()));
+      if (!consumer.subscriptions.contains(broker)) {
+        notes.ask(
+            40,
+            "Consumers of queues, which no request reaches",
+            "--set %s=none".formatted(broker.pair(consumer)),
+            broker.arrow(consumer));
+      }
+    }
+    consumers.forEach(this::follow);
+    for (Node node : nodes.all()) {
+      if (node.subscriptions.contains(broker) && !consumers.contains(node)) {
+        notes.ask(
+            66,
+            "Left out, because the consumer's calls lead back to a publisher",
+            "edit " + Starter.SCENARIO_FILE,
+            broker.arrow(node));
+      }
+    }
+  }
+
+  /** They are no users, and keep publishing while the consumer is down. */
+  private Node outsidePublishers(Node broker) {
+    Node node =
+        nodes.add(
+            Component.named(broker.name + "-publishers", 1),
+            Optional.empty(),
+            Node.Role.APPLICATION);
+    node.isBackground = true;
+    node.call(broker, Node.Basis.ADDRESS, OUTSIDE);
+    reached.add(node);
+    notes.assume("Added for the other systems that publish to a queue", node.name);
+    return node;
+  }
+
+  private static void publish(Node producer, Node broker, Node queue, int queues) {
+    Node.Call first = producer.call(broker, Node.Basis.ASSUMED, "");
+    Node.Call call = producer.call(queue, first.basis, "as " + broker.name);
+    call.take(first, call == first ? 1.0 / queues : 1);
+  }
+
+  /** Starts with the applications that nothing calls, so that only they need a schedule. */
+  private void followBackground() {
+    Predicate<Node> isCalled =
+        node -> pending.values().stream().flatMap(List::stream).anyMatch(call -> call.to == node);
+    List<Node> applications = new ArrayList<>(nodes.with(Node.Role.APPLICATION));
+    applications.sort(Comparator.comparing(isCalled::test));
+    for (Node node : applications) {
+      if (!reached.contains(node)) {
+        follow(node);
+        node.isBackground = !node.calls.isEmpty();
+      }
+    }
+  }
+
+  /** A cache needs an origin, so it stays a plain service if any caller has no database. */
+  private void settle(Node node) {
+    List<Node> callers = nodes.callersOf(node);
+    Function<Node, Optional<Node.Call>> origin =
+        caller ->
+            caller.calls.stream()
+                .filter(each -> each.to.isDatabase() && each.cache == null)
+                .filter(each -> each.basis != Node.Basis.ASSUMED && !caller.isBackground)
+                .min(Comparator.comparing(each -> each.to.role != Node.Role.SYSTEM));
+    boolean isRequired =
+        callers.stream()
+            .flatMap(each -> each.calls.stream())
+            .anyMatch(
+                each -> each.to == node && each.basis == Node.Basis.CORRECTION && !each.isOptional);
+    if (node.is(Product.Kind.CACHE)
+        && !isRequired
+        && !callers.isEmpty()
+        && callers.stream().allMatch(each -> origin.apply(each).isPresent())) {
+      node.role = Node.Role.CACHE;
+      for (Node caller : callers) {
+        origin.apply(caller).orElseThrow().cache = node;
+        caller.calls.removeIf(each -> each.to == node);
+      }
+      notes.ask(
+          50,
+          "Caches that answer 90% of reads, and that requests can do without",
+          "--set %s=required if it holds sessions or locks".formatted(callers.get(0).pair(node)),
+          node.name);
+    } else {
+      notes.omit(
+          "Protocols, replication and exporters of products for which a plain service stands in",
+          "%s (%s)".formatted(node.name, node.product.orElseThrow().title()));
+    }
+  }
+
+  private void explain() {
+    for (Node node : nodes.all()) {
+      if (node.role == Node.Role.APPLICATION) {
+        node.calls.stream()
+            .filter(each -> each.basis != Node.Basis.CORRECTION)
+            .forEach(each -> explain(node, each));
+      }
+      for (Node.Call call : pending(node)) {
+        notes.omit(
+            "Possible calls, whose address is in a list of all services", node.arrow(call.to));
+      }
+      if (node.isBackground
+          && node.calls.stream().noneMatch(each -> each.evidence.equals(OUTSIDE))) {
+        notes.ask(
+            45,
+            "No request reaches them, so they make their calls on a schedule",
+            "--set CALLER:%s=required".formatted(node.name),
+            node.name);
+      } else if (!node.isUsedBySystem
+          && !node.isAuxiliary()
+          && (!reached.contains(node) || isIdle(node))) {
+        notes.ask(
+            node.holdsData() ? 78 : 48,
+            "No input names a caller, so nothing calls",
+            "--set CALLER:%s=required, or --set %1$s=none".formatted(node.name),
+            node.name);
+      }
+    }
+  }
+
+  private void explain(Node node, Node.Call call) {
+    String set = "--set " + node.pair(call.to);
+    if (call.isOptional) {
+      notes.ask(25, "Requests succeed without", set + "=required", call.to.name);
+    } else if (call.basis == Node.Basis.ASSUMED) {
+      notes.ask(80, "Calls that no input states", set + "=none", node.arrow(call.to));
+    } else if (call.to.role == Node.Role.EXTERNAL) {
+      notes.ask(
+          70,
+          "Requests fail without these outside services",
+          set + "=optional, or a share such as 5%",
+          call.to.name);
+    } else if (call.basis == Node.Basis.START_ORDER && call.to.role == Node.Role.APPLICATION) {
+      notes.ask(
+          65,
+          "Required calls that only a start order suggests",
+          set + "=none, or =optional",
+          node.arrow(call.to));
+    }
+  }
+
+  private boolean isIdle(Node node) {
+    return node.role == Node.Role.APPLICATION
+        && !node.isBackground
+        && nodes.callersOf(node).isEmpty();
+  }
+
+  private List<Node> sorted(List<Node> ingresses) {
+    Set<Node> open = new LinkedHashSet<>(ingresses);
+    open.addAll(reached);
+    open.addAll(nodes.all());
+    List<Node> order = new ArrayList<>();
+    while (!open.isEmpty()) {
+      Node next =
+          open.stream()
+              .filter(node -> open.stream().noneMatch(other -> other.calls(node)))
+              .findFirst()
+              .orElseThrow();
+      open.remove(next);
+      order.add(next);
+    }
+    return order;
+  }
+}

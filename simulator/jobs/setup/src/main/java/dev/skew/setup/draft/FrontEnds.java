@@ -1,0 +1,269 @@
+package dev.skew.setup.draft;
+
+import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Product;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the services that users call, and puts an ingress before them. */
+final class FrontEnds {
+
+  private static final Pattern FRONT = Pattern.compile("front|(^|-)(web|www|webapp|ui|gateway)$");
+  private static final Pattern HOST = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
+  private static final Pattern PATH = Pattern.compile("(/[\\w.-]{1,24}(?![\\w.-])){0,6}");
+
+  /** The part of the requests that goes to a main front end which has others beside it. */
+  private static final double MAIN_SHARE = 0.8;
+
+  private static final int MAX_PATHS = 8;
+
+  private final Nodes nodes;
+  private final Notes notes;
+  private final Map<String, Node> ingresses = new LinkedHashMap<>();
+
+  private FrontEnds(Nodes nodes, Notes notes) {
+    this.nodes = nodes;
+    this.notes = notes;
+  }
+
+  /** The ingresses, one for each public host. */
+  static List<Node> find(
+      Inventory inventory,
+      Dependencies stated,
+      Nodes nodes,
+      CorrectedCalls corrected,
+      Notes notes) {
+    FrontEnds front = new FrontEnds(nodes, notes);
+    // A route without a host beside one with a host is a default, or meant for another platform.
+    inventory.routes().stream()
+        .filter(
+            route ->
+                !route.host().isEmpty()
+                    || inventory.routes().stream()
+                        .noneMatch(
+                            other ->
+                                !other.host().isEmpty() && other.backend().equals(route.backend())))
+        .forEach(route -> front.add(route, stated));
+    if (front.ingresses.isEmpty()) {
+      front.infer(stated);
+    } else {
+      List<Node> backends =
+          front.ingresses.values().stream()
+              .flatMap(each -> each.calls.stream())
+              .map(each -> each.to)
+              .toList();
+      // With routes to several services, it is the browser that calls them.
+      if (Set.copyOf(backends).size() == 1) {
+        front.assumeCallees(backends.subList(0, 1));
+      }
+    }
+    Node first = front.ingresses.values().iterator().next();
+    if (first.calls.isEmpty()) {
+      throw new InitException(
+          "the corrections leave no service for users to call; withdraw one, as in --set NAME=");
+    }
+    for (Node entry : nodes.with(Node.Role.APPLICATION)) {
+      if (entry.isEntry && front.ingresses.values().stream().noneMatch(each -> each.calls(entry))) {
+        route(first, "/", entry, "");
+      }
+    }
+    corrected.apply(true);
+    front.ingresses.values().forEach(FrontEnds::divide);
+    return List.copyOf(front.ingresses.values());
+  }
+
+  private void add(Inventory.Route route, Dependencies stated) {
+    List<Node> backends =
+        stated.resolve(route.backend(), route.namespace()).stream()
+            .filter(each -> each.role == Node.Role.APPLICATION)
+            .toList();
+    if (backends.isEmpty()) {
+      notes.omit("Routes to backends that are not in the scenario", route.backend());
+      return;
+    }
+    String host = route.host().toLowerCase(Locale.ROOT).replace("*", "www");
+    Node ingress = ingress(HOST.matcher(host).matches() ? host : "");
+    ingress.hasTls |= route.hasTls();
+    ingress.namespace = route.namespace();
+    Matcher prefix = PATH.matcher(route.path());
+    String path = prefix.lookingAt() ? prefix.group().replaceFirst("/?\\.*$", "") : "";
+    backends.forEach(each -> route(ingress, path.isEmpty() ? "/" : path, each, route.name()));
+  }
+
+  private Node ingress(String host) {
+    return ingresses.computeIfAbsent(
+        host,
+        absent -> {
+          String name = ingresses.isEmpty() ? "ingress" : "ingress-" + host.split("\\.", -1)[0];
+          Node node = nodes.add(Component.named(name, 2), Optional.empty(), Node.Role.INGRESS);
+          node.host = host;
+          notes.assume("Added in front of the services, on two machines", node.name);
+          return node;
+        });
+  }
+
+  /** If the path is taken, a backend without a route gets one that is named after it. */
+  private static void route(Node ingress, String path, Node backend, String name) {
+    Map<String, String> own = ingress.call(backend, Node.Basis.ADDRESS, "").paths;
+    List<String> taken =
+        ingress.calls.stream().flatMap(each -> each.paths.keySet().stream()).toList();
+    String free = path;
+    while (taken.contains(free)) {
+      free = free.replaceFirst("/$", "") + "/" + backend.name;
+    }
+    if (own.isEmpty() || (free.equals(path) && own.size() < MAX_PATHS)) {
+      own.put(free, name);
+    }
+  }
+
+  private void infer(Dependencies stated) {
+    List<Node> fronts = ranked(candidates(stated));
+    // A gateway that states no call finds its backends at run time, although they publish ports.
+    if (isGateway(fronts.get(0)) && statesNoCall(fronts.get(0)) && !fronts.get(0).isEntry) {
+      fronts = fronts.subList(0, 1);
+    }
+    assumeCallees(fronts);
+    Node first = fronts.get(0);
+    List<Node> backends = new ArrayList<>(fronts);
+    Node ingress;
+    if (first.is(Product.Kind.PROXY)
+        && !backendsOf(first).isEmpty()
+        && nodes.callersOf(first).isEmpty()) {
+      ingress = first;
+      backends.remove(first);
+      backends.addAll(0, ranked(backendsOf(first)));
+      first.calls.removeIf(each -> !each.hasShare || !backends.contains(each.to));
+      first.role = Node.Role.INGRESS;
+      ingresses.put("", first);
+      notes.assume("A proxy that becomes the ingress", first.name);
+    } else {
+      ingress = ingress("");
+    }
+    backends.forEach(each -> route(ingress, "/", each, ""));
+    if (backends.size() > 1) {
+      backends.forEach(
+          each ->
+              notes.ask(
+                  55,
+                  "No input has the routes of the ingress, so users call",
+                  "--set %s=none, or a share such as 20%%"
+                      .formatted(ingress.pair(backends.get(backends.size() - 1))),
+                  each.name));
+    }
+  }
+
+  private static List<Node> backendsOf(Node proxy) {
+    return proxy.calls.stream()
+        .map(each -> each.to)
+        .filter(each -> each.role == Node.Role.APPLICATION && !each.isAuxiliary())
+        .toList();
+  }
+
+  private static boolean isGateway(Node node) {
+    return node.is(Product.Kind.PROXY) || node.name.endsWith("gateway");
+  }
+
+  private static boolean statesNoCall(Node node) {
+    return node.calls.stream().allMatch(each -> each.to.isAuxiliary());
+  }
+
+  /** The first kind of evidence that names any application decides. */
+  private List<Node> candidates(Dependencies stated) {
+    List<Node> applications = nodes.with(Node.Role.APPLICATION);
+    if (applications.stream().anyMatch(each -> each.isEntry)) {
+      return applications.stream().filter(each -> each.isEntry).toList();
+    }
+    List<Node> exposed =
+        applications.stream()
+            .filter(each -> each.component.listener().isExposed() && each.isServer())
+            .toList();
+    if (!exposed.isEmpty() || !stated.loadTargets().isEmpty()) {
+      return outermost(exposed.isEmpty() ? stated.loadTargets() : exposed);
+    }
+    List<Node> servers = applications.stream().filter(Node::isServer).toList();
+    List<Node> roots = outermost(servers.isEmpty() ? applications : servers);
+    if (roots.isEmpty()) {
+      Node web = nodes.add(Component.named("web", 2), Optional.empty(), Node.Role.APPLICATION);
+      notes.assume("Added, because the inputs have no application", web.name);
+      return List.of(web);
+    }
+    List<Node> named = roots.stream().filter(FrontEnds::isNamedFront).toList();
+    List<Node> fronts = named.isEmpty() ? roots : named;
+    fronts.forEach(
+        each -> notes.ask(75, "Nothing is exposed, so users call", "--set NAME=entry", each.name));
+    return fronts;
+  }
+
+  /** Development setups publish every port, so a candidate that another calls is no front end. */
+  private List<Node> outermost(List<Node> candidates) {
+    List<Node> outer = new ArrayList<>();
+    for (Node each : ranked(candidates)) {
+      if (outer.stream().noneMatch(other -> other.reach().contains(each))) {
+        outer.removeAll(each.reach());
+        outer.add(each);
+      }
+    }
+    return outer;
+  }
+
+  /** Proxies first, then by name, then by the number of dependencies. */
+  private List<Node> ranked(List<Node> candidates) {
+    return candidates.stream()
+        .distinct()
+        .sorted(
+            Comparator.comparing((Node each) -> !each.is(Product.Kind.PROXY))
+                .thenComparing(each -> !isNamedFront(each))
+                .thenComparing(each -> -each.reach().size()))
+        .toList();
+  }
+
+  static boolean isNamedFront(Node node) {
+    return FRONT.matcher(node.name).find();
+  }
+
+  /** A front end without any stated call has its addresses in its code. */
+  private void assumeCallees(List<Node> fronts) {
+    Node main = fronts.get(0);
+    if (!statesNoCall(main)) {
+      return;
+    }
+    for (Node each : nodes.with(Node.Role.APPLICATION)) {
+      if (each.isServer()
+          && !fronts.contains(each)
+          && nodes.callersOf(each).stream().noneMatch(Node::isServer)) {
+        main.call(each, Node.Basis.ASSUMED, "assumed");
+      }
+    }
+  }
+
+  /** The routes without a stated share divide what the others leave. */
+  private static void divide(Node ingress) {
+    List.copyOf(ingress.calls).stream()
+        .filter(each -> each.paths.isEmpty())
+        .forEach(each -> route(ingress, "/", each.to, ""));
+    List<Node.Call> open = ingress.calls.stream().filter(each -> !each.hasShare).toList();
+    double stated =
+        ingress.calls.stream().filter(each -> each.hasShare).mapToDouble(each -> each.share).sum();
+    double rest = Math.max(Node.OCCASIONAL_SHARE, 1 - stated);
+    Optional<Node.Call> main =
+        open.stream().filter(each -> open.size() > 1 && isNamedFront(each.to)).findFirst();
+    open.forEach(
+        each ->
+            each.share =
+                rest * (main.isEmpty() ? 1.0 / open.size() : (1 - MAIN_SHARE) / (open.size() - 1)));
+    main.ifPresent(each -> each.share = rest * MAIN_SHARE);
+    double sum = ingress.calls.stream().mapToDouble(each -> each.share).sum();
+    ingress.calls.forEach(each -> each.share /= sum);
+  }
+}

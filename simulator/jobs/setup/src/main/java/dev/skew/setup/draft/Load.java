@@ -1,0 +1,271 @@
+package dev.skew.setup.draft;
+
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.meter.Units;
+import dev.skew.setup.metrics.Traffic;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.jspecify.annotations.Nullable;
+
+/** The rates, durations and failures of a draft's services: measured if possible, or assumed. */
+final class Load {
+
+  static final double BACKGROUND_SECONDS = 5;
+
+  /** Workers, pools and partitions get this multiple of their mean use. */
+  static final int HEADROOM = 4;
+
+  private static final double DEFAULT_RATE = 10;
+  private static final double MIN_RATE = 1;
+  private static final double MAX_RATE = 200_000;
+  private static final double DEFAULT_WORK_SECONDS = 0.002;
+  private static final double MAX_WORK_SECONDS = 30;
+  private static final double MIN_SHARE = 0.001;
+  private static final double MAX_ERRORS = 0.2;
+
+  /** Every service calling all of its dependencies would multiply the requests with each level. */
+  private static final double MAX_VISITS = 5;
+
+  /**
+   * The part of its CPU that an instance may use, which is below the target of most autoscalers.
+   */
+  private static final double MAX_UTILIZATION = 0.3;
+
+  /** The part of the requests that a cache does not answer, if none of them writes. */
+  private static final double MISS_RATIO = 0.1;
+
+  private final List<Node> order;
+  private final Map<Node, Traffic> measured;
+  private final Notes notes;
+
+  // None of these maps is iterated.
+  private final Map<Node, Double> rates = new HashMap<>();
+  private final Map<Node, Traffic.Latency> work = new HashMap<>();
+  private final Map<Node, Double> seconds = new HashMap<>();
+  private final Map<Node, Double> errors = new HashMap<>();
+
+  private final double total;
+
+  /** What the stated rate of the users is to the measured one. */
+  private final double scale;
+
+  /**
+   * Adjusts the shares of the calls.
+   *
+   * @param order each node before those that it calls
+   * @param stated the requests per second of all users, if a correction gives them
+   */
+  Load(List<Node> order, Map<Node, Traffic> measured, Optional<Double> stated, Notes notes) {
+    this.order = order;
+    this.measured = measured;
+    this.notes = notes;
+    List<Node> ingresses = order.stream().filter(each -> each.role == Node.Role.INGRESS).toList();
+    ingresses.forEach(each -> rates.put(each, enter(each, DEFAULT_RATE / ingresses.size())));
+    double found = ingresses.stream().mapToDouble(this::rate).sum();
+    total = stated.map(each -> Math.max(MIN_RATE, Math.min(MAX_RATE, each))).orElse(found);
+    scale = total / found;
+    ingresses.forEach(each -> rates.put(each, scale * rate(each)));
+    if (stated.isEmpty() && order.stream().allMatch(each -> measuredRate(each).isEmpty())) {
+      notes.ask(
+          60,
+          "Users send 10 requests per second, a fifth of which write",
+          "--set users=200/s, or add your Prometheus to --from");
+    }
+    order.stream().filter(each -> each.role != Node.Role.INGRESS).forEach(this::flow);
+    for (int i = order.size() - 1; i >= 0; i--) {
+      time(order.get(i));
+      fail(order.get(i));
+    }
+  }
+
+  static int size(double meanUse, int least, int most) {
+    return (int) Math.min(most, Math.max(least, Math.ceil(HEADROOM * meanUse)));
+  }
+
+  double total() {
+    return total;
+  }
+
+  /** Requests per second. */
+  double rate(Node node) {
+    return rates.getOrDefault(node, 0.0);
+  }
+
+  /** Its own work; empty for the default. */
+  Optional<Traffic.Latency> work(Node node) {
+    return Optional.ofNullable(work.get(node));
+  }
+
+  /** The mean duration of a request, with its calls. */
+  double seconds(Node node) {
+    return seconds.getOrDefault(node, 0.0);
+  }
+
+  /** The fraction of its requests that fail by themselves. */
+  double errors(Node node) {
+    return errors.getOrDefault(node, 0.0);
+  }
+
+  /** The CPUs that each instance uses for requests. */
+  double busyCores(Node node) {
+    return rate(node)
+        * work(node).map(Traffic.Latency::meanSeconds).orElse(DEFAULT_WORK_SECONDS)
+        / node.instances();
+  }
+
+  /** A health check must not run the calls of an endpoint. */
+  Map<String, Double> endpoints(Node node) {
+    Map<String, Double> endpoints = new LinkedHashMap<>();
+    traffic(node).ifPresent(each -> endpoints.putAll(each.endpoints()));
+    node.component
+        .container()
+        .ifPresent(each -> each.probePaths().forEach(path -> endpoints.remove("GET " + path)));
+    return endpoints;
+  }
+
+  private Optional<Traffic> traffic(Node node) {
+    return Optional.ofNullable(measured.get(node));
+  }
+
+  private OptionalDouble measuredRate(Node node) {
+    return traffic(node).map(Traffic::perSecond).orElse(OptionalDouble.empty());
+  }
+
+  /** The rate of an ingress is that of its backends. */
+  private double enter(Node ingress, double otherwise) {
+    double known =
+        ingress.calls.stream().mapToDouble(each -> measuredRate(each.to).orElse(0)).sum();
+    if (known == 0) {
+      notes.assume("The rate of requests to", ingress.name);
+      return otherwise;
+    }
+    double knownShare =
+        ingress.calls.stream()
+            .filter(each -> measuredRate(each.to).isPresent())
+            .mapToDouble(each -> each.share)
+            .sum();
+    double rate = known / knownShare;
+    ingress.calls.forEach(each -> measuredRate(each.to).ifPresent(own -> each.share = own / rate));
+    if (rate < MIN_RATE || rate > MAX_RATE) {
+      notes.assume("The measured rate is kept between 1 and 200,000 requests per second");
+    }
+    return Math.max(MIN_RATE, Math.min(MAX_RATE, rate));
+  }
+
+  private void flow(Node node) {
+    double fixed = node.isBackground ? 1 / BACKGROUND_SECONDS : 0;
+    double adjustable = 0;
+    List<Node.Call> calls = new ArrayList<>();
+    for (Node caller : order) {
+      for (Node.Call call : caller.calls) {
+        boolean isFixed =
+            caller.role == Node.Role.INGRESS
+                || caller.role == Node.Role.QUEUE
+                || call.hasShare
+                || call.isMeasured();
+        if (call.cache == node || (call.to == node && isFixed)) {
+          fixed += rate(caller) * call.share;
+        } else if (call.to == node) {
+          adjustable += rate(caller) * call.share;
+          calls.add(call);
+        }
+      }
+    }
+    double wanted =
+        Math.max(0, scale * measuredRate(node).orElse(MAX_VISITS * total / scale) - fixed);
+    double factor = adjustable > wanted ? Math.max(MIN_SHARE, wanted / adjustable) : 1;
+    calls.forEach(each -> each.share *= factor);
+    rates.put(node, fixed + adjustable * factor);
+    if (factor < 1 && measuredRate(node).isEmpty()) {
+      notes.assume("Only a share of the requests call these busy services", node.name);
+    } else if (scale * measuredRate(node).orElse(0) > 1.5 * rate(node)) {
+      notes.omit("The part of the measured rate that known callers do not explain", node.name);
+    }
+    node.calls.stream().filter(Node.Call::isMeasured).forEach(each -> measureShare(node, each));
+  }
+
+  private void measureShare(Node caller, Node.Call call) {
+    double calls =
+        call.perRequest > 0
+            ? call.perRequest
+            : call.perSecond / measuredRate(caller).orElse(rate(caller) / scale);
+    call.share = Math.max(MIN_SHARE, Math.min(1, calls));
+    if (calls > 1.5) {
+      notes.omit("Repetitions of a call within one request", caller.arrow(call.to));
+    }
+  }
+
+  private void time(Node node) {
+    double calls =
+        node.role == Node.Role.QUEUE
+            ? 0
+            : node.calls.stream().mapToDouble(each -> each.share * seconds(each.to)).sum();
+    Optional<Traffic.Latency> latency = traffic(node).flatMap(Traffic::latency);
+    Traffic.Latency own =
+        latency
+            .map(each -> each.times(Math.max(0.1, 1 - calls / each.meanSeconds())))
+            .orElse(new Traffic.Latency(DEFAULT_WORK_SECONDS, DEFAULT_WORK_SECONDS));
+    double limit = MAX_WORK_SECONDS * own.meanSeconds() / own.p99Seconds();
+    if (node.isHosted() && rate(node) > 0) {
+      double cores = node.component.container().orElseThrow().cores();
+      limit = Math.min(limit, MAX_UTILIZATION * cores * node.instances() / rate(node));
+    }
+    boolean isLimited = own.meanSeconds() > limit;
+    if (isLimited) {
+      own = own.times(limit / own.meanSeconds());
+    }
+    if (isLimited && latency.isPresent()) {
+      notes.omit(
+          "The measured latency, because work in a pod is CPU time and must fit its CPU",
+          "%s (median %s)".formatted(node.name, Units.duration(latency.get().p50Seconds())));
+    }
+    if (isLimited || latency.isPresent()) {
+      work.put(node, own);
+    }
+    seconds.put(node, calls + own.meanSeconds());
+  }
+
+  /** The measured errors include those of its dependencies. */
+  private void fail(Node node) {
+    double seen = traffic(node).map(Traffic::errors).orElse(0.0);
+    if (seen > 0) {
+      double inherited = failures(null).getOrDefault(node, 0.0);
+      errors.put(node, Math.max(0, Math.min(seen, MAX_ERRORS) - inherited));
+    }
+    if (seen > MAX_ERRORS) {
+      notes.assume("At most 20% of the requests fail in a healthy state", node.name);
+    }
+  }
+
+  /** The least fraction of the users' requests that fails, while a node or none is broken. */
+  double impact(@Nullable Node broken) {
+    Map<Node, Double> failures = failures(broken);
+    return order.stream()
+        .filter(each -> each.role == Node.Role.INGRESS)
+        .mapToDouble(each -> failures.getOrDefault(each, 0.0) * rate(each) / total)
+        .sum();
+  }
+
+  private Map<Node, Double> failures(@Nullable Node broken) {
+    Map<Node, Double> failures = new HashMap<>(); // never iterated
+    for (int i = order.size() - 1; i >= 0; i--) {
+      Node node = order.get(i);
+      double success = node == broken ? 0 : 1 - errors(node);
+      for (Node.Call call : node.calls) {
+        double failing = call.share * failures.getOrDefault(call.to, 0.0);
+        if (node.role == Node.Role.INGRESS) {
+          success -= failing;
+        } else if (node.role != Node.Role.QUEUE && !call.isOptional) {
+          success *= 1 - failing * (call.cache == null ? 1 : MISS_RATIO);
+        }
+      }
+      failures.put(node, Math.max(0, Math.min(1, 1 - success)));
+    }
+    return failures;
+  }
+}

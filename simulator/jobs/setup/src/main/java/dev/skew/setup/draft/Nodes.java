@@ -1,0 +1,226 @@
+package dev.skew.setup.draft;
+
+import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.InitSupport;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Product;
+import dev.skew.rehearse.init.Products;
+import dev.skew.world.application.Application;
+import dev.skew.world.plugin.Plugin;
+import dev.skew.world.plugin.Plugins;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The nodes of a draft, under names that a scenario accepts. */
+final class Nodes {
+
+  private static final int MAX_NAME_LENGTH = 50;
+
+  private final Map<String, Node> byName = new LinkedHashMap<>();
+
+  // Neither of these maps is iterated.
+  private final Map<String, Node> byComponent = new HashMap<>();
+
+  /** The stem of the name of the simulated database, by the title of its product. */
+  private final Map<String, String> simulated = new HashMap<>();
+
+  private final Map<String, String> corrected;
+  private final Set<String> unused;
+  private final Notes notes;
+
+  /** A database that the user names is the simulated one of its product. */
+  Nodes(Corrections corrections, Notes notes) {
+    this.corrected = corrections.names();
+    this.unused = new LinkedHashSet<>(corrected.keySet());
+    this.notes = notes;
+    corrected.forEach(
+        (name, kind) ->
+            Corrections.product(kind)
+                .filter(each -> Products.bySystem(name).isEmpty())
+                .ifPresent(each -> simulated.put(each.title(), Words.stem(name))));
+  }
+
+  static Node.Role roleOf(Optional<Product> product) {
+    return product
+        .filter(each -> each.kind().holdsData())
+        .map(each -> each.kind() == Product.Kind.SIMULATED ? Node.Role.SYSTEM : Node.Role.STAND_IN)
+        .orElse(Node.Role.APPLICATION);
+  }
+
+  boolean isCorrected(String name) {
+    return corrected.containsKey(plain(name));
+  }
+
+  Node add(Component component, Optional<Product> product, Node.Role role) {
+
+    String name =
+        product.filter(Product::namesMembers).map(Product::title).orElse(component.name());
+    return add(component, product, role, Words.stem(name + "." + component.namespace()));
+  }
+
+  /**
+   * Adds a node, as the corrections change it. The servers of one database share a node, and a
+   * plain service stands in for each further database of that product.
+   *
+   * @param identity the same for the servers of one database
+   */
+  Node add(Component component, Optional<Product> product, Node.Role role, String identity) {
+    String own = plain(component.name());
+    String subject = corrected.containsKey(own) ? own : nameOf(component, product, role, identity);
+    String kind =
+        role == Node.Role.INGRESS || role == Node.Role.QUEUE ? null : corrected.get(subject);
+    if (kind == null) {
+      return register(component, product, role, identity);
+    }
+    unused.remove(subject);
+    if (kind.equals(Corrections.NONE)) {
+      Node removed = new Node(subject, component, product, role);
+      removed.isRemoved = true;
+      return removed;
+    }
+    Optional<Product> named = Corrections.product(kind);
+    Node node =
+        register(
+            component,
+            kind.equals(Corrections.ENTRY)
+                ? product.filter(each -> each.kind() == Product.Kind.PROXY)
+                : named,
+            kind.equals(Corrections.EXTERNAL) ? Node.Role.EXTERNAL : roleOf(named),
+            subject.equals(own) ? Words.stem(own) : identity);
+    node.isEntry = kind.equals(Corrections.ENTRY);
+    byComponent.put(subject, node);
+    return node;
+  }
+
+  /**
+   * Adds what the corrections name and the inputs lack, and returns the names that mean nothing.
+   */
+  List<String> addCorrected() {
+    for (String name : List.copyOf(unused)) {
+      if (!Corrections.NONE.equals(corrected.get(name))
+          && !Corrections.ENTRY.equals(corrected.get(name))) {
+        add(Component.named(name, 1), Optional.empty(), Node.Role.APPLICATION);
+        notes.ask(
+            59,
+            "Added by a correction, although the inputs have no such name",
+            "--set %s= withdraws it".formatted(name),
+            name);
+      }
+    }
+    return List.copyOf(unused);
+  }
+
+  private String nameOf(
+      Component component, Optional<Product> product, Node.Role role, String identity) {
+    return role == Node.Role.SYSTEM
+            && simulated.getOrDefault(product.orElseThrow().title(), identity).equals(identity)
+        ? product.orElseThrow().system()
+        : freeName(component);
+  }
+
+  private Node register(
+      Component component, Optional<Product> product, Node.Role role, String identity) {
+    String name = nameOf(component, product, role, identity);
+    boolean isSeparate = role == Node.Role.SYSTEM && !name.equals(product.orElseThrow().system());
+    if (isSeparate) {
+      String title = product.orElseThrow().title();
+      notes.ask(
+          50,
+          "Only one database of a product is simulated, and plain services stand in for",
+          "--set %s=%s simulates this one instead".formatted(name, title.toLowerCase(Locale.ROOT)),
+          "%s (%s)".formatted(name, title));
+    } else if (role == Node.Role.SYSTEM) {
+      simulated.put(product.orElseThrow().title(), identity);
+    }
+    Node node =
+        byName.computeIfAbsent(
+            name, key -> new Node(key, component, product, isSeparate ? Node.Role.STAND_IN : role));
+    byComponent.putIfAbsent(plain(component.name()), node);
+    node.settings.addAll(component.settings());
+    node.replicas += component.replicas();
+    product.ifPresent(
+        each -> node.products.merge(each.title(), component.replicas(), Integer::sum));
+    if (byName.size() > Application.MAX_SERVICES) {
+      throw new InitException(
+          "the inputs describe more than %d services; name the files of one application"
+              .formatted(Application.MAX_SERVICES));
+    }
+    return node;
+  }
+
+  /**
+   * Lets each simulated system size and configure its servers, and adds the systems that they need.
+   */
+  void completeSystems() {
+    for (Node node : with(Node.Role.SYSTEM)) {
+      InitSupport.Servers servers =
+          Plugins.named(InitSupport.class, node.name).orElseThrow().servers(node.products);
+      node.replicas = servers.count();
+      node.sections = servers.sections();
+      new TreeMap<>(servers.uses())
+          .forEach(
+              (system, count) -> {
+                if (!byName.containsKey(system)) {
+                  register(
+                      Component.named(system, count),
+                      Products.bySystem(system),
+                      Node.Role.SYSTEM,
+                      Words.stem(system));
+                  notes.assume(
+                      "Added, because the simulated servers need them",
+                      "%s for %s".formatted(system, node.name));
+                }
+                Objects.requireNonNull(byName.get(system)).isUsedBySystem = true;
+              });
+    }
+  }
+
+  /** By its name in the draft, or that of one of its components. */
+  Optional<Node> find(String name) {
+    return Optional.ofNullable(byName.getOrDefault(plain(name), byComponent.get(plain(name))));
+  }
+
+  List<Node> all() {
+    return List.copyOf(byName.values());
+  }
+
+  List<Node> with(Node.Role role) {
+    return byName.values().stream().filter(each -> each.role == role).toList();
+  }
+
+  List<Node> callersOf(Node node) {
+    return byName.values().stream().filter(each -> each.calls(node)).toList();
+  }
+
+  /** Machines are named after their service, so a service cannot have the name of a role. */
+  private String freeName(Component component) {
+    String base = plain(component.name());
+    if (Plugins.named(Plugin.class, base).isPresent()) {
+      base += "-app";
+    } else if (byName.containsKey(base) && !component.namespace().isEmpty()) {
+      base = plain(base + "-" + component.namespace());
+    }
+    String name = base;
+    for (int i = 2; byName.containsKey(name); i++) {
+      name = base + i;
+    }
+    return name;
+  }
+
+  /** Lowercase letters, digits and hyphens, starting with a letter. */
+  static String plain(String text) {
+    String name = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    name = name.matches("[a-z].*") ? name : "app-" + name;
+    return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH))
+        .replaceAll("-+$|(?<=-)-", "");
+  }
+}

@@ -1,0 +1,271 @@
+package dev.skew.setup.draft;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlData;
+import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.compose.Entries;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.monitor.ExampleSignals;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.setup.metrics.Measurements;
+import dev.skew.setup.metrics.ObservedBindings;
+import dev.skew.setup.metrics.Program;
+import dev.skew.world.meter.Signal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Drafts the profile for a scenario of the team's own services. */
+final class ProfileFile {
+
+  private final Notes notes;
+  private final Map<String, Object> base = new LinkedHashMap<>();
+  private final Map<String, Object> settings = new LinkedHashMap<>();
+  private final Map<String, Map<String, Object>> jobs = new LinkedHashMap<>();
+  private final Map<String, Map<String, Object>> services = new LinkedHashMap<>();
+  private final List<Object> metrics = new ArrayList<>();
+  private final Set<String> metricNames = new HashSet<>();
+
+  ProfileFile(Notes notes) {
+    this.notes = notes;
+    section(jobs, "service").put("job_name", "${service}");
+  }
+
+  private static Map<String, Object> section(Map<String, Map<String, Object>> all, String name) {
+    return all.computeIfAbsent(name, key -> new LinkedHashMap<>());
+  }
+
+  /** Starts from a built-in profile. */
+  void extend(String profile) {
+    base.put("extends", profile);
+  }
+
+  /** A profile with the presets and bindings so far. */
+  MonitoringProfile metricsOnly() {
+    try {
+      return metrics.isEmpty() ? MonitoringProfile.DEFAULT : readMetrics();
+    } catch (BadFileException e) {
+      throw new IllegalStateException("each entry has been read before", e);
+    }
+  }
+
+  private MonitoringProfile readMetrics() throws BadFileException {
+    return MonitoringProfile.read("", YamlText.compact(Entries.of("metrics", metrics)));
+  }
+
+  /** Adds the job names, presets and bindings of real metrics. */
+  void add(Measurements measurements, Map<Node, Program> matched) {
+    settings.putAll(measurements.settings());
+    Map<String, ObservedBindings.Entry> entries = new LinkedHashMap<>();
+    Map<String, List<String>> exporting = new HashMap<>(); // never iterated
+    Map<Program, String> names = new HashMap<>(); // never iterated
+    matched.forEach((node, program) -> names.put(program, node.name));
+    matched.forEach(this::addTarget);
+    for (Program program : measurements.programs()) {
+      if (!program.job().isEmpty()) {
+        program
+            .exporters()
+            .forEach(job -> section(jobs, job).putIfAbsent("job_name", program.job()));
+      }
+      String service = names.get(program);
+      if (!program.exporters().isEmpty() || (service == null && program.traffic().isPresent())) {
+        continue;
+      }
+      for (ObservedBindings.Entry entry : ObservedBindings.of(program, notes)) {
+        ObservedBindings.Entry first = entries.computeIfAbsent(entry.key(), key -> entry);
+        if (!first.fields().equals(entry.fields())) {
+          notes.assume("The labels of one service, and the buckets of all", entry.key());
+          first.addBucketsOf(entry);
+        }
+        if (entry.isOwn()
+            && service != null
+            && matched.size() <= MonitoringProfile.MAX_SERVICES / 2) {
+          exporting.computeIfAbsent(entry.key(), key -> new ArrayList<>()).add(service);
+        }
+      }
+    }
+    entries.forEach(
+        (key, entry) -> {
+          Map<String, Object> fields = new LinkedHashMap<>(entry.fields());
+          fields.putAll(Entries.of("services", exporting.get(key)));
+          addMetric(key, fields);
+        });
+  }
+
+  private void addTarget(Node node, Program program) {
+    boolean hasNamespace = !node.isHosted() && program.namespaces().size() == 1;
+    Map<String, Object> target =
+        Entries.of(
+            "job_name", program.job().equals(node.name) ? null : program.job(),
+            "labels", hasNamespace ? Entries.of("namespace", program.namespaces().get(0)) : null);
+    if (!target.isEmpty() && services.size() < MonitoringProfile.MAX_SERVICES / 2) {
+      section(services, node.name).putAll(target);
+    }
+  }
+
+  private void addMetric(String name, Object entry) {
+    if (!metricNames.add(name)) {
+      return;
+    }
+    metrics.add(entry);
+    try {
+      readMetrics();
+    } catch (BadFileException e) {
+      metrics.remove(metrics.size() - 1);
+      notes.omit("Metrics that a profile cannot hold", name);
+    }
+  }
+
+  /**
+   * Adds what rules need and real metrics have not settled. The workloads have their real names, so
+   * only metric names, jobs and target labels are taken over.
+   *
+   * @param adopted a profile for the automatic plan
+   * @param main stands for the plan's application server
+   */
+  void adopt(String adopted, List<Node> order, Node main) {
+    boolean hasHosted = order.stream().anyMatch(Node::isHosted);
+    Map<String, Object> given = adopted.isBlank() ? Map.of() : map(YamlData.parse(adopted));
+    Optional.ofNullable(given.get("promql_mode"))
+        .ifPresent(mode -> settings.putIfAbsent("promql_mode", mode));
+    map(given.get("jobs"))
+        .forEach(
+            (job, fields) -> {
+              Map<String, Object> kept = map(fields);
+              kept.keySet().removeIf(key -> hasHosted && key.equals("metric_relabel_configs"));
+              adopt(kept, section(jobs, job), hasHosted);
+            });
+    Map<String, Object> planned = map(given.get("services"));
+    adopt(planned.get(ExampleSignals.SERVER), main, order);
+    adopt(planned.get(ExampleSignals.componentOf(Signal.INGRESS_DURATION)), order.get(0), order);
+    if (given.get("metrics") instanceof List<?> entries) {
+      for (Object entry : entries) {
+        Map<String, Object> fields = map(entry);
+        fields.remove("services");
+        addMetric(
+            String.valueOf(fields.getOrDefault("name", fields.getOrDefault("preset", entry))),
+            fields.isEmpty() ? entry : ordered(fields));
+      }
+    }
+  }
+
+  /** A job that has the name of a service is that service's. */
+  private void adopt(@Nullable Object planned, Node node, List<Node> order) {
+    Map<String, Object> fields = map(planned);
+    order.forEach(each -> fields.remove("job_name", each.name));
+    if (fields.containsKey("job_name") && !section(services, node.name).containsKey("job_name")) {
+      notes.assume("Jobs that rules select", node.name + " is " + fields.get("job_name"));
+    }
+    // In a cluster, every target has a namespace, which moves that of an ingress's series aside.
+    boolean isExported =
+        fields.containsKey("metric_relabel_configs") && order.stream().anyMatch(Node::isHosted);
+    adopt(fields, section(services, node.name), node.isHosted() || isExported);
+  }
+
+  private static void adopt(Map<String, Object> from, Map<String, Object> into, boolean isHosted) {
+    Map<String, Object> labels = map(from.get("labels"));
+    if (isHosted) {
+      labels.keySet().removeAll(List.of("namespace", "pod", "container"));
+    }
+    labels.putAll(map(into.get("labels")));
+    Optional.ofNullable(from.get("job_name")).ifPresent(name -> into.putIfAbsent("job_name", name));
+    List<Object> steps = new ArrayList<>();
+    if (from.get("metric_relabel_configs") instanceof List<?> all) {
+      all.stream()
+          .filter(step -> String.valueOf(map(step).get("target_label")).contains("namespace"))
+          .forEach(steps::add);
+    }
+    into.putAll(
+        Entries.of("labels", labels.isEmpty() ? null : labels, "metric_relabel_configs", steps));
+  }
+
+  /** Parsing has sorted all keys, but the catch-all of a label's map must be its last. */
+  private static Object ordered(Object value) {
+    if (!(value instanceof Map<?, ?>)) {
+      return value;
+    }
+    Map<String, Object> fields = map(value);
+    Map<String, Object> ordered = new LinkedHashMap<>();
+    fields.keySet().stream()
+        .sorted(
+            Comparator.comparing((String key) -> !key.matches("name|preset|signal"))
+                .thenComparing(key -> key.matches("\\.\\*|assumed")))
+        .forEach(key -> ordered.put(key, ordered(Objects.requireNonNull(fields.get(key)))));
+    return ordered;
+  }
+
+  private static Map<String, Object> map(@Nullable Object value) {
+    Map<String, Object> copy = new LinkedHashMap<>();
+    if (value instanceof Map<?, ?> map) {
+      map.forEach((key, each) -> copy.put(key.toString(), each));
+    }
+    return copy;
+  }
+
+  /**
+   * Gives the series of an ingress the names and the namespace of the objects that define its
+   * routes.
+   */
+  void nameRoutes(Node ingress) {
+    Map<String, String> names = new LinkedHashMap<>();
+    ingress.calls.forEach(each -> names.putAll(each.paths));
+    names.values().removeIf(name -> !name.matches("[a-z0-9.-]{1,253}"));
+    Map<String, Object> service = section(services, ingress.name);
+    List<Object> steps = new ArrayList<>();
+    if (service.get("metric_relabel_configs") instanceof List<?> adopted) {
+      steps.addAll(adopted);
+    } else if (!names.isEmpty() && ingress.namespace.matches("[a-z0-9-]{1,63}")) {
+      steps.add(relabel(List.of("exported_namespace"), ".+", ingress.namespace));
+    }
+    if (Set.copyOf(names.values()).size() == 1) {
+      steps.add(relabel(List.of("ingress"), ".+", names.values().iterator().next()));
+    } else {
+      names.forEach(
+          (path, name) -> steps.add(relabel(List.of("ingress", "path"), ".+;" + path, name)));
+    }
+    service.putAll(Entries.of("metric_relabel_configs", steps));
+  }
+
+  private static Object relabel(List<String> labels, String regex, String value) {
+    return Entries.of(
+        "source_labels",
+        labels,
+        "regex",
+        regex,
+        "target_label",
+        labels.get(0),
+        "replacement",
+        value);
+  }
+
+  String text() {
+    jobs.values().removeIf(Map::isEmpty);
+    services.values().removeIf(Map::isEmpty);
+    YamlWriter yaml = new YamlWriter();
+    Stream.of(base, settings)
+        .filter(each -> !each.isEmpty())
+        .forEach(each -> yaml.source(YamlText.compact(each)));
+    yaml.comment("The job label of each kind of target. A service's job is named after it.");
+    yaml.begin("jobs").source(YamlText.compact(jobs)).end();
+    if (!services.isEmpty()) {
+      yaml.begin("services").source(YamlText.compact(services)).end();
+    }
+    if (metrics.isEmpty()) {
+      yaml.comment(
+          "Services export OpenTelemetry's metrics. For other names, add presets or bindings:");
+      return yaml.comment("metrics: [micrometer]").toString();
+    }
+    yaml.comment("Presets and bindings, in addition to the default presets.");
+    return yaml.begin("metrics").source(YamlText.compactItems(metrics)).end().toString();
+  }
+}

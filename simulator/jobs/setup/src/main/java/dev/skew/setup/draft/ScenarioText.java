@@ -1,0 +1,189 @@
+package dev.skew.setup.draft;
+
+import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.compose.Entries;
+import dev.skew.rehearse.compose.ServiceGraph;
+import dev.skew.rehearse.init.InitSupport;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Platform;
+import dev.skew.rehearse.meter.Units;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.grammar.ChaosLine;
+import dev.skew.world.plugin.Plugins;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Writes the scenario of a call graph, with one failure that reaches the users. */
+final class ScenarioText {
+
+  /** Requests per second that are simulated; a higher rate is sampled. */
+  private static final double MAX_SIMULATED_RATE = 30;
+
+  /** A failure of a dependency is chosen only if at least this part of the requests needs it. */
+  private static final double MIN_IMPACT = 0.3;
+
+  private static final int HEALTHY_SECONDS = 55;
+  private static final int FAILING_SECONDS = 110;
+
+  private final List<Node> order;
+  private final Load load;
+  private final GraphText graph;
+  private final YamlWriter yaml = new YamlWriter();
+
+  private ScenarioText(List<Node> order, Load load, Notes notes) {
+    this.order = order;
+    this.load = load;
+    this.graph = new GraphText(order, load, notes);
+  }
+
+  static String of(List<Node> order, Load load, Optional<Platform.Layout> layout, Notes notes) {
+    ScenarioText text = new ScenarioText(order, load, notes);
+    text.yaml.put("name", "my-system").put("duration", "5m").blankLine();
+    text.topology(layout);
+    order.stream()
+        .filter(each -> !each.sections.isEmpty())
+        .forEach(each -> text.yaml.blankLine().source(YamlText.compact(each.sections)));
+    text.graph.write(text.yaml.blankLine());
+    layout.ifPresent(each -> text.yaml.blankLine().source(each.sections()));
+    text.workloads();
+    text.failure();
+    return text.yaml.toString();
+  }
+
+  private void topology(Optional<Platform.Layout> layout) {
+    List<Object> groups = new ArrayList<>();
+    layout.ifPresent(each -> groups.add(Entries.of("role", each.role(), "count", each.nodes())));
+    for (Node node : order) {
+      Integer count = node.instances() == 1 ? null : node.instances();
+      if (node.role == Node.Role.SYSTEM) {
+        groups.add(Entries.of("role", node.name, "count", count));
+      } else if (!node.isHosted() && (node.role != Node.Role.EXTERNAL || count != null)) {
+        groups.add(ServiceGraph.nodes(node.name, count));
+      }
+    }
+    yaml.begin("topology").begin("nodes").source(YamlText.compactItems(groups)).end().end();
+  }
+
+  private double simulatedRate() {
+    return Math.min(load.total(), MAX_SIMULATED_RATE);
+  }
+
+  private void workloads() {
+    List<Object> workloads = new ArrayList<>();
+    for (Node node : order) {
+      if (node.role == Node.Role.INGRESS) {
+        double sample = load.rate(node) * simulatedRate() / load.total();
+        boolean isSampled = load.total() > MAX_SIMULATED_RATE;
+        workloads.add(
+            Entries.of(
+                "name",
+                workloads.isEmpty() ? "users" : node.name + "-users",
+                "target",
+                "services",
+                "entry",
+                workloads.isEmpty() ? null : node.name,
+                "start",
+                "5s",
+                "open",
+                ServiceGraph.load(
+                    Units.rate(load.rate(node)), isSampled ? Units.rate(sample) : null),
+                "mix",
+                Entries.of("read", 4, "write", 1),
+                "requests",
+                Entries.of("timeout", 3 * graph.timeoutSeconds() + "s")));
+      }
+    }
+    yaml.blankLine().begin("workloads").source(YamlText.compactItems(workloads)).end();
+  }
+
+  private void failure() {
+    Node broken = victim();
+    String command =
+        broken.role == Node.Role.SYSTEM
+            ? ChaosLine.chaos(NodeFault.Crash.class)
+                .with("kind", "kill")
+                .on(broken.name + "-0")
+                .toString()
+            : Plugins.of(InitSupport.class).stream()
+                .flatMap(each -> each.failure(broken.name).stream())
+                .findFirst()
+                .orElseThrow();
+    yaml.blankLine().comment("One failure to start with. skew chaos --help lists the others.");
+    yaml.begin("timeline")
+        .source(
+            YamlText.compactItems(List.of(Entries.of("at", "1m", "for", "2m", "fault", command))))
+        .end();
+
+    double usual = load.impact(null);
+    String healthy = percent(1 - usual - noise(usual, HEALTHY_SECONDS) - 0.01);
+    double impact = load.impact(broken);
+    String failing = percent(1 - 0.8 * impact + noise(impact, FAILING_SECONDS));
+    List<Object> expectations =
+        List.of(
+            success("at-least", healthy, "", "1m"),
+            success("at-most", failing, "1m5s", "2m55s"),
+            success("at-least", healthy, "4m", ""));
+    yaml.blankLine().comment("Requests succeed, fail while " + broken.name + " does, and recover.");
+    yaml.begin("expect").source(YamlText.compactItems(expectations)).end();
+  }
+
+  /** The dependency that most requests need, preferably an application with many callers. */
+  private Node victim() {
+    List<Node> candidates =
+        order.stream()
+            .filter(
+                each ->
+                    each.role == Node.Role.APPLICATION
+                        || each.role == Node.Role.STAND_IN
+                        || recoversAtOnce(each))
+            .toList();
+    Map<Node, Long> percents = new HashMap<>(); // never iterated
+    candidates.forEach(each -> percents.put(each, Math.round(100 * load.impact(each))));
+    Predicate<Node> isFront =
+        node -> order.stream().anyMatch(each -> each.role == Node.Role.INGRESS && each.calls(node));
+    return candidates.stream()
+        .max(
+            Comparator.comparing(
+                    (Node each) ->
+                        !isFront.test(each) && percents.getOrDefault(each, 0L) >= 100 * MIN_IMPACT)
+                .thenComparing(each -> percents.getOrDefault(each, 0L))
+                .thenComparing(each -> each.role == Node.Role.APPLICATION)
+                .thenComparing(each -> order.stream().filter(caller -> caller.calls(each)).count())
+                .thenComparing(each -> -order.indexOf(each)))
+        .orElseThrow();
+  }
+
+  /** A failover, or a health check that calls the database, would make the outcome uncertain. */
+  private boolean recoversAtOnce(Node node) {
+    return node.role == Node.Role.SYSTEM
+        && Pools.isPooled(node.name)
+        && node.instances() == 1
+        && order.stream()
+            .noneMatch(
+                each -> each.isUsedBySystem || (each.calls(node) && each.runtime.isPresent()));
+  }
+
+  /** Four standard deviations of a fraction of the requests in a window. */
+  private double noise(double fraction, int seconds) {
+    return 4 * Math.sqrt(Math.max(0, fraction * (1 - fraction)) / (simulatedRate() * seconds));
+  }
+
+  private static String percent(double fraction) {
+    return Math.max(0, Math.min(100, Math.round(100 * fraction))) + "%";
+  }
+
+  private static Object success(String comparator, String value, String start, String end) {
+    return Entries.of(
+        "measure", "request-success",
+        "comparator", comparator,
+        "value", value,
+        "start", start,
+        "end", end);
+  }
+}

@@ -1,0 +1,276 @@
+package dev.skew.setup.draft;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlWriter;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.AlertGroup;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Platform;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.setup.metrics.Measurements;
+import dev.skew.setup.metrics.Program;
+import dev.skew.setup.metrics.Traffic;
+import dev.skew.setup.read.Inputs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * The files that {@code skew init --from} writes. Both have been read back.
+ *
+ * @param isHealthy whether the users' requests succeed in a run until the fault
+ */
+public record Starter(String scenario, String profile, DraftGraph graph, boolean isHealthy) {
+
+  public static final String SCENARIO_FILE = "scenario.yaml";
+  public static final String PROFILE_FILE = "profile.yml";
+
+  public static final String CORRECTIONS_FILE = "corrections.txt";
+
+  /** Where a project keeps the schema and, for the next draft, the files as they were drafted. */
+  public static final String STATE_DIRECTORY = ".skew/";
+
+  public static final String SCHEMA_FILE = STATE_DIRECTORY + "scenario.schema.json";
+  private static final int MAX_LISTED_PREFIXES = 12;
+
+  /**
+   * Drafts the files, and adds to the notes what they assume and leave out.
+   *
+   * @throws InitException if the inputs are invalid or describe nothing
+   */
+  public static Starter draft(
+      Inputs inputs,
+      Measurements measurements,
+      Corrections corrections,
+      SimulationRunner runner,
+      Notes notes) {
+    Inventory inventory = inputs.inventory();
+    measurements.explain(notes);
+    if (inventory.components().isEmpty()) {
+      MeasuredServices.describe(measurements, inventory, notes);
+    }
+    if (inventory.components().isEmpty() && measurements.isEmpty() && inputs.rules().isEmpty()) {
+      throw new InitException(
+          "the inputs have no workloads, rules or metrics; add the files that deploy your services");
+    }
+    Optional<Starter> planned =
+        inventory.components().isEmpty() ? fromRules(inputs.rules(), notes) : Optional.empty();
+    Starter bare =
+        planned.orElseGet(() -> fromInventory(inventory, inputs, measurements, corrections, notes));
+    measurements.unknownPrefixes().stream()
+        .limit(MAX_LISTED_PREFIXES)
+        .forEach(each -> notes.omit("Metrics without a signal, among them some or all of", each));
+    Scenario scenario = read(bare.scenario, bare.profile);
+    boolean isHealthy = planned.isPresent() || isHealthy(scenario, runner, notes);
+    YamlWriter head =
+        new YamlWriter().comment("Drafted by skew init from " + inputs.summary() + ".");
+    YamlWriter end = new YamlWriter();
+    notes.writeTo(end);
+    return new Starter(
+        "# yaml-language-server: $schema=%s\n%s# Its assumptions are listed at the end.\n\n%s\n%s"
+            .formatted(SCHEMA_FILE, head, bare.scenario, end),
+        head
+            + YamlText.comment("What the metrics of " + SCENARIO_FILE + " are called.")
+            + "\n"
+            + bare.profile,
+        bare.graph,
+        isHealthy);
+  }
+
+  /** Runs it until its fault. */
+  private static boolean isHealthy(Scenario scenario, SimulationRunner runner, Notes notes) {
+    long end = scenario.timeline().get(0).window().from().toNanos();
+    Scenario quiet = scenario.withTimeline(List.of()).withExpect(scenario.expect().subList(0, 1));
+    Report.ExpectationResult result =
+        runner
+            .run(new RunRequest(quiet, 1, List.of(), OptionalLong.of(end)), RunListener.NONE)
+            .expectations()
+            .get(0);
+    if (!result.met()) {
+      notes.report(
+          "The draft is not healthy before any fault: %s, but %s. skew run shows what fails."
+              .formatted(result.what(), result.detail()));
+    }
+    return result.met();
+  }
+
+  private static Optional<Starter> fromRules(List<RuleGroup> rules, Notes notes) {
+    if (rules.isEmpty()) {
+      return Optional.empty();
+    }
+    Adoption adoption = Adoption.of(rules, MonitoringProfile.DEFAULT);
+    return adoption.groups().stream()
+        .findFirst()
+        .flatMap(
+            group ->
+                PlanDraft.scenario(rules, group, notes)
+                    .map(
+                        scenario -> {
+                          if (!group.name().isEmpty()) {
+                            notes.assume(
+                                "The profile has the names of the largest group of rules",
+                                group.name());
+                          }
+                          explain(adoption, List.of(group.name()), notes);
+                          String profile = adoption.profileText(group);
+                          return new Starter(
+                              scenario,
+                              profile.isBlank() ? "metrics: []\n" : profile,
+                              DraftGraph.EMPTY,
+                              true);
+                        }));
+  }
+
+  private static Starter fromInventory(
+      Inventory inventory,
+      Inputs inputs,
+      Measurements measurements,
+      Corrections corrections,
+      Notes notes) {
+    Nodes nodes = new Nodes(corrections, notes);
+    Dependencies stated = new Dependencies(inventory, nodes, notes);
+    Map<Node, Traffic> traffic =
+        new MeasuredCalls(inventory, nodes, stated.outside(), notes).apply(measurements.calls());
+    List<Node> order = connect(inventory, stated, nodes, corrections, notes);
+    Node main = order.get(0).calls.get(0).to;
+    Map<Node, Program> programs =
+        MeasuredServices.match(measurements, nodes.with(Node.Role.APPLICATION), main, notes);
+    MeasuredServices.chooseRuntimes(
+        measurements, nodes.with(Node.Role.APPLICATION), programs, notes);
+
+    programs.forEach((node, program) -> traffic.put(node, program.traffic().orElseThrow()));
+    Load load = new Load(order, traffic, corrections.rate(), notes);
+
+    ProfileFile profile = new ProfileFile(notes);
+    profile.add(measurements, programs);
+    Optional<Adoption> adoption =
+        Optional.of(inputs.rules())
+            .filter(rules -> !rules.isEmpty())
+            .map(rules -> Adoption.of(rules, profile.metricsOnly()));
+    List<AlertGroup> groups = adoption.map(each -> groupsOf(each, order, notes)).orElse(List.of());
+    List<Platform.Hosted> hosted =
+        order.stream()
+            .filter(Node::isHosted)
+            .map(
+                each ->
+                    new Platform.Hosted(
+                        each.component, each.name, each.addresses, load.busyCores(each)))
+            .toList();
+    String namespace =
+        Stream.concat(
+                programs.values().stream().flatMap(each -> each.namespaces().stream()),
+                groups.stream().filter(Starter::isNamespace).map(AlertGroup::name))
+            .findFirst()
+            .orElse("");
+    Optional<Platform.Layout> layout =
+        inputs
+            .platform()
+            .filter(each -> !hosted.isEmpty())
+            .map(each -> each.layOut(hosted, namespace, notes));
+    inputs.throwIfInvalid();
+    layout.ifPresent(each -> profile.extend(each.profile()));
+    for (AlertGroup group : groups) {
+      Node named =
+          order.stream().filter(each -> each.name.equals(group.name())).findFirst().orElse(main);
+      profile.adopt(adoption.orElseThrow().profileText(group), order, named);
+    }
+    nodes.with(Node.Role.INGRESS).forEach(profile::nameRoutes);
+    return new Starter(
+        ScenarioText.of(order, load, layout, notes), profile.text(), DraftGraph.of(order), true);
+  }
+
+  /** All nodes, each before those that it calls, starting with an ingress. */
+  private static List<Node> connect(
+      Inventory inventory, Dependencies stated, Nodes nodes, Corrections corrections, Notes notes) {
+    List<String> unused = new ArrayList<>(nodes.addCorrected());
+    nodes.completeSystems();
+    CorrectedCalls corrected = new CorrectedCalls(corrections, nodes);
+    corrected.apply(true);
+    List<Node> order =
+        CallTree.build(
+            FrontEnds.find(inventory, stated, nodes, corrected, notes), nodes, corrected, notes);
+    unused.addAll(corrected.unused());
+    unused.forEach(
+        each ->
+            notes.ask(
+                95,
+                "Corrections that fit nothing in the draft",
+                "--set %s= withdraws one".formatted(each),
+                each));
+    return order;
+  }
+
+  private static boolean isNamespace(AlertGroup group) {
+    return group.names().stream()
+        .anyMatch(each -> each.endsWith("namespace=\"" + group.name() + "\""));
+  }
+
+  /** The groups that are named after a service or its namespace, or else the largest. */
+  private static List<AlertGroup> groupsOf(Adoption adoption, List<Node> order, Notes notes) {
+    List<String> names =
+        order.stream()
+            .flatMap(each -> Stream.of(each.name, each.component.namespace()))
+            .filter(name -> !name.isEmpty())
+            .toList();
+    List<AlertGroup> all = adoption.groups();
+    List<AlertGroup> own = all.stream().filter(each -> names.contains(each.name())).toList();
+    List<AlertGroup> chosen = own.isEmpty() ? all.stream().limit(1).toList() : own;
+    explain(adoption, chosen.stream().map(AlertGroup::name).toList(), notes);
+    return chosen;
+  }
+
+  private static void explain(Adoption adoption, List<String> chosen, Notes notes) {
+    for (AlertGroup group : adoption.groups()) {
+      if (group.name().isEmpty() || chosen.contains(group.name())) {
+        group.alerts().stream()
+            .flatMap(each -> each.assumed().stream())
+            .forEach(
+                each ->
+                    notes.assume(
+                        "Bindings that only a name and its use support; review them, and remove assumed",
+                        "%s (%s)".formatted(each.metric(), each.reason())));
+      } else {
+        notes.omit("The names that other groups of rules select", group.name());
+      }
+    }
+    long untested =
+        adoption.alerts().stream().filter(each -> !each.coverage().isTestable()).count();
+    if (untested > 0) {
+      notes.omit(
+          "The series of %d of the %d alerts and queries; skew check explains why"
+              .formatted(untested, adoption.alerts().size()));
+    }
+  }
+
+  /**
+   * Reads the texts of a scenario and its profile.
+   *
+   * @throws InitException if either is invalid
+   */
+  public static Scenario read(String scenario, String profile) {
+    try {
+      MonitoringProfile.read(PROFILE_FILE, profile);
+      return ScenarioReader.read(SCENARIO_FILE, scenario);
+    } catch (ScenarioException | BadFileException e) {
+      throw new InitException(
+          Stream.concat(
+                  Stream.of("the draft would be invalid; correct the inputs, or name fewer:"),
+                  String.valueOf(e.getMessage()).lines().limit(10))
+              .toList());
+    }
+  }
+}

@@ -1,0 +1,246 @@
+package dev.skew.setup.read;
+
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Compose files, merged in order as {@code docker compose -f A -f B} does. */
+public final class ComposeProject {
+
+  private static final int MAX_DEPTH = 10;
+  private static final int MAX_SERVICES = 1_000;
+  private static final List<String> SERVICE_KEYS =
+      List.of(
+          "image",
+          "build",
+          "extends",
+          "environment",
+          "env_file",
+          "depends_on",
+          "ports",
+          "command",
+          "volumes",
+          "deploy",
+          "profiles",
+          "networks",
+          "restart");
+
+  private final Documents documents;
+  private final Notes notes;
+  private final Map<String, ComposeService> services = new LinkedHashMap<>();
+  private final Set<String> loaded = new HashSet<>();
+
+  private ComposeProject(Documents documents, Notes notes) {
+    this.documents = documents;
+    this.notes = notes;
+  }
+
+  /** Whether a document is a Compose file, or a part of one. */
+  public static boolean isCompose(YamlValue document) {
+    return definitions(document).values().stream()
+            .anyMatch(each -> SERVICE_KEYS.stream().anyMatch(key -> each.at(key) != null))
+        || (!document.itemsAt("include").isEmpty()
+            && document.peekEntries().keySet().stream()
+                .allMatch(key -> key.matches("include|name|version|networks|volumes|x-.*")));
+  }
+
+  /** The first version of the format has its services at the top level. */
+  static Map<String, YamlValue> definitions(YamlValue document) {
+    YamlValue section = document.at("services");
+    if (section != null) {
+      return section.peekEntries();
+    }
+    Map<String, YamlValue> entries = document.peekEntries();
+    return entries.values().stream()
+            .allMatch(each -> !each.textAt("image").isEmpty() || !each.textAt("build").isEmpty())
+        ? entries
+        : Map.of();
+  }
+
+  /**
+   * Adds the services that the files start. The first file locates {@code .env}.
+   *
+   * @param onlyCompletes whether to add only the calls between the components of the inventory
+   */
+  static void describe(
+      List<SourceFile> files,
+      Documents documents,
+      boolean onlyCompletes,
+      Inventory inventory,
+      Notes notes) {
+    ComposeProject project = new ComposeProject(documents, notes);
+    Variables variables =
+        new Variables(notes).over(Variables.file(files.get(0), ".env", notes).stream().toList());
+    project.load(files, variables, List.of());
+    project.applyProfiles(variables.get("COMPOSE_PROFILES").orElse(""), files.get(0));
+    Set<String> known = new HashSet<>();
+    inventory.components().forEach(each -> known.add(each.name()));
+    inventory.components().forEach(each -> known.addAll(each.listener().hosts()));
+    project.services.forEach(
+        (name, service) -> {
+          boolean isMock = !known.isEmpty() && Manifests.isMock(service.component().image());
+          if ((onlyCompletes || isMock) && !known.contains(name.replace('_', '-'))) {
+            notes.omit("Services that only the Compose files have", name);
+          } else if (onlyCompletes) {
+            inventory.merge(service.callsTo(known));
+          } else {
+            project.describe(name, service, inventory);
+          }
+        });
+  }
+
+  private void applyProfiles(String active, SourceFile file) {
+    List<String> profiles = List.of(active.strip().split("\\s*,\\s*"));
+    List<String> off =
+        services.entrySet().stream()
+            .filter(each -> !each.getValue().isIn(profiles))
+            .map(Map.Entry::getKey)
+            .toList();
+    for (String name : off) {
+      services.remove(name);
+      notes.omit("Services that only a Compose profile starts", name);
+    }
+    for (String name : off) {
+      if (services.values().stream().anyMatch(each -> each.requires(name))) {
+        throw new InitException(
+            "%s: a service depends on %s, whose profile is off; add that to COMPOSE_PROFILES in .env"
+                .formatted(file.name(), name));
+      }
+    }
+  }
+
+  private void describe(String name, ComposeService service, Inventory inventory) {
+    if (services.values().stream().anyMatch(each -> each.awaitsCompletionOf(name))) {
+      notes.omit("Tasks that run once", name);
+    } else if (isTask(service)) {
+      notes.ask(
+          52,
+          "Taken for tasks that run once, because only they do not restart",
+          "give it a restart policy",
+          name);
+    } else {
+      inventory.merge(service.component());
+      service.routes().forEach(inventory::add);
+      if (service.hasLimitsOrChecks()) {
+        notes.omit("Resource limits and health checks in Compose files");
+      }
+    }
+  }
+
+  /** In a project whose services restart, one that does not and that nothing needs is a task. */
+  private boolean isTask(ComposeService service) {
+    return !service.restarts()
+        && 4 * services.values().stream().filter(ComposeService::restarts).count()
+            >= 3L * services.size()
+        && !service.isServerFor(
+            services.values().stream().filter(each -> !each.equals(service)).toList());
+  }
+
+  private void load(List<SourceFile> files, Variables outer, List<SourceFile> environment) {
+    Variables variables = outer.over(environment);
+    for (SourceFile file : files) {
+      if (!loaded.add(file.name())) {
+        continue;
+      }
+      if (loaded.size() > MAX_SERVICES) {
+        throw new InitException(file.name() + ": more than 1000 Compose files; name fewer");
+      }
+      for (YamlValue document : documents.of(file)) {
+        document.itemsAt("include").forEach(each -> include(each, file, variables));
+        definitions(document)
+            .forEach(
+                (name, value) ->
+                    define(name, new ComposeService.Definition(value, files.get(0), variables)));
+      }
+    }
+  }
+
+  private void include(YamlValue entry, SourceFile from, Variables variables) {
+    List<SourceFile> files = files(entry.isMap() ? entry.at("path") : entry, from, variables);
+    if (!files.isEmpty()) {
+      List<SourceFile> environment =
+          entry.at("env_file") == null
+              ? files.get(0).sibling(".env").stream().toList()
+              : files(entry.at("env_file"), from, variables);
+      load(files, variables, environment);
+    }
+  }
+
+  private List<SourceFile> files(@Nullable YamlValue paths, SourceFile from, Variables variables) {
+    List<SourceFile> found = new ArrayList<>();
+    for (YamlValue each : paths == null ? List.<YamlValue>of() : ComposeService.oneOrMore(paths)) {
+      String path = variables.expand(each.text());
+      if (path.contains("://") || path.contains("@")) {
+        notes.omit("Remote Compose files, which are not downloaded");
+      } else {
+        from.sibling(path)
+            .ifPresentOrElse(
+                found::add, () -> notes.omit("Missing files, whose addresses are unknown", path));
+      }
+    }
+    return found;
+  }
+
+  private void define(String name, ComposeService.Definition definition) {
+    if (definition.value().isEmpty()
+        && !definition.value().hasTag("!reset")
+        && !services.containsKey(name)) {
+      definition.value().reject("is empty; give it an image, or remove it");
+    }
+    if (definition.value().hasTag("!reset") || definition.value().hasTag("!override")) {
+      services.remove(name);
+    }
+    if (!definition.value().hasTag("!reset") && !definition.value().isEmpty()) {
+      apply(services.computeIfAbsent(name, key -> new ComposeService(key, notes)), definition, 0);
+    }
+    if (services.size() > MAX_SERVICES) {
+      throw new InitException(
+          definition.base().name() + ": more than " + MAX_SERVICES + " services; name fewer files");
+    }
+  }
+
+  /** Applies what a definition extends, and then the definition. */
+  private void apply(ComposeService service, ComposeService.Definition definition, int depth) {
+    YamlValue parent = definition.value().at("extends");
+    if (parent != null && depth == MAX_DEPTH) {
+      parent.reject("extends itself, or more than " + MAX_DEPTH + " services; remove the cycle");
+    } else if (parent != null) {
+      extended(parent, definition).ifPresent(each -> apply(service, each, depth + 1));
+    }
+    service.apply(definition);
+  }
+
+  private Optional<ComposeService.Definition> extended(
+      YamlValue parent, ComposeService.Definition child) {
+    String name = parent.isMap() ? parent.textAt("service") : parent.text();
+    SourceFile base = child.base();
+    YamlValue found = child.value().parent().at(name);
+    if (parent.at("file") != null) {
+      List<SourceFile> files = files(parent.at("file"), base, child.variables());
+      if (files.isEmpty()) {
+        return Optional.empty();
+      }
+      base = files.get(0);
+      found =
+          documents.of(base).stream()
+              .flatMap(each -> Stream.ofNullable(definitions(each).get(name)))
+              .findFirst()
+              .orElse(null);
+    }
+    if (found == null) {
+      parent.reject("extends an unknown service; define it, or correct the name");
+      return Optional.empty();
+    }
+    return Optional.of(new ComposeService.Definition(found, base, child.variables()));
+  }
+}

@@ -1,0 +1,283 @@
+package dev.skew.setup.read;
+
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.rehearse.init.Component;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Products;
+import dev.skew.rehearse.init.Setting;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One service of a Compose project, to which each of its definitions is applied in turn. */
+final class ComposeService {
+
+  private static final int MAX_REPLICAS = 500;
+  private static final Pattern PORT = Pattern.compile("(\\d{1,5})(?:-\\d+)?(?:/\\w+)?$");
+  private static final Pattern ROUTER =
+      Pattern.compile("traefik\\.(http\\.routers\\..+|frontend)\\.rule");
+  private static final Pattern CONFIGURATION =
+      Pattern.compile("\\./.*(Caddyfile|\\.(conf|cfg|cnf|ini|toml|ya?ml|properties|template))");
+
+  /**
+   * A definition of a service.
+   *
+   * @param base the file to which its paths are relative
+   */
+  record Definition(YamlValue value, SourceFile base, Variables variables) {}
+
+  private final String name;
+  private final Notes notes;
+
+  /** The merged entries of each attribute, whether it is a map, a list or a single value. */
+  private final Map<String, Map<String, String>> attributes = new HashMap<>(); // never iterated
+
+  ComposeService(String name, Notes notes) {
+    this.name = name.toLowerCase(Locale.ROOT);
+    this.notes = notes;
+  }
+
+  void apply(Definition definition) {
+    definition
+        .value()
+        .entries()
+        .forEach(
+            (key, value) -> {
+              if (value.hasTag("!reset") || value.hasTag("!override")) {
+                attributes.remove(key);
+              }
+              if (!value.hasTag("!reset") && !value.isEmpty()) {
+                apply(key, value, definition);
+              }
+            });
+  }
+
+  private void apply(String key, YamlValue value, Definition definition) {
+    Variables variables = definition.variables();
+    Map<String, String> entries = attribute(key);
+    switch (key) {
+      case "image", "restart", "container_name", "hostname", "command", "entrypoint" ->
+          entries.put("", String.join(" ", texts(value, variables)));
+      case "environment", "labels" -> pairs(value, variables, entries);
+      case "env_file" -> oneOrMore(value).forEach(each -> readFile(each, definition));
+      case "profiles", "links", "expose" ->
+          texts(value, variables).forEach(each -> entries.put(each, ""));
+      case "ports" -> value.items().forEach(each -> entries.put(port(each, variables), ""));
+      case "depends_on" -> {
+        value
+            .peekEntries()
+            .forEach(
+                (to, each) ->
+                    entries.put(to, each.textAt("condition") + " " + each.textAt("required")));
+        value.itemsAt().forEach(each -> entries.putIfAbsent(variables.expand(each.text()), ""));
+      }
+      case "networks" ->
+          value.peekEntries().values().stream()
+              .flatMap(each -> each.itemsAt("aliases").stream())
+              .forEach(each -> entries.put(variables.expand(each.text()), ""));
+      case "volumes" -> value.items().forEach(each -> mount(each, definition));
+      case "scale" -> setReplicas(value, variables);
+      case "deploy" -> {
+        Optional.ofNullable(value.at("replicas")).ifPresent(each -> setReplicas(each, variables));
+        Optional.ofNullable(value.at("labels"))
+            .ifPresent(each -> pairs(each, variables, attribute("labels")));
+        Optional.ofNullable(value.at("resources")).ifPresent(each -> entries.put("resources", ""));
+      }
+      default -> entries.put("", "");
+    }
+  }
+
+  private Map<String, String> attribute(String key) {
+    return attributes.computeIfAbsent(key, absent -> new LinkedHashMap<>());
+  }
+
+  private String text(String key) {
+    return attribute(key).getOrDefault("", "");
+  }
+
+  static List<YamlValue> oneOrMore(YamlValue value) {
+    return value.isList() ? value.items() : List.of(value);
+  }
+
+  private static List<String> texts(YamlValue value, Variables variables) {
+    return oneOrMore(value).stream().map(each -> variables.expand(each.text())).toList();
+  }
+
+  /** A name without a value takes that of the project's variable. */
+  private static void pairs(YamlValue value, Variables variables, Map<String, String> into) {
+    if (value.isList()) {
+      for (String item : texts(value, variables)) {
+        String[] pair = item.split("=", 2);
+        into.put(pair[0], pair.length > 1 ? pair[1] : variables.get(pair[0]).orElse(""));
+      }
+      return;
+    }
+    value
+        .entries()
+        .forEach(
+            (key, each) -> {
+              if (each.hasTag("!reset")) {
+                into.remove(key);
+              } else if (each.isEmpty()) {
+                into.put(key, variables.get(key).orElse(""));
+              } else {
+                into.put(key, variables.expand(each.text()));
+              }
+            });
+  }
+
+  private void readFile(YamlValue entry, Definition definition) {
+    String path =
+        definition.variables().expand(entry.isMap() ? entry.textAt("path") : entry.text());
+    Variables.file(definition.base(), path, notes)
+        .ifPresentOrElse(
+            file -> attribute("env_file").putAll(definition.variables().read(file)),
+            () -> notes.omit("Missing files, whose addresses are unknown", path));
+  }
+
+  /** Keeps a mounted configuration file that is inside the project. */
+  private void mount(YamlValue volume, Definition definition) {
+    String source =
+        definition
+            .variables()
+            .expand(volume.isMap() ? volume.textAt("source") : volume.textAt())
+            .split(":", 2)[0];
+    if (CONFIGURATION.matcher(source).matches() && !source.contains("..")) {
+      definition
+          .base()
+          .sibling(source)
+          .ifPresent(file -> attribute("volumes").put(source, file.text()));
+    }
+  }
+
+  /** In the short syntax, which has a colon if the port is published under a fixed number. */
+  private static String port(YamlValue port, Variables variables) {
+    String published = port.textAt("published");
+    return variables.expand(
+        port.isMap()
+            ? (published.isEmpty() ? "" : published + ":") + port.textAt("target")
+            : port.text());
+  }
+
+  private void setReplicas(YamlValue value, Variables variables) {
+    String count = variables.expand(value.text());
+    if (count.matches("\\d{1,4}") && Integer.parseInt(count) <= MAX_REPLICAS) {
+      attribute("scale").put("", count);
+    } else if (!count.isEmpty()) {
+      value.reject("must be a number of replicas from 0 to " + MAX_REPLICAS);
+    }
+  }
+
+  boolean isIn(List<String> profiles) {
+    return attribute("profiles").isEmpty()
+        || profiles.contains("*")
+        || keys("profiles").anyMatch(profiles::contains);
+  }
+
+  boolean requires(String other) {
+    return !attribute("depends_on").getOrDefault(other, "false").endsWith("false");
+  }
+
+  /** The component with only the settings and dependencies that name one of some hosts. */
+  Component callsTo(Set<String> hosts) {
+    Component all = component();
+    List<Setting> settings =
+        all.settings().stream()
+            .filter(each -> each.origin() != Setting.Origin.FILE)
+            .filter(
+                each -> Stream.of(each.value().split("\\w+://|[^\\w-]")).anyMatch(hosts::contains))
+            .toList();
+    List<String> dependsOn = all.dependsOn().stream().filter(hosts::contains).toList();
+    return new Component(name, "", "", 1, all.listener(), settings, dependsOn, Optional.empty());
+  }
+
+  /** Whether it waits until another service has exited. */
+  boolean awaitsCompletionOf(String other) {
+    return attribute("depends_on").getOrDefault(other, "").startsWith("service_completed");
+  }
+
+  boolean restarts() {
+    return text("restart").matches("always|unless-stopped|on-failure.*");
+  }
+
+  /** Whether anything but its restart policy suggests that it keeps running. */
+  boolean isServerFor(Collection<ComposeService> others) {
+    boolean isStore =
+        Products.byImage(text("image")).filter(each -> each.kind().holdsData()).isPresent();
+    Pattern host = Pattern.compile("(?<![\\w./-]/|[\\w.-])" + Pattern.quote(name) + "(?![\\w.-])");
+    return keys("ports", "expose", "healthcheck", "labels").findAny().isPresent()
+        || others.stream()
+            .anyMatch(
+                each ->
+                    (each.requires(name) && (isStore || text("command").isEmpty()))
+                        || Stream.of("environment", "env_file", "volumes")
+                            .flatMap(key -> each.attribute(key).values().stream())
+                            .anyMatch(host.asPredicate()));
+  }
+
+  boolean hasLimitsOrChecks() {
+    return Stream.of("deploy", "mem_limit", "cpus", "healthcheck")
+        .anyMatch(key -> !attribute(key).isEmpty());
+  }
+
+  Component component() {
+    Map<String, String> environment = new LinkedHashMap<>(attribute("env_file"));
+    environment.putAll(attribute("environment"));
+    List<Setting> settings = new ArrayList<>();
+    environment.forEach(
+        (key, value) ->
+            settings.add(
+                new Setting(
+                    key,
+                    value,
+                    value.isEmpty() ? Setting.Origin.MISSING : Setting.Origin.VARIABLE,
+                    attribute("environment").containsKey(key) ? "" : "env_file")));
+    String command = text("entrypoint") + " " + text("command");
+    settings.add(new Setting("command", command, Setting.Origin.ARGUMENTS));
+    attribute("volumes")
+        .forEach((path, text) -> settings.add(new Setting(path, text, Setting.Origin.FILE)));
+    List<String> dependsOn =
+        keys("depends_on", "links")
+            .map(each -> each.split(":", -1)[0].toLowerCase(Locale.ROOT))
+            .toList();
+    int replicas = text("scale").isEmpty() ? 1 : Integer.parseInt(text("scale"));
+    return new Component(
+        name, "", text("image"), replicas, listener(), settings, dependsOn, Optional.empty());
+  }
+
+  private Component.Listener listener() {
+    return new Component.Listener(
+        Stream.concat(Stream.of(name, text("container_name"), text("hostname")), keys("networks"))
+            .filter(host -> !host.isEmpty())
+            .map(host -> host.toLowerCase(Locale.ROOT))
+            .distinct()
+            .toList(),
+        keys("ports", "expose")
+            .flatMap(port -> PORT.matcher(port).results())
+            .map(port -> Integer.valueOf(port.group(1)))
+            .toList(),
+        keys("ports").anyMatch(port -> port.contains(":")));
+  }
+
+  private Stream<String> keys(String... names) {
+    return Stream.of(names).flatMap(each -> attribute(each).keySet().stream());
+  }
+
+  /** The routes that its labels ask Traefik for. */
+  List<Inventory.Route> routes() {
+    return attribute("labels").entrySet().stream()
+        .filter(label -> ROUTER.matcher(label.getKey()).matches())
+        .map(Map.Entry::getValue)
+        .map(rule -> Inventory.Route.ofTraefik(rule, name, "", false))
+        .toList();
+  }
+}

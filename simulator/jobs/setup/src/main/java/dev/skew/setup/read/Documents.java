@@ -1,0 +1,91 @@
+package dev.skew.setup.read;
+
+import dev.skew.kernel.text.Problem;
+import dev.skew.kernel.text.Problems;
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.alert.RuleDocument;
+import dev.skew.rehearse.init.InitException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Parses input files, each once, and collects the problems that readers find in them. */
+public final class Documents {
+
+  private static final YamlTree.Kind KIND = new YamlTree.Kind("an input file", "one document");
+
+  /** What Helm and kubectl print before the manifests, and Helm's notes after them. */
+  private static final Pattern MESSAGES =
+      Pattern.compile(
+          "(?sm)\\A\\uFEFF?(WARNING:|Warning:|Pulled:|NAME:|Release \"|level=|\\w+\\.go:\\d|Hang tight"
+              + "|Getting updates|Saving \\d).*?(?=^---|^apiVersion:)|^NOTES:\\r?$.*");
+
+  private final Map<String, List<YamlValue>> parsed = new HashMap<>(); // never iterated
+  private final Map<String, Problems> problems = new LinkedHashMap<>();
+
+  /** The documents of a file; none if it is invalid. */
+  public List<YamlValue> of(SourceFile file) {
+    return parsed.computeIfAbsent(
+        file.name(),
+        name -> YamlValue.readAll(yaml(file), KIND, problems.computeIfAbsent(name, Problems::new)));
+  }
+
+  /** The text without the messages of the program that printed it. Lines keep their numbers. */
+  static String yaml(SourceFile file) {
+    return MESSAGES.matcher(file.text()).replaceAll(each -> each.group().replaceAll(".+", ""));
+  }
+
+  /** Whether a text has no such messages. */
+  public static boolean isPlain(String text) {
+    return !MESSAGES.matcher(text).find();
+  }
+
+  /** A top-level scalar of a file, or an empty string. */
+  public String text(SourceFile file, String key) {
+    return of(file).stream().map(each -> each.textAt(key)).findFirst().orElse("");
+  }
+
+  /** Those of a chart, given its {@code Chart.yaml}. */
+  public List<YamlValue> dependencies(SourceFile chart) {
+    return of(chart.sibling("requirements.yaml").orElse(chart)).stream()
+        .flatMap(each -> each.itemsAt("dependencies").stream())
+        .toList();
+  }
+
+  boolean hasRules(SourceFile file) {
+    return of(file).stream().anyMatch(each -> !RuleDocument.in(each).isEmpty());
+  }
+
+  boolean isCompose(SourceFile file) {
+    return of(file).stream().anyMatch(ComposeProject::isCompose)
+        || (file.path().matches("(.*/)?(docker-)?compose[^/]*\\.ya?ml") && of(file).isEmpty())
+        || (file.path().matches("(?i).*compose[^/]*")
+            && file.text()
+                .lines()
+                .allMatch(line -> line.matches("\\s*(#.*)?|(services|version):.*")));
+  }
+
+  /** Removes and returns the problems of a file. */
+  public List<Problem> takeProblems(SourceFile file) {
+    Problems found = problems.put(file.name(), new Problems(file.name()));
+    if (found != null && found.count() == 0) {
+      problems.put(file.name(), found);
+    }
+    return found == null ? List.of() : found.inOrder();
+  }
+
+  public void throwIfInvalid() {
+    List<String> all =
+        problems.values().stream()
+            .flatMap(each -> each.inOrder().stream())
+            .map(Problem::toString)
+            .distinct()
+            .toList();
+    if (!all.isEmpty()) {
+      throw new InitException(all);
+    }
+  }
+}

@@ -1,0 +1,340 @@
+package dev.skew.setup.read;
+
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.YamlData;
+import dev.skew.kernel.text.YamlText;
+import dev.skew.kernel.text.YamlValue;
+import dev.skew.observe.alert.HelmTemplate;
+import dev.skew.observe.alert.RuleDocument;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.InitSupport;
+import dev.skew.rehearse.init.Inventory;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.init.Platform;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.world.plugin.Plugins;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the kinds of input files apart by their content, and collects what they describe. */
+public final class Inputs {
+
+  private static final Pattern KNOWN_KEY =
+      Pattern.compile(
+          "\\b(kind|services|include|image|groups|rules|panels|rows|receivers)[\"']? *:");
+  private static final String KNOWN_NAME =
+      "(.*/)?(Chart|kustomization|helmfile|.*(compose|values|env|prod|stag|dev).*)\\.ya?ml|.*Kustomization|.*gotmpl";
+  private static final Pattern NO_TEMPLATE =
+      Pattern.compile("(?m)# Source: |^kind: (HelmRelease|Application)");
+  static final String TEMPLATE =
+      "an unrendered Helm template; run helm template CHART > manifests.yaml and pass that file";
+
+  private final Notes notes;
+  private final Documents documents = new Documents();
+  private final List<Platform> platforms =
+      Plugins.of(InitSupport.class).stream().flatMap(each -> each.platform().stream()).toList();
+  private final List<SourceFile> composeFiles = new ArrayList<>();
+  private final List<RuleGroup> groups = new ArrayList<>();
+  private final List<RuleGroup> queries = new ArrayList<>();
+  private final List<String> routingFiles = new ArrayList<>();
+  private final Map<String, List<RuleDocument>> ruleDocuments = new TreeMap<>();
+  private final Map<YamlValue, SourceFile> objects = new LinkedHashMap<>();
+  private final List<String> paths = new ArrayList<>();
+  private final Unread unread = new Unread();
+  private final Environments environments;
+  private final @Nullable Renderer renderer;
+  private String environment = Environments.DEFAULT;
+  private boolean hasNamedWorkloads;
+  private boolean isComposeFound;
+  private boolean isSettled;
+  private final Map<String, Integer> counts = new LinkedHashMap<>();
+  private @Nullable Platform platform;
+
+  public Inputs(Notes notes) {
+    this(notes, "", null);
+  }
+
+  /**
+   * Creates inputs with options.
+   *
+   * @param environment the one to read; empty for production, or else the nearest to it
+   * @param renderer null to refuse what must be rendered
+   */
+  public Inputs(Notes notes, String environment, @Nullable Renderer renderer) {
+    this.notes = notes;
+    this.environments = new Environments(environment);
+    this.renderer = renderer;
+  }
+
+  /** A quick test that saves parsing the unrelated files of a repository. */
+  public static boolean mayBeKnown(SourceFile file) {
+    return file.path().matches(KNOWN_NAME)
+        || (!file.name().endsWith(".txt") && KNOWN_KEY.matcher(file.text()).find());
+  }
+
+  /** Adds a file that the user has named, which must be valid and of a known kind. */
+  public void add(SourceFile file) throws BadFileException {
+    if (isTemplate(file)) {
+      throw new InitException(file.name() + ": " + TEMPLATE);
+    }
+    if (Deployments.isChart(file) || Kustomization.is(file)) {
+      addAll(List.of(file));
+    } else if (documents.isCompose(file)) {
+      composeFiles.add(file);
+      count("Compose file");
+      hasNamedWorkloads = true;
+    } else if (!addDocuments(file)) {
+      documents.throwIfInvalid();
+      if (Routing.isConfiguration(file.text())) {
+        Routing.read(file.name(), file.text()); // reports why it is invalid
+      }
+      throw new InitException(
+          file.name()
+              + ": unknown kind of input; expected manifests, a Compose file, rules, an"
+              + " Alertmanager configuration, a Grafana dashboard or metrics");
+    }
+  }
+
+  /**
+   * Adds one deployment from the files of all directories, with their rules and dashboards. Call it
+   * once, after adding the named files. Returns whether any file is of a known kind.
+   */
+  public boolean addAll(List<SourceFile> files) {
+    hasNamedWorkloads |= !Manifests.applications(objects.keySet()).isEmpty();
+    Deployments found = new Deployments(new Documents(), environments, unread, renderer, notes);
+    found.choose(files, List.copyOf(objects.keySet()));
+    environment = found.environment;
+    files.forEach(each -> paths.add(each.name().replace('\\', '/')));
+    // A named Compose file replaces those that were found, unless it only overrides them.
+    if (!found.compose.isEmpty()
+        && composeFiles.stream().noneMatch(new ComposeFiles(documents, environments)::isWhole)) {
+      isComposeFound = true;
+      composeFiles.addAll(0, found.compose);
+      found.compose.forEach(each -> count("Compose file"));
+    }
+    boolean isAnyKnown = !found.compose.isEmpty() || !unread.isEmpty();
+    for (SourceFile file : found.files) {
+      isAnyKnown |= addIfValid(file);
+    }
+    return isAnyKnown;
+  }
+
+  private boolean addIfValid(SourceFile file) {
+    boolean isKnown = false;
+    try {
+      isKnown = addDocuments(file);
+    } catch (BadFileException e) {
+      notes.ask(88, "Invalid rule files were skipped", "skew check shows why", file.name());
+    }
+    if (file instanceof SourceFile.Rendered && documents.of(file).isEmpty()) {
+      documents.throwIfInvalid();
+    }
+    documents.takeProblems(file).stream()
+        .limit(1)
+        .forEach(
+            each ->
+                notes.ask(
+                    68,
+                    "Invalid files were skipped",
+                    "name one after --from to see why",
+                    file.name() + ":" + each.line()));
+    return isKnown;
+  }
+
+  /** Helm marks each document that it renders, and the values of a release can be templates. */
+  static boolean isTemplate(SourceFile file) {
+    return HelmTemplate.isIn(file.text()) && !NO_TEMPLATE.matcher(file.text()).find();
+  }
+
+  private boolean addDocuments(SourceFile file) throws BadFileException {
+    Set<String> kinds = new TreeSet<>();
+    List<RuleDocument> rules = new ArrayList<>();
+    for (YamlValue document : documents.of(file)) {
+      for (YamlValue dashboard : Dashboards.in(document)) {
+        queries.add(Dashboards.read(file.name(), dashboard, notes));
+        kinds.add("dashboard");
+      }
+      List<RuleDocument> found = RuleDocument.in(document);
+      rules.addAll(found);
+      Manifests.in(document).forEach(each -> objects.put(each, file));
+      if (!found.isEmpty()) {
+        kinds.add("rule file");
+      } else if (Manifests.in(document).findAny().isPresent()) {
+        kinds.add("manifest file");
+      }
+    }
+    if (!rules.isEmpty()) {
+      String text = Documents.yaml(file);
+      groups.addAll(RuleFile.read(file.name(), text, MonitoringProfile.DEFAULT.dialect()).groups());
+      ruleDocuments.put(file.name(), rules);
+    }
+    if (hasValidRouting(file)) {
+      routingFiles.add(file.name());
+      kinds.add("Alertmanager configuration");
+    }
+    kinds.forEach(this::count);
+    return !kinds.isEmpty();
+  }
+
+  /** Only the rules, since the rest of an object can hold secrets. */
+  private static String text(RuleDocument rules) {
+    YamlValue object = rules.body().parent();
+    Map<String, Object> copy = new LinkedHashMap<>();
+    Stream.of("apiVersion", "kind").forEach(key -> copy.put(key, object.textAt(key)));
+    copy.put("metadata", Map.of("name", object.textAt("metadata", "name")));
+    copy.put("spec", YamlData.of(rules.body()));
+    return YamlText.block(rules.kind().isEmpty() ? YamlData.of(rules.body()) : copy);
+  }
+
+  private boolean hasValidRouting(SourceFile file) {
+    if (!Routing.isConfiguration(file.text())) {
+      return false;
+    }
+    try {
+      Routing.read(file.name(), file.text());
+      return true;
+    } catch (BadFileException e) {
+      // The OpenTelemetry Collector has receivers too, but no route.
+      if (file.text().contains("route:")) {
+        notes.ask(
+            88,
+            "Invalid Alertmanager configurations were skipped",
+            "skew check shows why",
+            file.name());
+      }
+      return false;
+    }
+  }
+
+  /** Counts an input for the summary. */
+  public void count(String kind) {
+    counts.merge(kind, 1, Integer::sum);
+  }
+
+  /** What has been read, such as {@code 2 Compose files, 1 dashboard}. */
+  public String summary() {
+    return counts.entrySet().stream()
+        .map(each -> Sentences.count(each.getValue(), each.getKey()))
+        .collect(
+            Collectors.joining(
+                ", ",
+                "",
+                environment.equals(Environments.DEFAULT) ? "" : " (" + environment + ")"));
+  }
+
+  /**
+   * The components of the manifests, completed by those of the Compose files.
+   *
+   * @throws InitException if the application can be among what was not read
+   */
+  public Inventory inventory() {
+    if (!isSettled) {
+      settle();
+      isSettled = true;
+    }
+    Inventory inventory = new Inventory();
+    platform().ifPresent(each -> each.describe(inventory, notes));
+    if (!composeFiles.isEmpty()) {
+      boolean onlyCompletes = isComposeFound && !Manifests.applications(objects.keySet()).isEmpty();
+      ComposeProject.describe(composeFiles, documents, onlyCompletes, inventory, notes);
+    }
+    throwIfInvalid();
+    if (inventory.components().isEmpty()
+        && objects.keySet().stream().flatMap(Manifests::images).findAny().isPresent()) {
+      throw new InitException(
+          "the manifests have only workloads that Skew cannot read; name Deployments, or a Prometheus server alone");
+    }
+    return inventory;
+  }
+
+  private void settle() {
+    chooseNamespaces();
+    environments.requireWanted();
+    List<YamlValue> all = List.copyOf(objects.keySet());
+    objects.forEach((object, file) -> unread.addTargets(file, object, all, paths));
+    boolean hasApplication = !Manifests.applications(all).isEmpty();
+    unread.settle(hasApplication, hasNamedWorkloads || (hasApplication && paths.isEmpty()), notes);
+    if (isComposeFound
+        && !hasApplication
+        && !new ComposeFiles(documents, environments).hasApplication(composeFiles)) {
+      throw new InitException(
+          composeFiles.get(0).name()
+              + ": has only data stores, tools or mocks; add the files that deploy your application to --from, or name this file");
+    }
+    for (YamlValue object : all) {
+      if (!object.textAt("kind").matches("[A-Z]\\w*")) {
+        object.reject("must have a kind that is spelled as in the API, such as Deployment");
+      }
+      for (Platform each : platforms) {
+        if ((platform == null || platform == each) && each.accept(object)) {
+          platform = each;
+        }
+      }
+    }
+  }
+
+  /** Leaves out the namespaces of other environments, if they run the same applications. */
+  private void chooseNamespaces() {
+    Map<String, List<YamlValue>> all = new TreeMap<>(environments.order());
+    for (YamlValue each : objects.keySet()) {
+      all.computeIfAbsent(
+              environments.of(each.textAt("metadata", "namespace")), key -> new ArrayList<>())
+          .add(each);
+    }
+    all.values().removeIf(each -> Manifests.applications(each).isEmpty());
+    String chosen = all.keySet().stream().findFirst().orElse(environment);
+    List<String> names = Manifests.applications(all.getOrDefault(chosen, List.of()));
+    all.values().removeIf(each -> Manifests.applications(each).stream().noneMatch(names::contains));
+    if (all.size() > 1 || !chosen.equals(Environments.DEFAULT)) {
+      environments.report("by namespace", chosen, all.keySet(), List.of(), notes);
+    }
+    all.remove(chosen);
+    all.forEach((name, others) -> objects.keySet().removeIf(others::contains));
+    environment = all.isEmpty() ? environment : chosen;
+  }
+
+  /** Throws if a reader has rejected a value. */
+  public void throwIfInvalid() {
+    documents.throwIfInvalid();
+  }
+
+  public Optional<Platform> platform() {
+    return Optional.ofNullable(platform);
+  }
+
+  /** The rules, followed by the queries of dashboards. */
+  public List<RuleGroup> rules() {
+    return Stream.concat(groups.stream(), queries.stream()).toList();
+  }
+
+  /** The names of the files that have a valid Alertmanager configuration. */
+  public List<String> routingFiles() {
+    return List.copyOf(routingFiles);
+  }
+
+  /** The rules in one of the {@link #ruleFiles}, as a file without its other objects. */
+  public String ruleText(String file) {
+    return ruleDocuments.getOrDefault(file, List.of()).stream()
+        .map(each -> "---\n" + text(each))
+        .collect(Collectors.joining());
+  }
+
+  /** The names of the files that have rules. */
+  public List<String> ruleFiles() {
+    return groups.stream().map(RuleGroup::file).distinct().toList();
+  }
+}

@@ -1,0 +1,33 @@
+package dev.skew.setup.read;
+
+import java.util.Optional;
+
+/** An input file, through which a reader reaches the files that it refers to. */
+public interface SourceFile {
+
+  /** The name to show. It is the same however the file was reached. */
+  String name();
+
+  /** Its path below the directory that was searched, with forward slashes. */
+  default String path() {
+    return name().replace('\\', '/');
+  }
+
+  String text();
+
+  /** The regular file at a path that is relative to this file's directory, if there is one. */
+  Optional<SourceFile> sibling(String path);
+
+  /** The output of a {@link Renderer}. */
+  record Rendered(String source, String text) implements SourceFile {
+    @Override
+    public String name() {
+      return source + " (rendered)";
+    }
+
+    @Override
+    public Optional<SourceFile> sibling(String path) {
+      return Optional.empty();
+    }
+  }
+}

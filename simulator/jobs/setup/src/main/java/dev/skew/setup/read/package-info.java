@@ -1,0 +1,5 @@
+/** Readers of Compose files and Grafana dashboards. */
+@NullMarked
+package dev.skew.setup.read;
+
+import org.jspecify.annotations.NullMarked;

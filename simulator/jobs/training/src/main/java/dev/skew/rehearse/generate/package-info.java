@@ -1,5 +1,0 @@
-/** Generates incidents for a scenario from the fault catalogs, and verifies them by simulation. */
-@NullMarked
-package dev.skew.rehearse.generate;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Drill debriefs: a combined timeline, the medals with their reasons, and the impact of each
- * action, as HTML, Markdown or JSON.
- */
-@NullMarked
-package dev.skew.rehearse.review;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,167 @@
+package dev.skew.training.progress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.scenario.Scenario;
+import java.security.SecureRandom;
+import java.text.Normalizer;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One finished drill of one trainee. Field names are part of the journal format.
+ *
+ * @param id unique among attempts; on a server, the ID of the sandbox
+ * @param course the name of a team's course; empty for the built-in one
+ * @param cause the cause that the seed selected; empty if it is unknown or there is only one
+ * @param medal gold, silver, bronze or fail
+ * @param timeToMitigate in seconds; null if the impact on users never ended
+ * @param timeToResolve in seconds; null if the incident was not resolved
+ * @param isAbandoned whether it was given up or deleted before its end
+ */
+public record Attempt(
+    String id,
+    String trainee,
+    String course,
+    String drill,
+    long seed,
+    String cause,
+    Instant ended,
+    String medal,
+    @Nullable Double timeToMitigate,
+    @Nullable Double timeToResolve,
+    boolean isAbandoned) {
+
+  public static final String NAME_RULE =
+      "1 to 40 letters, digits, spaces, dots, underscores or hyphens, or an email address";
+
+  /** Stands for every deleted person, so nobody may take it. */
+  public static final String DELETED = "deleted person";
+
+  public static final String RESERVED =
+      " must not be a spelling of \"" + DELETED + "\", which is reserved; choose another name";
+
+  private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N} ._-]{1,40}");
+  private static final Pattern EMAIL =
+      Pattern.compile("[\\p{L}\\p{N}._%+'#=-]{1,64}@[\\p{L}\\p{N}.-]{1,189}");
+  private static final List<String> MEDALS = List.of("gold", "silver", "bronze", "fail");
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** By medal, then by time to resolve. */
+  static final Comparator<Attempt> BEST_FIRST =
+      Comparator.<Attempt>comparingInt(each -> MEDALS.indexOf(each.medal()))
+          .thenComparing(Attempt::timeToResolve, Comparator.nullsLast(Comparator.naturalOrder()));
+
+  /** The second release stored no course or cause. */
+  public Attempt {
+    course = Objects.requireNonNullElse(course, "");
+    cause = Objects.requireNonNullElse(cause, "");
+    if (!MEDALS.contains(medal)) {
+      throw new IllegalArgumentException("medal must be one of " + MEDALS + ", got " + medal);
+    }
+  }
+
+  /** An attempt that ends now, with a score in the JSON format of the HTTP API. */
+  public static Attempt of(
+      String id, String trainee, String course, Scenario drill, long seed, JsonNode score) {
+    return new Attempt(
+        id,
+        trainee,
+        course,
+        drill.name(),
+        seed,
+        drill.cause(seed).orElse(""),
+        Instant.now(),
+        score.required("medal").asText(),
+        seconds(score.path("timeToMitigate")),
+        seconds(score.path("timeToResolve")),
+        false);
+  }
+
+  /** An attempt that is given up now. Its cause does not count as seen. */
+  public static Attempt abandoned(
+      String id, String trainee, String course, String drill, long seed) {
+    return new Attempt(
+        id, trainee, course, drill, seed, "", Instant.now(), "fail", null, null, true);
+  }
+
+  /** Reads what {@link #writeTo} writes. */
+  public static Attempt read(JsonNode json) {
+    return new Attempt(
+        text(json, "id"),
+        text(json, "trainee"),
+        json.path("course").asText(""),
+        text(json, "drill"),
+        json.required("seed").asLong(),
+        json.path("cause").asText(""),
+        Instant.parse(json.required("ended").asText()),
+        json.required("medal").asText(),
+        seconds(json.path("timeToMitigate")),
+        seconds(json.path("timeToResolve")),
+        json.path("abandoned").asBoolean());
+  }
+
+  private static String text(JsonNode json, String field) {
+    JsonNode value = json.path(field);
+    if (!value.isTextual() || value.asText().isBlank()) {
+      throw new IllegalArgumentException(field + " must be a name, got " + value);
+    }
+    return value.asText().strip();
+  }
+
+  private static @Nullable Double seconds(JsonNode value) {
+    if (!value.isNumber() && !value.isNull() && !value.isMissingNode()) {
+      throw new IllegalArgumentException("a time must be a number of seconds, got " + value);
+    }
+    return value.isNumber() ? value.asDouble() : null;
+  }
+
+  /** An unpredictable seed that is short enough to type and exact in JavaScript. */
+  public static long freshSeed() {
+    return 1L + RANDOM.nextInt(999_999_999);
+  }
+
+  /** Whether a name reads as {@link #DELETED}, in any case and with any separators or accents. */
+  public static boolean isReserved(String name) {
+    return Normalizer.normalize(name, Normalizer.Form.NFKD)
+        .replaceAll("[^\\p{L}\\p{N}@]", "")
+        .equalsIgnoreCase(DELETED.replace(" ", ""));
+  }
+
+  /** Whether a name follows {@link #NAME_RULE}. */
+  public static boolean isName(String name) {
+    return !name.isBlank()
+        && (NAME.matcher(name).matches() || EMAIL.matcher(name.strip()).matches());
+  }
+
+  /** The stored form of a name. Identity providers differ in the case of email addresses. */
+  public static String normalize(String name) {
+    return name.contains("@") ? name.strip().toLowerCase(Locale.ROOT) : name.strip();
+  }
+
+  /** Whether it earned a medal. */
+  public boolean passes() {
+    return !medal.equals("fail");
+  }
+
+  public void writeTo(JsonObject json) {
+    json.put("id", id)
+        .put("trainee", trainee)
+        .putUnlessEmpty("course", course)
+        .put("drill", drill)
+        .put("seed", seed)
+        .putUnlessEmpty("cause", cause)
+        .put("ended", ended.toString())
+        .put("medal", medal)
+        .putRounded("timeToMitigate", timeToMitigate)
+        .putRounded("timeToResolve", timeToResolve);
+    if (isAbandoned) {
+      json.put("abandoned", true);
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package dev.skew.training.progress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseDrill;
+import dev.skew.world.fault.nemesis.PlannedEntry;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A trainee's progress. Select a course with {@link #in} before asking for results.
+ *
+ * @param results one for each attempted drill, ordered by latest attempt
+ */
+public record Progress(String trainee, List<Result> results) {
+
+  /**
+   * All attempts at one drill.
+   *
+   * @param causes the causes that they had, each once
+   */
+  public record Result(int attempts, Attempt best, Attempt last, List<String> causes) {
+
+    private Result with(Attempt next) {
+      return new Result(
+          attempts + 1,
+          Attempt.BEST_FIRST.compare(next, best) < 0 ? next : best,
+          next,
+          Stream.concat(causes.stream(), Stream.of(next.cause())).distinct().toList());
+    }
+  }
+
+  public Progress {
+    results = List.copyOf(results);
+  }
+
+  public static Progress none(String trainee) {
+    return new Progress(trainee, List.of());
+  }
+
+  /** Reads what {@link #writeTo} writes, which omits the causes. */
+  public static Progress read(JsonNode json) {
+    return new Progress(
+        json.path("trainee").asText(),
+        json.path("results")
+            .valueStream()
+            .map(
+                each ->
+                    new Result(
+                        each.path("attempts").asInt(),
+                        Attempt.read(each.path("best")),
+                        Attempt.read(each.path("last")),
+                        List.of()))
+            .toList());
+  }
+
+  public Progress with(Attempt attempt) {
+    Optional<Result> before = in(attempt.course()).of(attempt.drill());
+    List<Result> all = new ArrayList<>(results);
+    before.ifPresent(all::remove);
+    all.add(
+        before
+            .map(each -> each.with(attempt))
+            .orElse(new Result(1, attempt, attempt, List.of(attempt.cause()))));
+    return new Progress(trainee, all);
+  }
+
+  /** The part that belongs to the course of this name. */
+  public Progress in(String course) {
+    return new Progress(
+        trainee, results.stream().filter(each -> each.best().course().equals(course)).toList());
+  }
+
+  /** The part that belongs to a course, of each trainee who has one. */
+  public static List<Progress> in(String course, Collection<Progress> trainees) {
+    return trainees.stream()
+        .map(each -> each.in(course))
+        .filter(each -> !each.results().isEmpty())
+        .toList();
+  }
+
+  /** A fresh seed. It selects a cause that the trainee has not seen, while there is one. */
+  public long freshSeed(Scenario drill) {
+    List<String> seen = of(drill.name()).map(Result::causes).orElse(List.of());
+    boolean hasSeenAll = seen.containsAll(PlannedEntry.causes(drill.timeline()));
+    return LongStream.generate(Attempt::freshSeed)
+        .filter(seed -> hasSeenAll || !seen.contains(drill.cause(seed).orElseThrow()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  public Optional<Result> of(String drill) {
+    return results.stream().filter(each -> each.best().drill().equals(drill)).findFirst();
+  }
+
+  /** The names of the drills in which the trainee has earned a medal. */
+  public Set<String> passed() {
+    return results.stream()
+        .map(Result::best)
+        .filter(Attempt::passes)
+        .map(Attempt::drill)
+        .collect(Collectors.toSet());
+  }
+
+  /** The first drill without a medal or, once the course is complete, the weakest result. */
+  public String next(Syllabus course) {
+    Set<String> passed = passed();
+    Comparator<String> byBestAttempt =
+        Comparator.comparing(drill -> of(drill).orElseThrow().best(), Attempt.BEST_FIRST);
+    return course.names().stream()
+        .filter(name -> !passed.contains(name))
+        .findFirst()
+        .orElseGet(() -> course.names().stream().max(byBestAttempt).orElseThrow());
+  }
+
+  /** The drill to play: the named one, a surprise, or else the next. */
+  public CourseDrill choose(Course course, @Nullable String name, boolean isSurprise) {
+    return isSurprise
+        ? course.surprise(passed(), Attempt.freshSeed())
+        : course.find(name == null ? next(Syllabus.of(course)) : name).orElseThrow();
+  }
+
+  public void writeTo(JsonObject json, Syllabus course) {
+    json.put("trainee", trainee);
+    json.put("passed", course.names().stream().filter(passed()::contains).count());
+    json.put("next", next(course)).putObjects("results", results, Progress::write);
+  }
+
+  private static void write(JsonObject json, Result result) {
+    json.put("drill", result.best().drill()).put("attempts", result.attempts());
+    result.best().writeTo(json.putObject("best"));
+    result.last().writeTo(json.putObject("last"));
+  }
+}

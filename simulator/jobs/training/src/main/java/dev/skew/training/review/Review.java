@@ -1,0 +1,266 @@
+package dev.skew.training.review;
+
+import dev.skew.kernel.text.Keyword;
+import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.observe.alert.RulePack;
+import dev.skew.observe.pager.Page;
+import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.drill.Callout;
+import dev.skew.rehearse.drill.DrillLog;
+import dev.skew.rehearse.drill.DrillMonitor;
+import dev.skew.rehearse.drill.DrillScript.ShellLine;
+import dev.skew.rehearse.drill.HiddenFault;
+import dev.skew.rehearse.drill.Hints;
+import dev.skew.rehearse.drill.Remark;
+import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.monitor.AlertSummary;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.simulation.TimedCommand;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The debrief of a drill.
+ *
+ * @param request includes all commands, so running it reproduces the drill
+ * @param timeline in time order
+ * @param signals the earliest signal of each fault, in the score's order
+ * @param impacts the impact of each action, in time order
+ * @param path the trainees' shell lines
+ * @param reference the reference responder's shell lines for the same seed; may be empty
+ */
+public record Review(
+    RunRequest request,
+    Report report,
+    Score score,
+    List<Event> timeline,
+    List<EarliestSignal> signals,
+    List<ActionImpact> impacts,
+    List<ShellLine> path,
+    List<ShellLine> reference) {
+
+  public Review {
+    timeline = List.copyOf(timeline);
+    signals = List.copyOf(signals);
+    impacts = List.copyOf(impacts);
+    path = List.copyOf(path);
+    reference = List.copyOf(reference);
+  }
+
+  /** The same review with the score that was stored when the drill ended, and all remarks. */
+  public Review withScore(Score stored) {
+    return new Review(
+        request,
+        report,
+        stored.with(score.communication()),
+        timeline,
+        signals,
+        impacts,
+        path,
+        reference);
+  }
+
+  /** The same review with the path of the reference responder. */
+  public Review withReference(List<ShellLine> commands) {
+    return new Review(request, report, score, timeline, signals, impacts, path, commands);
+  }
+
+  /** The drill's own account of the incident, in paragraphs with {@code `code`} spans. */
+  public List<String> explanation() {
+    return request.scenario().debrief(request.seed());
+  }
+
+  /** The source of a timeline entry. */
+  public enum Source implements Keyword {
+    /** The scenario and the cluster's events, which responders could not see. */
+    TRUTH,
+    /** The monitoring system. */
+    ALERT,
+    /** The on-call pager. */
+    PAGE,
+    /** A responder's claim, hint request or status update. */
+    SAID,
+    /** A responder's action. */
+    DONE,
+    /** An invariant violation. */
+    CLUSTER;
+
+    /** The name shown in reports; {@link #label} is the stable value in JSON. */
+    String title() {
+      return switch (this) {
+        case TRUTH -> "system";
+        case SAID -> "trainee";
+        case DONE -> "action";
+        case CLUSTER -> "violation";
+        case ALERT, PAGE -> label();
+      };
+    }
+  }
+
+  /**
+   * An entry of the timeline.
+   *
+   * @param source with {@code text}, the stable value in JSON
+   * @param shownAs with {@code words}, what reports show
+   */
+  public record Event(long atNanos, Source source, String text, Source shownAs, String words) {
+
+    public Event(long atNanos, Source source, String text) {
+      this(atNanos, source, text, source, text);
+    }
+  }
+
+  /**
+   * Replays and reviews a drill.
+   *
+   * @param request includes all commands
+   * @param log the claims and hint requests
+   * @param withImpacts whether to replay it once more without each action
+   */
+  public static Review of(
+      SimulationRunner runner,
+      RunRequest request,
+      DrillLog log,
+      AlertingConfig alerting,
+      boolean withImpacts) {
+    DrillMonitor monitor = new DrillMonitor(request, log);
+    monitor.keepOpenUntil(Long.MAX_VALUE); // the request gives the drill's end time
+    Monitoring monitoring = new Monitoring(request, alerting.rules());
+    monitor.follow(monitoring, alerting);
+    Report report = runner.run(request, new Listeners(List.of(monitor, monitoring, alerting)));
+    AlertHistory alerts = monitoring.alerts(alerting, report.virtualNanos());
+    Score score = Score.of(monitor, report, log);
+    Routing routing = alerting.routingFor(request.scenario());
+    List<Callout> pages = Callout.pages(alerts, routing, Long.MIN_VALUE);
+    return new Review(
+        request,
+        report,
+        score,
+        timeline(
+            Stream.concat(
+                    report.timeline().stream()
+                        .filter(each -> each.level() != Report.Level.NOTE)
+                        .map(each -> event(each, request.commands(), log)),
+                    alertEvents(alerts, routing, alerting.routing().isPresent()).stream())
+                .toList(),
+            score),
+        signals(request, monitor.faults(), alerts, pages, log),
+        withImpacts ? ActionImpact.ofAll(runner, request, log, report, monitor) : List.of(),
+        log.typed(),
+        List.of());
+  }
+
+  private static List<EarliestSignal> signals(
+      RunRequest request,
+      List<HiddenFault> faults,
+      AlertHistory alerts,
+      List<Callout> pages,
+      DrillLog log) {
+    Model model = request.scenario().model();
+    Set<String> builtIn = RulePack.alertNames(model.rules());
+    Set<String> paged = new TreeSet<>();
+    if (ModelFeature.DEBRIEF_ATTRIBUTION.isIn(model)) {
+      pages.forEach(page -> page.alerts().forEach(alert -> paged.add(name(alert))));
+    }
+    return faults.stream()
+        .map(
+            each ->
+                EarliestSignal.of(
+                    each, alerts, builtIn, paged, each.claimedNanos(log.claims(), faults)))
+        .toList();
+  }
+
+  private static Event event(
+      Report.TimelineEntry entry, List<TimedCommand> commands, DrillLog log) {
+    List<TimedCommand> matching =
+        commands.stream().filter(each -> isFromCommand(entry, each)).toList();
+    Source source = matching.isEmpty() ? source(entry.level()) : Source.DONE;
+    String words =
+        matching.stream()
+            .filter(
+                each -> each.atNanos() == entry.atNanos() && entry.level() == Report.Level.FAULT)
+            .filter(each -> !log.injections().contains(commands.indexOf(each)))
+            .findFirst()
+            .flatMap(each -> ReviewText.typedLine(each, commands, log.typed()))
+            .orElseGet(() -> ReviewText.inWords(entry.text()));
+    return new Event(entry.atNanos(), source, entry.text(), source, words);
+  }
+
+  private static List<Event> alertEvents(
+      AlertHistory alerts, Routing routing, boolean namesReceivers) {
+    List<Event> all = new ArrayList<>();
+    for (AlertEpisode each : alerts.episodes()) {
+      if (each.firedAtMillis().isPresent()) {
+        long at = alerts.nanosAt(each.firedAtMillis().getAsLong());
+        all.add(new Event(at, Source.ALERT, ReviewText.alert(each) + " firing"));
+      }
+    }
+    for (Page each : alerts.pages()) {
+      if (each.isFiring()) {
+        String names =
+            String.join(", ", each.alerts().stream().map(Review::name).distinct().toList());
+        long at = alerts.nanosAt(each.atMillis());
+        String text = namesReceivers ? AlertSummary.of(each) : names;
+        all.add(
+            each.alerts().stream()
+                    .anyMatch(it -> PagingPolicy.isPaging(routing, each.receiver(), it.labels()))
+                ? new Event(at, Source.PAGE, text)
+                : new Event(at, Source.PAGE, text, Source.ALERT, text + " (notified, no page)"));
+      }
+    }
+    return all;
+  }
+
+  private static List<Event> timeline(List<Event> observed, Score score) {
+    List<Event> all = new ArrayList<>(observed);
+    for (Score.CheckedClaim each : score.claims()) {
+      String verdict = each.isCorrect() ? " (correct)" : " (incorrect)";
+      all.add(
+          new Event(
+              each.claim().atNanos(),
+              Source.SAID,
+              each.claim().who() + ": " + each.claim().line() + verdict));
+    }
+    for (Hints.Hint each : score.hints()) {
+      String text = each.request().who() + " requested a hint: " + each.text();
+      all.add(new Event(each.request().atNanos(), Source.SAID, text));
+    }
+    for (Remark each : score.communication().remarks()) {
+      String text =
+          each.kind() == Remark.Kind.STATUS_UPDATE
+              ? each.who() + " told users: " + each.text()
+              : "%s: %s (refused: %s)".formatted(each.who(), each.text(), each.refusal());
+      all.add(new Event(each.atNanos(), Source.SAID, text));
+    }
+    all.sort(Comparator.comparingLong(Event::atNanos));
+    return all;
+  }
+
+  /** Whether an entry of the run's timeline reports a command or one of its steps. */
+  private static boolean isFromCommand(Report.TimelineEntry entry, TimedCommand command) {
+    String action =
+        entry.text().replaceFirst("^(?:ended|over): ", "").replaceFirst(" {2}\\[.*", "");
+    return entry.atNanos() >= command.atNanos() && command.line().contains(action);
+  }
+
+  private static Source source(Report.Level level) {
+    return level == Report.Level.VIOLATION ? Source.CLUSTER : Source.TRUTH;
+  }
+
+  private static String name(Page.Alert alert) {
+    return alert.labels().get("alertname");
+  }
+}

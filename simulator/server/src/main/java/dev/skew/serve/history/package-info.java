@@ -1,5 +1,0 @@
-/** Loads history for backtests through the HTTP query API of Prometheus or a compatible server. */
-@NullMarked
-package dev.skew.serve.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Output formats for runs, dashboards and tables, shared by the command line and the HTTP API and
- * independent of both.
- */
-@NullMarked
-package dev.skew.serve.result;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package dev.skew.alerts.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.alerts.coverage.Components;
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.FaultResult;
+import dev.skew.alerts.coverage.Harm;
+import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.rehearse.scenario.ScenarioReader;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.ApplicableFaults;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class MapComponentTest {
+  private final Scenario system;
+  private final List<ApplicableFault> faults;
+
+  MapComponentTest() throws ScenarioException {
+    system =
+        ScenarioReader.read(
+            "own",
+            """
+            name: own
+            duration: 10m
+            topology:
+              nodes:
+                - { role: service, service: web }
+                - { role: service, service: a }
+                - { role: service, service: b }
+            services:
+              graph:
+                - { name: web, endpoints: [{ name: GET /, calls: [a, b] }] }
+                - { name: a }
+                - { name: b }
+            workloads: [{ name: users, target: services, open: { rate: 2/s } }]
+            """);
+    faults = ApplicableFaults.of(system).faults();
+  }
+
+  @Test
+  void theGapsOfAnEquivalentComponentCountForBoth() {
+    FaultResult gap =
+        FaultResult.measured(failure("app-errors-a", Harm.Level.LASTING, 1, "app-errors-b"));
+    List<FaultResult> results =
+        List.of(
+            FaultResult.measured(failure("app-outage-a", Harm.Level.LASTING, 2)),
+            gap,
+            gap.standingFor(fault("app-errors-b")),
+            FaultResult.measured(failure("app-slow-a", Harm.Level.NONE, 2)),
+            FaultResult.unmeasured(fault("app-outage-b"), FaultResult.Reason.ABORTED));
+    RequestCounts.Count healthy = new RequestCounts.Count(100, 0, 0);
+    CoverageMap map =
+        new CoverageMap(
+            "own", new Components(system, faults), results, 0, List.of(), healthy, false);
+
+    assertThat(MapComponent.all(map))
+        .map(each -> each.name() + each.like() + each.shown().stream().map(each::text).toList())
+        .containsExactly(
+            "web[][not run]", "a[][1 gap, 1 needless page]", "b[a][1 gap, 1 not tested]");
+  }
+
+  private Failure failure(String name, Harm.Level level, int pagedRuns, String... alike) {
+    return new Failure(
+        fault(name),
+        new Harm(level, 0.2, false),
+        600_000,
+        2,
+        pagedRuns,
+        List.of(),
+        1,
+        Stream.of(alike).map(this::fault).toList(),
+        Optional.empty());
+  }
+
+  private ApplicableFault fault(String name) {
+    return faults.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+  }
+}
