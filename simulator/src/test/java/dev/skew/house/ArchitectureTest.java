@@ -63,8 +63,27 @@ class ArchitectureTest {
 
   @ArchTest static final ArchTests FILES = ArchTests.in(FileRules.class);
 
-  /** The class that seeds the random generator used by Pekko. */
-  private static final String PEKKO_RANDOM_SEEDER = ROOT + ".kernel.pekko.ThreadRandom";
+  /** The classes outside the server that may read the wall clock. None is part of a simulation. */
+  private static final List<String> WALL_CLOCK_USERS =
+      List.of(
+          // Queries have a deadline.
+          "observe.sql.EngineProcess",
+          // A real server says when to retry.
+          "alerts.history.PrometheusClient",
+          // It reads the latest metrics of a real server, within a time limit.
+          "setup.metrics.MetricsSurvey",
+          // An attempt at a drill has the date on which a person made it.
+          "training.progress.Attempt");
+
+  /** The classes outside the server that may use randomness without a seed. */
+  private static final List<String> UNSEEDED_RANDOMNESS_USERS =
+      List.of(
+          // It seeds the random generator that Pekko uses.
+          "kernel.pekko.ThreadRandom",
+          // Temporary files need unique names.
+          "runs.file.OutputFile",
+          // Trainees must not be able to predict the seed of an attempt.
+          "training.progress.Attempt");
 
   /** The packages without I/O or threads. */
   private static final String[] PURE =
@@ -256,7 +275,7 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackage(ROOT + ".serve..")
         .and()
-        .doNotHaveFullyQualifiedName(ROOT + ".observe.sql.EngineProcess")
+        .haveNameNotMatching(anyOf(WALL_CLOCK_USERS))
         .should()
         .accessTargetWhere(WALL_CLOCK)
         .check(classes);
@@ -268,7 +287,7 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackage(ROOT + ".serve..")
         .and()
-        .doNotHaveFullyQualifiedName(PEKKO_RANDOM_SEEDER)
+        .haveNameNotMatching(anyOf(UNSEEDED_RANDOMNESS_USERS))
         .should()
         .accessTargetWhere(UNSEEDED_RANDOMNESS)
         .check(classes);
@@ -282,6 +301,11 @@ class ArchitectureTest {
         .should()
         .accessTargetWhere(NON_STRICT_MATH)
         .check(classes);
+  }
+
+  /** A pattern for the names of the given classes and of their nested classes. */
+  private static String anyOf(List<String> names) {
+    return "(" + String.join("|", packages(names.toArray(String[]::new))) + ")(\\$.*)?";
   }
 
   static String[] packages(String... names) {

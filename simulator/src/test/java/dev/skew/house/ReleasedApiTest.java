@@ -3,6 +3,7 @@ package dev.skew.house;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasedApiTest {
 
   static List<Path> releases() throws IOException {
-    try (Stream<Path> releases = Files.list(Path.of("src/test/resources/releases"))) {
+    try (Stream<Path> releases = Files.list(Checkout.testResource("releases"))) {
       return releases.filter(Files::isDirectory).map(each -> each.resolve("api")).sorted().toList();
     }
   }

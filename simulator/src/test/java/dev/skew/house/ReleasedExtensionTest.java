@@ -3,6 +3,7 @@ package dev.skew.house;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.serve.cli.Main;
+import dev.skew.testkit.Checkout;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,14 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ReleasedExtensionTest {
 
-  private static final Path API = Path.of("src/test/resources/releases/f93305c2/api");
+  private static final Path API = Checkout.testResource("releases/f93305c2/api");
   private static final String SCENARIO = API.resolve("stuck-locks.yaml").toString();
 
   @ParameterizedTest
   @CsvSource({"f93305c2, 2", "2e5eb61f, 3", "69ded023, 4"})
   void itsScenarioGivesTheReleasedHashUnderTheReleasedModel(
       String release, int model, @TempDir Path directory) throws Exception {
-    Path api = Path.of("src/test/resources/releases", release, "api");
+    Path api = Checkout.testResource("releases", release, "api");
     String scenario = api.resolve("stuck-locks.yaml").toString();
 
     assertThat(

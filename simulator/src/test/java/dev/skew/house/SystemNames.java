@@ -99,7 +99,7 @@ final class SystemNames {
 
   /** The permitted uses, in the format of {@link #uses}. */
   static Set<String> exceptions() throws IOException {
-    Path file = Checkout.path("simulator/src/test/resources/system-names.txt");
+    Path file = Checkout.testResource("system-names.txt");
     Set<String> exceptions = new TreeSet<>();
     for (String group : Files.readString(file).split("\n\n", -1)) {
       if (!group.startsWith("# ")) {

@@ -7,6 +7,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ final class MonitoredRuns {
 
   private static Monitoring simulate(String scenario, long seconds)
       throws IOException, ScenarioException {
-    Path file = Path.of("../scenarios", scenario + ".yaml");
+    Path file = Checkout.path("scenarios", scenario + ".yaml");
     Scenario parsed = ScenarioReader.read(file.toString(), Files.readString(file));
     RunRequest request =
         new RunRequest(parsed, 1, List.of(), OptionalLong.of(seconds * 1_000_000_000L));

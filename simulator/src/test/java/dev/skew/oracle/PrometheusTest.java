@@ -19,6 +19,7 @@ import dev.skew.observe.ruletest.RuleTestWriter;
 import dev.skew.observe.ruletest.ScrapedRun;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.scenario.ScenarioException;
+import dev.skew.testkit.Checkout;
 import dev.skew.testkit.Soak;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -96,7 +97,7 @@ class PrometheusTest {
         Soak.ENABLED ? RulePack.values() : new RulePack[] {RulePack.TRUTH_HEALTH}) {
       Path tests = directory.resolve(pack + "-tests.yml");
       try (Writer out = Files.newBufferedWriter(tests)) {
-        Path rules = Path.of("../scenarios/rules", pack.fileName()).toAbsolutePath();
+        Path rules = Checkout.path("scenarios/rules", pack.fileName()).toAbsolutePath();
         RuleTestWriter.write(run, pack.groups(), List.of(rules.toString()), out);
       }
 

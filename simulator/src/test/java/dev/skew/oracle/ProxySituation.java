@@ -2,6 +2,7 @@ package dev.skew.oracle;
 
 import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.scenario.MetricPresets;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ enum ProxySituation {
   EXPIRED_CERTIFICATE(true, "");
 
   /** What the real programs exported: all series when healthy, and elsewhere those that differ. */
-  static final Path RECORDED = Path.of("src/test/resources/dev/skew/oracle/proxy-facts.txt");
+  static final Path RECORDED = Checkout.testResource("dev/skew/oracle/proxy-facts.txt");
 
   /** Whether health checks are frequent enough to notice the fault. */
   final boolean isChecked;

@@ -1,6 +1,7 @@
 package dev.skew.testkit;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,23 @@ public final class Checkout {
   /** A file or directory, by its path from the root. */
   public static Path path(String first, String... more) {
     return ROOT.resolve(Path.of(first, more));
+  }
+
+  /** A file or directory below {@code src/test/resources} of the one module that has it. */
+  public static Path testResource(String first, String... more) {
+    try {
+      List<Path> found =
+          Stream.concat(modules().stream(), Stream.of(path("simulator")))
+              .map(module -> module.resolve("src/test/resources").resolve(first))
+              .filter(Files::exists)
+              .toList();
+      if (found.size() != 1) {
+        throw new IllegalArgumentException("one module must have " + first + "; found " + found);
+      }
+      return Path.of(found.get(0).toString(), more);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The directories of the simulator's modules that have main sources. */

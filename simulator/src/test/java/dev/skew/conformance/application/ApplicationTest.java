@@ -2,9 +2,9 @@ package dev.skew.conformance.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.Checkout;
 import dev.skew.testkit.Soak;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +44,7 @@ class ApplicationTest {
     comparison.assertWithinBounds();
     String row = "| `%s` | %s | ".formatted(stack, Comparison.of(recorded, first).score());
     boolean isComplete = current.keySet().equals(recorded.keySet());
-    assertThat(Files.readString(Path.of("../docs/fidelity.md")))
+    assertThat(Files.readString(Checkout.path("docs/fidelity.md")))
         .contains(isComplete ? row + comparison.score() + " |" : row);
   }
 

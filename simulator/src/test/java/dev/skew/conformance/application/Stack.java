@@ -3,6 +3,7 @@ package dev.skew.conformance.application;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,7 @@ enum Stack {
   GUNICORN(10, 8, 384, 3),
   SPRING_BOOT(30, 4, 96, 10);
 
-  static final Path ROOT = Path.of("src/test/resources/conformance/applications").toAbsolutePath();
+  static final Path ROOT = Checkout.testResource("conformance/applications").toAbsolutePath();
   static final Path LOGS = Path.of("target/conformance/applications");
   static final Path CACHE =
       Path.of(

@@ -12,6 +12,7 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class MetricReferenceTest {
 
-  private static final Path DOCUMENT = Path.of("../docs/reference/metrics.md");
+  private static final Path DOCUMENT = Checkout.path("docs/reference/metrics.md");
 
   private static final Path CLUSTER =
       Path.of("engine/src/main/resources/dev/skew/rehearse/monitor/reference-cluster.yaml");

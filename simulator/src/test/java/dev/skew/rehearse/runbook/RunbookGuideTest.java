@@ -9,6 +9,7 @@ import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.rehearse.shell.session.SingleUserShell;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.testkit.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 class RunbookGuideTest {
 
-  private static final Path GUIDE = Path.of("../docs/runbooks.md");
+  private static final Path GUIDE = Checkout.path("docs/runbooks.md");
   private static final Pattern EXAMPLE = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
   private static final Pattern OUTPUT_BLOCK = Pattern.compile("```text\n.*?```", Pattern.DOTALL);
 
@@ -67,7 +68,7 @@ class RunbookGuideTest {
 
   private static SingleUserShell shell(String scenario, int atSeconds, List<Runbook> runbooks)
       throws Exception {
-    Path file = Path.of("../scenarios", scenario + ".yaml");
+    Path file = Checkout.path("scenarios", scenario + ".yaml");
     return new SingleUserShell(
         RunRequest.of(ScenarioReader.read(file.toString(), Files.readString(file)), 42),
         atSeconds * SimTime.SECOND,

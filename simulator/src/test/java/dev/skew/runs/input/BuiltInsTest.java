@@ -9,6 +9,7 @@ import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.Main;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.testkit.Checkout;
 import dev.skew.world.plugin.Plugin;
 import java.io.File;
 import java.io.IOException;
@@ -86,7 +87,7 @@ class BuiltInsTest {
   @Test
   void showPrintsTheFileOfTheRequestedKind() throws IOException {
     assertThat(terminal.type("show", "split-brain", "--kind", "script").out())
-        .isEqualTo(Files.readString(Path.of("../scenarios/drills/split-brain.drill")));
+        .isEqualTo(Files.readString(Checkout.path("scenarios/drills/split-brain.drill")));
     assertThat(terminal.type("show", "../pom.xml").exitCode()).isEqualTo(2);
   }
 

@@ -2,6 +2,7 @@ package dev.skew.serve.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /** The exit code and output that a command from the documentation must produce. */
 record ExpectedResult(int exitCode, boolean soakOnly, List<Pattern> output, List<String> warnings) {
 
-  static final Path DIRECTORY = Path.of("src/test/resources/documented-commands");
+  static final Path DIRECTORY = Checkout.testResource("documented-commands");
 
   /** Starts a pattern for lines that are allowed on standard error. */
   private static final String WARNING = "warning: ";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ class GeneratedClientTest {
   void theClientCompilesEveryExampleAndOperatesASandbox(
       @TempDir Path journal, @TempDir Path project) throws Exception {
     assumeTrue(Files.isDirectory(PACKAGES), "the build did not install the Node.js packages");
-    Files.copy(Path.of("src/test/resources/generated-client.mts"), project.resolve("client.mts"));
+    Files.copy(Checkout.testResource("generated-client.mts"), project.resolve("client.mts"));
     Files.writeString(project.resolve("examples.mts"), examples());
     Path link = Files.createSymbolicLink(project.resolve("node_modules"), PACKAGES);
 

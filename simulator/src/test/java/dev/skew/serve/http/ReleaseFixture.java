@@ -2,6 +2,7 @@ package dev.skew.serve.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.serve.journal.PostgresServer;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import java.util.List;
 record ReleaseFixture(String commit) {
 
   Path file(String name) {
-    return Path.of("src/test/resources/releases", commit, name);
+    return Checkout.testResource("releases", commit, name);
   }
 
   JsonNode json(String name) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.observe.dashboard.Dashboards;
 import dev.skew.observe.dashboard.GrafanaFiles;
+import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class GrafanaDashboardsIT {
 
   private static final Path DIRECTORY = Path.of("target/grafana");
-  private static final Path CHECKSUMS = Path.of("src/test/resources/grafana-checksums.txt");
+  private static final Path CHECKSUMS = Checkout.testResource("grafana-checksums.txt");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @Test

@@ -163,7 +163,7 @@ class DeliveryTest {
   }
 
   private static String resource(String name) throws IOException {
-    return Files.readString(Checkout.path("simulator/src/test/resources/alert-cases", name));
+    return Files.readString(Checkout.testResource("alert-cases", name));
   }
 
   private static Routing read(String text) throws BadFileException {

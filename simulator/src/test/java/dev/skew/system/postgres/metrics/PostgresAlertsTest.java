@@ -13,6 +13,7 @@ import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.Tunings;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.testkit.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ class PostgresAlertsTest {
 
   @Test
   void theBuiltInAlertsFire() throws Exception {
-    Path file = Path.of("../scenarios/rules/postgres.yml");
+    Path file = Checkout.path("scenarios/rules/postgres.yml");
     RuleSet rules = Tunings.read(Files.readString(file), Routing.usual());
     List<String> fired = new ArrayList<>(fire(rules, BUILT_IN));
     String edit = "chaos patroni edit-config --set postgresql.parameters.max_connections=200";

@@ -52,7 +52,7 @@ class SlackTest {
   @ParameterizedTest
   @CsvSource({"rich-text, 2", "fallback-and-blocks, 2", "edited, 2", "quoted-again, 3"})
   void theCrashIsReadOnce(String name, int count) throws Exception {
-    Path path = Checkout.path("simulator/src/test/resources/timelines/slack-" + name + ".json");
+    Path path = Checkout.testResource("timelines/slack-" + name + ".json");
 
     List<Row> rows =
         read(TimelineFile.decodeAll("a", Files.readAllBytes(path), null)).get(0).rows();

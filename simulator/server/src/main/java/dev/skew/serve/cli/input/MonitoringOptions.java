@@ -20,7 +20,6 @@ import dev.skew.rehearse.tune.rule.Lookback;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
-import dev.skew.runs.input.CourseLayout;
 import dev.skew.runs.input.CourseLayout.Part;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;

@@ -14,8 +14,7 @@ final class ObjectsScenario {
 
   private static String read() {
     try {
-      return Files.readString(
-          Checkout.path("simulator/src/test/resources/kubernetes-objects.yaml"));
+      return Files.readString(Checkout.testResource("kubernetes-objects.yaml"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,0 +1,25 @@
+package dev.skew.serve.cli.assess;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cli.Terminal;
+import dev.skew.serve.cli.Terminal.Answer;
+import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.testkit.Checkout;
+import org.junit.jupiter.api.Test;
+
+class MaturityCommandTest {
+  @Test
+  void scoresTheExampleAnswersWithoutAServer() {
+    Answer answer =
+        new Terminal(new Simulation())
+            .type("maturity", "--answers", Checkout.path("docs/answers.yaml").toString());
+
+    assertThat(answer.exitCode()).as(answer.err()).isEqualTo(ExitCode.MET);
+    assertThat(answer.out())
+        .startsWith("6 of 75 points: largely unprepared")
+        .contains("self-assessed: implemented for critical systems")
+        .contains("next point: reach the level \"implemented for all systems\"");
+  }
+}

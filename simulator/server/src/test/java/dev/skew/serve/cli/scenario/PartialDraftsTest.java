@@ -1,0 +1,85 @@
+package dev.skew.serve.cli.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpHandler;
+import dev.skew.alerts.history.ScriptedServer;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.metrics.Analysis;
+import dev.skew.rehearse.incident.metrics.MetricsDump;
+import dev.skew.testkit.Checkout;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A draft from partial responses says so, in the terminal and in its file. */
+class PartialDraftsTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+/query       | "warnings":["store eu-1 is down"]         | true
+/query_range | "isPartial":true                          | true
+/values      | "warnings":["store eu-1 is down"]         | true
+/query       | "warnings":["PromQL info: not a counter"] | false
+""")
+  void initAsksFirstAboutThem(
+      String route, String field, boolean isPartial, @TempDir Path directory) throws IOException {
+    InitProject project = new InitProject(directory);
+    HttpHandler prometheus =
+        exchange -> {
+          String path = exchange.getRequestURI().getPath();
+          String body =
+              "{\"status\":\"success\",\"data\":%s%s}"
+                  .formatted(data(path), path.endsWith(route) ? "," + field : "");
+          ScriptedServer.reply(200, body).handle(exchange);
+        };
+    try (ScriptedServer server = new ScriptedServer(prometheus)) {
+      String output = project.init("http://" + server.address());
+
+      assertThat(output.contains("1. The server's responses were partial"))
+          .as(output)
+          .isEqualTo(isPartial);
+      assertThat(project.scenario().contains("were partial")).isEqualTo(isPartial);
+    }
+  }
+
+  private static String data(String path) {
+    return path.endsWith("/values")
+        ? "[\"http_requests_total\",\"go_goroutines\"]"
+        :
+"""
+{"resultType":"matrix","result":[
+  {"metric":{"job":"web","instance":"a","code":"200"},"values":[[0,"0"],[60,"300"]]}]}
+""";
+  }
+
+  @Test
+  void importListsThemAsItsFirstAssumption() throws Exception {
+    String saved;
+    try (var file =
+        new GZIPInputStream(
+            Files.newInputStream(Checkout.testResource("incidents/real-etcd/incident.json.gz")))) {
+      saved = new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    }
+    byte[] partial =
+        saved.replaceFirst("\\{", "{\"isPartial\":true,").getBytes(StandardCharsets.UTF_8);
+    Analysis analysis = Analysis.of(MetricsDump.read("incident.json", partial));
+
+    Draft draft = Draft.of(new Timeline("", List.of())).withMetrics(analysis, analysis.findings());
+
+    assertThat(draft.scenario().assumptions().get(0))
+        .startsWith("The metrics may be incomplete")
+        .isIn(analysis.notes());
+  }
+}

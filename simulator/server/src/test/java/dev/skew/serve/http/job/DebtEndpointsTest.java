@@ -1,0 +1,89 @@
+package dev.skew.serve.http.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.serve.http.RunningServer;
+import dev.skew.testkit.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DebtEndpointsTest {
+
+  private RunningServer server;
+
+  @BeforeAll
+  void start(@TempDir Path directory) {
+    server = new RunningServer(directory, "");
+  }
+
+  @AfterAll
+  void stop() {
+    server.close();
+  }
+
+  private JsonNode submit(Map<String, ?> request) {
+    return server.post("/api/debts", new ObjectMapper().valueToTree(request).toString());
+  }
+
+  @Test
+  void aDecisionIsPricedAsOnTheCommandLine() throws IOException {
+    assertThat(server.get("/api/debts").get("decisions").findValuesAsText("name"))
+        .contains("trust-database-timestamp");
+    String decision =
+        Files.readString(Checkout.path("scenarios/debt/trust-database-timestamp.yml"));
+    String debt =
+        "/api/debts/" + submit(Map.of("decision", decision, "lastSeed", 2)).get("id").asText();
+
+    JsonNode status = server.awaitJob(debt);
+
+    assertThat(status.get("done").asInt()).isEqualTo(4);
+    JsonNode ledger = status.get("ledger");
+    assertThat(ledger.get("seeds").asInt()).isEqualTo(2);
+    assertThat(ledger.at("/without/lostUpdates/high").asDouble()).isZero();
+    assertThat(ledger.at("/with/lostUpdates/mean").asDouble()).isPositive();
+  }
+
+  @Test
+  void canceledJobReturnsItsPartialResult() {
+    String debt =
+        "/api/debts/"
+            + submit(Map.of("decision", "carts-last-write-wins", "lastSeed", 1000))
+                .get("id")
+                .asText();
+
+    assertThat(server.send("DELETE", debt, "", "").statusCode()).isEqualTo(200);
+    JsonNode status = server.awaitJob(debt);
+
+    assertThat(status.get("runs").asInt()).isEqualTo(2000);
+    assertThat(status.get("done").asInt()).isLessThan(2000);
+  }
+
+  @Test
+  void invalidRequestsAreExplained() {
+    assertThat(submit(Map.of("decision", "carts-last-write-win")).get("detail").asText())
+        .isEqualTo("unknown decision 'carts-last-write-win'; did you mean carts-last-write-wins?");
+    assertThat(submit(Map.of()).get("detail").asText()).startsWith("decision is required");
+    assertThat(submit(Map.of("decision", "a:\n- b")).get("problems").toString())
+        .contains("missing key scenario");
+    assertThat(
+            submit(Map.of("decision", "carts-last-write-wins", "scenario", "truth-crisis"))
+                .get("problems")
+                .toString())
+        .contains("is changed by the decision but not set in the scenario");
+    assertThat(
+            submit(Map.of("decision", "carts-last-write-wins", "lastSeed", 1))
+                .get("detail")
+                .asText())
+        .contains("expected 2 to ");
+  }
+}
