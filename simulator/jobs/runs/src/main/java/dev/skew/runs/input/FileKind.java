@@ -30,7 +30,7 @@ public enum FileKind {
   /** A decision for the truth debt ledger to price. */
   DECISION,
   RUNBOOK,
-  /** The manifest of a {@link Project}, which only its name identifies. */
+  /** The manifest of a project, which only its name identifies. */
   PROJECT;
 
   private static final Pattern KEY =

@@ -17,6 +17,7 @@ import dev.skew.runs.report.UserImpact;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.runs.result.FinishedRun;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -25,6 +25,7 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
+import dev.skew.setup.project.Project;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.DrillFiles;
 import dev.skew.world.fault.Quantities;

@@ -3,6 +3,7 @@ package dev.skew.serve.cli.input;
 import dev.skew.runs.input.RuleDirectory;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
+import dev.skew.setup.project.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -25,7 +25,7 @@ import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
-import dev.skew.serve.cli.input.Project;
+import dev.skew.setup.project.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

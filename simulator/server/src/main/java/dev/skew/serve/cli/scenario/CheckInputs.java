@@ -6,7 +6,7 @@ import dev.skew.runs.input.FileKind;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleDirectory;
 import dev.skew.serve.cli.input.CourseReader;
-import dev.skew.serve.cli.input.Project;
+import dev.skew.setup.project.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -14,7 +14,7 @@ import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
-import dev.skew.serve.cli.input.Project;
+import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

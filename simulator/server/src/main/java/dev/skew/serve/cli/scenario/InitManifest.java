@@ -5,7 +5,7 @@ import dev.skew.rehearse.init.Notes;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleDirectory;
-import dev.skew.serve.cli.input.Project;
+import dev.skew.setup.project.Project;
 import dev.skew.setup.read.Documents;
 import dev.skew.setup.read.Inputs;
 import java.io.IOException;

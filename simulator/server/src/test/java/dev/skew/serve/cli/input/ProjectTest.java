@@ -8,6 +8,7 @@ import dev.skew.runs.input.FileKind;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.scenario.InitProject;
+import dev.skew.setup.project.Project;
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.skew.serve.cli.input;
+package dev.skew.setup.project;
 
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlText;
@@ -37,7 +37,7 @@ public record Project(
   /**
    * Empty if the directory is no project.
    *
-   * @param directory the working directory, which is {@code Services.directory()} in a command
+   * @param directory the working directory
    * @throws BadInputException if the manifest is invalid, or the names are ambiguous
    */
   public static Optional<Project> find(Path directory) {
