@@ -1,26 +1,44 @@
 package dev.skew.alerts.backtest;
 
 /** Bounds the estimated heap of samples and results. */
-public record MemoryLimit(long limitBytes, long usedBytes) {
+public record MemoryLimit(long limitBytes, long usedBytes, Pool pool) {
+
+  /** The memory from which the limit is taken. */
+  public interface Pool {
+
+    /** The whole heap, for a process that runs one job. */
+    Pool HEAP =
+        () ->
+            "enlarge the Java heap, half of which is the limit, for example with SKEW_JAVA_OPTS=-Xmx8g";
+
+    /** How a user gets a higher limit, as an instruction. */
+    String remedy();
+
+    /** Learns the bytes in use. A shared pool throws a {@link HistoryException} if it is full. */
+    default void reserve(long totalBytes) {}
+  }
+
+  public MemoryLimit(long limitBytes, long usedBytes) {
+    this(limitBytes, usedBytes, Pool.HEAP);
+  }
+
   /** Half of the heap. The other half is for queries. */
   public static MemoryLimit ofHeap() {
     return new MemoryLimit(Runtime.getRuntime().maxMemory() / 2, 0);
   }
 
   public MemoryLimit using(long bytes) {
-    return new MemoryLimit(limitBytes, usedBytes + bytes);
+    return new MemoryLimit(limitBytes, usedBytes + bytes, pool);
   }
 
   /** Throws a {@link HistoryException} unless this many more bytes fit. */
   public void require(long bytes, String subject) {
     if (usedBytes + bytes > limitBytes) {
       throw new HistoryException(
-          subject
-              + ": history exceeds the memory limit of "
-              + (limitBytes >> 20)
-              + " MiB (half of the Java heap); use a shorter range or fewer rules, or enlarge the"
-              + " heap, for example with SKEW_JAVA_OPTS=-Xmx8g");
+          "%s: history exceeds the memory limit of %d MiB; use a shorter range or fewer rules, or %s"
+              .formatted(subject, limitBytes >> 20, pool.remedy()));
     }
+    pool.reserve(usedBytes + bytes);
   }
 
   /** A decoded sample takes 16 bytes, in arrays that grow by doubling and may be copied once. */

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends one request with a bound on time and size. Redirects never leave the server's origin. */
 public final class HttpTransport {
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
+
   private static final int MAX_REDIRECTS = 5;
   private static final int MAX_GET_CHARACTERS = 4_000;
   private static final int MAX_BODY_BYTES =
@@ -63,7 +65,7 @@ public final class HttpTransport {
     this.client = (caPem == null ? builder : builder.sslContext(trusting(caPem))).build();
   }
 
-  private static SSLContext trusting(String pem) {
+  private SSLContext trusting(String pem) {
     try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -83,7 +85,8 @@ public final class HttpTransport {
       return context;
     } catch (GeneralSecurityException | IOException e) {
       throw new HistoryException(
-          "--ca-file: no valid certificate; expected PEM text with -----BEGIN CERTIFICATE-----");
+          endpoint.option("ca-file")
+              + ": no valid certificate; expected PEM text with -----BEGIN CERTIFICATE-----");
     }
   }
 
@@ -136,8 +139,11 @@ public final class HttpTransport {
     }
     if (!endpoint.isSameOrigin(target)) {
       throw new HistoryException(
-          "%s: redirects to another origin, %s; if that is a login page, supply credentials, and otherwise use it as --prometheus"
-              .formatted(endpoint, endpoint.sanitize(location.replaceFirst("[?#;].*", ""))));
+          "%s: redirects to another origin, %s; if that is a login page, supply credentials, and otherwise use it as %s"
+              .formatted(
+                  endpoint,
+                  endpoint.sanitize(location.replaceFirst("[?#;].*", "")),
+                  endpoint.urlOption()));
     }
     return target;
   }
@@ -169,8 +175,9 @@ public final class HttpTransport {
           ByteBuffer.wrap(decompress(response.headers(), body.toByteArray())));
     } catch (TimeoutException e) {
       throw new QueryLimitException(
-          "%s: no complete response within %s; check the server or raise --timeout"
-              .formatted(endpoint, Durations.format(timeout.toMillis())),
+          "%s: no complete response within %s; check the server or raise %s"
+              .formatted(
+                  endpoint, Durations.format(timeout.toMillis()), endpoint.option("timeout")),
           QueryLimitException.Limit.TIME);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof QueryLimitException limit) {

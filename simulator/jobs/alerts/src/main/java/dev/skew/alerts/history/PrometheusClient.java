@@ -24,6 +24,9 @@ import javax.net.ssl.SSLException;
 
 /** Calls the query API, retries temporary failures and explains permanent ones. */
 public final class PrometheusClient {
+  public static final int DEFAULT_RETRIES = 3;
+  public static final int MAX_RETRIES = 20;
+
   private static final long FIRST_BACKOFF_MILLIS = 500;
   private static final long MAX_BACKOFF_MILLIS = 30_000;
   private static final long MAX_RETRY_AFTER_MILLIS = 300_000;
@@ -244,8 +247,10 @@ public final class PrometheusClient {
           describe(reply)
               + (endpoint.hasCredentials()
                   ? "; check the credentials"
-                  : "; supply --user or --bearer-token-file")
-              + ", and for a multi-tenant server --header 'X-Scope-OrgID: TENANT'");
+                  : "; supply %s or %s"
+                      .formatted(endpoint.option("user"), endpoint.option("bearer-token-file")))
+              + ", and for a multi-tenant server %s 'X-Scope-OrgID: TENANT'"
+                  .formatted(endpoint.option("header")));
     }
     if (status == 404) {
       throw failure("HTTP 404 for /api/v1/query; check the URL's path prefix, such as /prometheus");
@@ -253,7 +258,8 @@ public final class PrometheusClient {
     if (status / 100 == 2 && response.isEmpty()) {
       throw failure(
           isHtml(reply)
-              ? "returned an HTML page, probably a login page; check the path prefix, or supply --bearer-token-file or --header"
+              ? "returned an HTML page, probably a login page; check the path prefix, or supply %s or %s"
+                  .formatted(endpoint.option("bearer-token-file"), endpoint.option("header"))
               : "returned an invalid or truncated response; check that it is a Prometheus query API");
     }
     if (isLimit(reply) || isTimeout(reply)) {
@@ -280,8 +286,12 @@ public final class PrometheusClient {
     if (e instanceof SSLException && !message.contains("reset")) {
       throw failure(
           message.contains("PKIX path building")
-              ? "the server's certificate is not trusted; supply its CA with --ca-file"
-              : "TLS error: " + message + "; check the URL's scheme and host name, and --ca-file");
+              ? "the server's certificate is not trusted; supply its CA with "
+                  + endpoint.option("ca-file")
+              : "TLS error: "
+                  + message
+                  + "; check the URL's scheme and host name, and "
+                  + endpoint.option("ca-file"));
     }
     return e instanceof ConnectException || e instanceof HttpConnectTimeoutException
         ? "cannot connect"

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A server's base URL and the headers to send to it. Its text form has no credentials. */
 public final class RemoteEndpoint {
@@ -26,6 +27,15 @@ public final class RemoteEndpoint {
       Pattern.compile(
           "(?i)(?<scheme>https?://)(?:(?<user>[^:/?#]*(?::.*)?)@)?(?<base>[^?#@]+)(?:\\?(?<query>[^#]*))?(?:#.*)?");
 
+  /**
+   * A server from the settings of {@code skew serve}.
+   *
+   * @param name replaces its URL in messages and reports
+   * @param settingsPath the prefix of the settings that remedies name
+   */
+  public record Configured(String name, String settingsPath) {}
+
+  private final @Nullable Configured configured;
   private final URI base;
   private final String query;
   private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -33,6 +43,14 @@ public final class RemoteEndpoint {
 
   /** Reads a URL with optional credentials, path prefix and query parameters. */
   public RemoteEndpoint(String url) {
+    this(url, null);
+  }
+
+  /**
+   * @param configured null if the URL is from the command line
+   */
+  public RemoteEndpoint(String url, @Nullable Configured configured) {
+    this.configured = configured;
     Matcher parts = URL.matcher(url.strip());
     if (!parts.matches()) {
       throw invalidUrl();
@@ -57,9 +75,19 @@ public final class RemoteEndpoint {
     }
   }
 
-  private static HistoryException invalidUrl() {
+  /** The flag or the setting with which the user changes an option, such as {@code timeout}. */
+  String option(String name) {
+    return configured == null ? "--" + name : configured.settingsPath() + "." + name;
+  }
+
+  String urlOption() {
+    return option(configured == null ? "prometheus" : "url");
+  }
+
+  private HistoryException invalidUrl() {
     return new HistoryException(
-        "--prometheus: invalid URL; expected http://HOST[:PORT][/PREFIX] or https://HOST[:PORT][/PREFIX]");
+        urlOption()
+            + ": invalid URL; expected http://HOST[:PORT][/PREFIX] or https://HOST[:PORT][/PREFIX]");
   }
 
   private static String decode(String text) {
@@ -81,6 +109,16 @@ public final class RemoteEndpoint {
     header(AUTHORIZATION, "Bearer " + token.strip().replaceFirst("^Bearer ", ""));
   }
 
+  /** Adds a header that is written as {@code NAME:VALUE}. */
+  public void headerLine(String line) {
+    String[] parts = line.split("[:=]", 2);
+    if (parts.length < 2) {
+      throw new HistoryException(
+          option("header") + ": expected NAME:VALUE, such as 'X-Scope-OrgID: team-a'");
+    }
+    header(parts[0].strip(), parts[1].strip());
+  }
+
   public void header(String name, String value) {
     try {
       HttpRequest.newBuilder().header(name, value);
@@ -92,7 +130,8 @@ public final class RemoteEndpoint {
     if (headers.put(name, value) != null) {
       throw new HistoryException(
           isAuthorization
-              ? "credentials are given twice; use only one of the URL, --user, --bearer-token-file and an Authorization header"
+              ? "credentials are given twice; use only one of the URL, %s, %s and an Authorization header"
+                  .formatted(option("user"), option("bearer-token-file"))
               : "header " + name + " is given twice; remove one");
     }
     if (isAuthorization) {
@@ -151,6 +190,6 @@ public final class RemoteEndpoint {
 
   @Override
   public String toString() {
-    return base.toString();
+    return configured == null ? base.toString() : configured.name();
   }
 }

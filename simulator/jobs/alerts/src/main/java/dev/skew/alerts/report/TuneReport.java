@@ -3,6 +3,7 @@ package dev.skew.alerts.report;
 import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.TuningPlan;
 import dev.skew.alerts.advice.UntestedRule;
+import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.lint.DeliveryCheck;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
  * @param plan empty if the user chose the scenarios
  * @param proposal a profile under which more rules can be tested
  * @param commands empty without a map, and on a server
+ * @param examples by fault of the map, the run that shows it best
  */
 public record TuneReport(
     String file,
@@ -41,7 +43,8 @@ public record TuneReport(
     Optional<TuningPlan> plan,
     List<UntestedRule> untested,
     Optional<ProfileProposal> proposal,
-    Optional<MapCommands> commands) {
+    Optional<MapCommands> commands,
+    Map<String, TuningTrial> examples) {
   /** A report that is not detailed has the matrices and names of at most this many groups. */
   static final int MAX_GROUPS = 3;
 
@@ -67,7 +70,8 @@ public record TuneReport(
         untested.isEmpty() || adopts(plan) || tuning.map().isPresent()
             ? Optional.empty()
             : ProfileProposal.find(file.groups(), profile),
-        Optional.empty());
+        Optional.empty(),
+        Map.of());
   }
 
   public TuneReport with(MapCommands other) {
@@ -80,7 +84,13 @@ public record TuneReport(
         plan,
         untested,
         proposal,
-        Optional.of(other));
+        Optional.of(other),
+        examples);
+  }
+
+  public TuneReport withExamples(Map<String, TuningTrial> runs) {
+    return new TuneReport(
+        file, findings, tuning, gateResults, isRouted, plan, untested, proposal, commands, runs);
   }
 
   /** A plan that has adopted names already tests what a proposed profile would. */

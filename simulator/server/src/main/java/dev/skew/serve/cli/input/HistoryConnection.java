@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.input;
 
+import dev.skew.alerts.history.HistoryTime;
 import dev.skew.alerts.history.HttpTransport;
 import dev.skew.alerts.history.PrometheusClient;
 import dev.skew.alerts.history.RemoteEndpoint;
@@ -21,8 +22,8 @@ public final class HistoryConnection {
   private static final String USER = "SKEW_PROMETHEUS_USER";
   private static final String PASSWORD = "SKEW_PROMETHEUS_PASSWORD";
   private static final String TOKEN = "SKEW_PROMETHEUS_TOKEN";
-  private static final int DEFAULT_RETRIES = 3;
-  private static final int MAX_RETRIES = 20;
+  private static final int DEFAULT_RETRIES = PrometheusClient.DEFAULT_RETRIES;
+  private static final int MAX_RETRIES = PrometheusClient.MAX_RETRIES;
 
   @Option(
       names = "--user",
@@ -82,19 +83,14 @@ public final class HistoryConnection {
           "--retries must be between 0 and " + MAX_RETRIES + ", got " + retries);
     }
     RemoteEndpoint endpoint = new RemoteEndpoint(url);
-    for (String header : headers) {
-      String[] parts = header.split("[:=]", 2);
-      if (parts.length < 2) {
-        throw new BadInputException(
-            "--header: expected NAME:VALUE, such as 'X-Scope-OrgID: team-a'");
-      }
-      endpoint.header(parts[0].strip(), parts[1].strip());
-    }
+    headers.forEach(endpoint::headerLine);
     authenticate(endpoint, environment);
     HttpTransport transport =
         new HttpTransport(
             endpoint,
-            Duration.ofMillis(HistoryTime.duration("--timeout", timeout == null ? "1m" : timeout)),
+            timeout == null
+                ? HttpTransport.DEFAULT_TIMEOUT
+                : Duration.ofMillis(HistoryTime.duration("--timeout", timeout)),
             caFile == null ? null : InputFiles.text(caFile, "a certificate file"));
     return new PrometheusClient(
         transport,

@@ -2,6 +2,7 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.alerts.backtest.MemoryLimit;
 import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.history.HistoryTime;
 import dev.skew.alerts.history.MetricsDownload;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.incident.fit.Fit;
@@ -16,7 +17,6 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.HistoryConnection;
-import dev.skew.serve.cli.input.HistoryTime;
 import dev.skew.serve.cli.input.MatchOption;
 import java.io.IOException;
 import java.io.InputStream;

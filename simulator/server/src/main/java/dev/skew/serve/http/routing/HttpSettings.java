@@ -2,6 +2,7 @@ package dev.skew.serve.http.routing;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import dev.skew.serve.history.HistorySources;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ public record HttpSettings(
     String runbooks,
     String alertmanager,
     String alertmanagerToken,
+    HistorySources historySources,
     Limits limits,
     Map<Quotas.Kind, Integer> quotas) {
 
@@ -54,6 +56,7 @@ public record HttpSettings(
         skew.getString("runbooks"),
         skew.getString("alertmanager"),
         skew.getString("alertmanager-token"),
+        HistorySources.of(skew),
         new Limits(
             limits.getInt("sandboxes"),
             limits.getInt("nodes"),

@@ -1,5 +1,7 @@
 package dev.skew.serve.http.routing;
 
+import dev.skew.alerts.backtest.HistoryException;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.journal.JournalUnavailableException;
 import dev.skew.serve.people.People;
@@ -300,6 +302,12 @@ public final class RequestRouter {
             case BROKEN -> StatusCodes.INTERNAL_SERVER_ERROR;
           },
           String.valueOf(sandboxError.getMessage()));
+    }
+    if (cause instanceof BadInputException badInput) {
+      return HttpProblem.badRequest(badInput).with("problems", badInput.problems());
+    }
+    if (cause instanceof HistoryException unreadable) {
+      return HttpProblem.badRequest(unreadable);
     }
     if (cause instanceof JournalUnavailableException) {
       return new HttpProblem(StatusCodes.SERVICE_UNAVAILABLE, String.valueOf(cause.getMessage()));

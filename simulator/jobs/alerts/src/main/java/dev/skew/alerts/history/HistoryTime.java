@@ -1,11 +1,13 @@
-package dev.skew.serve.cli.input;
+package dev.skew.alerts.history;
 
 import dev.skew.alerts.backtest.TimeRange;
 import dev.skew.observe.promql.Durations;
 import dev.skew.runs.input.BadInputException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.DateTimeException;
 import java.time.Duration;
-import picocli.CommandLine.TypeConversionException;
+import java.time.OffsetDateTime;
 
 /** Reads the absolute and relative times of the history options. */
 public final class HistoryTime {
@@ -25,7 +27,7 @@ public final class HistoryTime {
       }
       throw new BadInputException(
           location + ": '" + text + "' is out of range; Unix timestamps are in seconds");
-    } catch (DateTimeException | IllegalArgumentException | TypeConversionException e) {
+    } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
       throw new BadInputException(
           location
               + ": '"
@@ -47,10 +49,12 @@ public final class HistoryTime {
           text.length() == 10
               ? text + "T00:00"
               : text.replaceFirst(" ?UTC$", "Z").replace(' ', 'T');
-      return QueryTime.parse(time.matches(".{11}[\\d:.]+") ? time + "Z" : time).millis();
+      return OffsetDateTime.parse(time.matches(".{11}[\\d:.]+") ? time + "Z" : time)
+          .toInstant()
+          .toEpochMilli();
     }
     return text.matches("[\\d.]+")
-        ? QueryTime.parse(text).millis()
+        ? new BigDecimal(text).movePointRight(3).setScale(0, RoundingMode.HALF_UP).longValueExact()
         : nowMillis - Durations.parse(text.replaceFirst("^(now)? *- *", ""));
   }
 

@@ -1,4 +1,4 @@
-package dev.skew.serve.cli.input;
+package dev.skew.alerts.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

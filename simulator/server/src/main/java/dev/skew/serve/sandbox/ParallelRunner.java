@@ -1,0 +1,35 @@
+package dev.skew.serve.sandbox;
+
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+
+/**
+ * Runs the simulations of one job side by side while the memory budget has room for them, and
+ * otherwise one at a time. A full server therefore slows a job down, but does not fail it.
+ */
+public final class ParallelRunner implements SimulationRunner {
+
+  private final SimulationRunner simulation;
+  private final MemoryBudget budget;
+
+  public ParallelRunner(SimulationRunner simulation, MemoryBudget budget) {
+    this.simulation = simulation;
+    this.budget = budget;
+  }
+
+  @Override
+  public Report run(RunRequest request, RunListener listener) {
+    try (MemoryBudget.Lease lease = budget.leaseForReplay()) {
+      boolean hasRoom =
+          lease.resize(MemoryEstimate.initialBytes(request.scenario()), true).isEmpty();
+      if (hasRoom) {
+        return simulation.run(request, listener);
+      }
+    }
+    synchronized (this) {
+      return simulation.run(request, listener);
+    }
+  }
+}
