@@ -33,12 +33,12 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.report.AlertWarnings;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Until;
-import dev.skew.serve.cli.input.AlertWarnings;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
@@ -280,7 +280,7 @@ public final class ImportCommand extends CliCommand {
         new Listeners(List.of(input.withComparison(request, monitoring), recorder, warnings));
     Report report = RunSelection.simulate(request, listener, services, console);
     if (options.customizesAlerting(input)) {
-      warnings.print(console, report.virtualNanos());
+      warnings.messages(report.virtualNanos()).forEach(console::warn);
     }
     // A built-in scenario compresses time, so its times cannot agree with the record.
     Optional<ReplayCheck> check =

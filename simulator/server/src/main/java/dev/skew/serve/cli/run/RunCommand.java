@@ -10,6 +10,7 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.report.AlertWarnings;
 import dev.skew.runs.report.RunOverview;
 import dev.skew.runs.report.RunPage;
 import dev.skew.runs.report.UserImpact;
@@ -26,7 +27,6 @@ import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.AlertAndExportOptions;
-import dev.skew.serve.cli.input.AlertWarnings;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.SystemPlan;
@@ -236,7 +236,7 @@ public final class RunCommand extends CliCommand {
           monitoring.get(), run.report().scenario(), seeds.single, console);
     }
     if (warnings.isPresent()) {
-      warnings.get().print(console, run.report().virtualNanos());
+      warnings.get().messages(run.report().virtualNanos()).forEach(console::warn);
     }
     if (isSummary) {
       summarize(run, overview.orElseThrow());

@@ -1,4 +1,4 @@
-package dev.skew.serve.cli.input;
+package dev.skew.runs.report;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.meter.Sentences;
@@ -10,7 +10,6 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.serve.cli.console.Console;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,7 +29,7 @@ public record AlertWarnings(
     return List.of(errors);
   }
 
-  public void print(Console console, long endNanos) {
+  public List<String> messages(long endNanos) {
     AlertAudit audit = new AlertAudit(monitoring, config, errors, endNanos);
     Set<String> warnings =
         new LinkedHashSet<>(hasUserRules ? untested(config, audit::untested) : List.of());
@@ -38,7 +37,7 @@ public record AlertWarnings(
         .filter(AlertDelivery::isBlocked)
         .forEach(each -> warnings.add(each.message()));
     warnings.addAll(audit.routingWarnings());
-    warnings.forEach(console::warn);
+    return List.copyOf(warnings);
   }
 
   /** One warning for each of the first alerts that have a reason why they were not tested. */

@@ -1,8 +1,7 @@
-package dev.skew.serve.cli.input;
+package dev.skew.runs.input;
 
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
-import dev.skew.runs.input.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
 
