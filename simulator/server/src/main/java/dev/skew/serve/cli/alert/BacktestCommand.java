@@ -10,11 +10,11 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.input.ProfileOption;
-import dev.skew.serve.cli.input.RuleFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ public final class BacktestCommand extends CliCommand {
     RuleFiles files =
         RuleFiles.read(
             rules, Model.DEFAULT, new RuleFile.Dialect(settings.mode(), settings.intervalMillis()));
-    files.printNotes(console);
+    files.reportNotes(console::note, console::warn);
     List<RuleGroup> groups = files.groups();
     if (groups.stream()
         .flatMap(group -> group.rules().stream())

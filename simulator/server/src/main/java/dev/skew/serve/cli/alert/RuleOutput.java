@@ -6,7 +6,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.serve.cli.input.RuleFiles;
+import dev.skew.runs.input.RuleFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -12,9 +12,9 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.FileKind;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleDirectory;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.input.RuleFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ public final class TestRulesCommand extends CliCommand {
     RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());
     RuleFiles rules =
         paths.isEmpty() ? RuleFiles.NONE : RuleFiles.read(paths, Model.DEFAULT, dialect);
-    rules.printNotes(console);
+    rules.reportNotes(console::note, console::warn);
     return tests.run(rules.groups(), rules.merged().skipped());
   }
 

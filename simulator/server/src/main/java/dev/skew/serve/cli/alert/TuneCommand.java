@@ -19,13 +19,13 @@ import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.Threads;
-import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.setup.project.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -422,7 +422,7 @@ public final class TuneCommand extends CliCommand {
             .map(own -> RuleFiles.onSystem(paths, own.scenario()))
             .orElseGet(
                 () -> RuleFiles.read(paths, selection.model(), selection.profile().dialect()));
-    files.printNotes(console);
+    files.reportNotes(console::note, console::warn);
     return files;
   }
 }

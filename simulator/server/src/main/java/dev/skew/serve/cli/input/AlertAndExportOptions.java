@@ -12,6 +12,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.report.AlertWarnings;
 import dev.skew.runs.report.RunOverview;
 import dev.skew.runs.report.UserImpact;

@@ -20,6 +20,7 @@ import dev.skew.runs.input.CourseLayout.Part;
 import dev.skew.runs.input.FileKind;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleDirectory;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.training.course.Course;

@@ -11,6 +11,7 @@ import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RuleFiles;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -22,6 +22,7 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
 import dev.skew.runs.input.CourseLayout.Part;
 import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
@@ -163,7 +164,7 @@ public final class MonitoringOptions {
   /** Omits the warnings that depend on the timeline and the history. */
   private RuleFiles rulesInAnyRun(Scenario scenario, Console console) {
     RuleFiles files = readRules(rules, scenario);
-    files.printNotes(console);
+    files.reportNotes(console::note, console::warn);
     if (!rules.isEmpty()) {
       profileWarnings(files.groups(), scenario).forEach(console::warn);
     }
@@ -315,7 +316,7 @@ public final class MonitoringOptions {
     profile.value().source().ifPresent(source -> fields.put("profile", source.text()));
     if (!rules.isEmpty()) {
       RuleFiles files = RuleFiles.read(rules, Model.DEFAULT, profile.value().dialect());
-      files.printNotes(console);
+      files.reportNotes(console::note, console::warn);
       fields.put("rules", files.files().stream().map(this::requestItem).toList());
     }
     routingSource().ifPresent(source -> fields.put("routing", source.text()));

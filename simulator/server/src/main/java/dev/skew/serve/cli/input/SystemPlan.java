@@ -6,6 +6,7 @@ import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.Console;
 import java.util.Optional;

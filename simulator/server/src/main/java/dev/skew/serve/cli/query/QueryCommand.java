@@ -16,6 +16,7 @@ import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -23,7 +24,6 @@ import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.OpenMetricsFile;
 import dev.skew.serve.cli.input.QueryTime;
-import dev.skew.serve.cli.input.RuleFiles;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.Telemetry;
 import dev.skew.serve.cli.server.RemoteOptions;
@@ -243,7 +243,7 @@ public final class QueryCommand extends CliCommand {
     }
     MonitoringProfile evaluation = mode == null ? profile : profile.withMode(mode);
     RuleFiles rules = RuleFiles.read(options.rulePaths(), Model.DEFAULT, evaluation.dialect());
-    rules.printNotes(console);
+    rules.reportNotes(console::note, console::warn);
     long spanMillis = samples.lastMillis() - samples.firstMillis();
     if (rules.groups().stream()
         .anyMatch(group -> spanMillis / group.intervalMillis() > MAX_EVALUATIONS)) {

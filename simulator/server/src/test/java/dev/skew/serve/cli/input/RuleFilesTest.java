@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.FileKind;
+import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.Terminal;
 import dev.skew.serve.cli.Terminal.Answer;
 import dev.skew.testkit.Checkout;

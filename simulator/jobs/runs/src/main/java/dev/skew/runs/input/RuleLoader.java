@@ -1,12 +1,8 @@
-package dev.skew.serve.cli.input;
+package dev.skew.runs.input;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.catalog.EntryKind;
-import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.FileKind;
-import dev.skew.runs.input.InputFiles;
-import dev.skew.runs.input.RuleDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package dev.skew.serve.cli.input;
+package dev.skew.runs.input;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.PlainRules;
@@ -13,13 +13,11 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.file.OutputFile;
-import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.InputFiles;
-import dev.skew.serve.cli.console.Console;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -42,7 +40,7 @@ public record RuleFiles(
     }
   }
 
-  RuleFiles(List<Path> paths, List<RuleGroup> groups, Model model) {
+  public RuleFiles(List<Path> paths, List<RuleGroup> groups, Model model) {
     this(paths, groups, model, List.of(), List.of());
   }
 
@@ -78,11 +76,11 @@ public record RuleFiles(
     return files.stream().map(file -> new RuleSource(file.rules().name(), file.text())).toList();
   }
 
-  /** Prints the notes and the skipped rules to standard error. */
-  public void printNotes(Console console) {
+  /** Reports the notes, and a warning for each skipped rule. */
+  public void reportNotes(Consumer<Object> note, Consumer<Object> warning) {
     RuleFile all = merged();
-    all.notes().forEach(console::note);
-    all.skipped().forEach(console::warn);
+    all.notes().forEach(note);
+    all.skipped().forEach(warning);
   }
 
   /** Reads an Alertmanager configuration. */
@@ -90,7 +88,7 @@ public record RuleFiles(
     return routing(new SourceText(file.toString(), InputFiles.routingText(file)));
   }
 
-  static Routing routing(SourceText file) {
+  public static Routing routing(SourceText file) {
     try {
       return Routing.read(file.name(), file.text());
     } catch (BadFileException e) {
@@ -102,7 +100,7 @@ public record RuleFiles(
    * Writes a promtool unit test of the rules' results in a run. Built-in rules, and rules that
    * promtool cannot load unchanged, are written to plain rule files in the same directory.
    */
-  void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn) {
+  public void writeTest(ScrapedRun run, Path target, UnaryOperator<String> adaptBuiltIn) {
     Path directory = target.toAbsolutePath().normalize().getParent();
     List<String> names = new ArrayList<>();
     List<RuleGroup> tested;
