@@ -16,7 +16,7 @@ final class FileRules {
       List.of(
           "runs.file.OutputFile",
           // They open only a lock file.
-          "serve.agent.ResultsFile",
+          "training.exam.ResultsFile",
           "serve.cli.connect.ToolFiles",
           "serve.journal.FileJournal",
           // They write scratch files in the temporary directory.

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.ClaimReader;
+import dev.skew.training.exam.Refusal;
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.TypeRef;
 import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;

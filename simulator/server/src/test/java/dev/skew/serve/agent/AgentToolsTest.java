@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.text.JsonText;
+import dev.skew.training.Play;
+import dev.skew.training.Scoreboard;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.Responder;
+import dev.skew.training.exam.Exam;
+import dev.skew.training.exam.Refusal;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

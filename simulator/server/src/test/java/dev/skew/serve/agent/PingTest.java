@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.testkit.Poll;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
+import dev.skew.training.exam.Exam;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,8 +1,10 @@
 package dev.skew.runs.input;
 
+import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.catalog.ScenarioBase;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -115,5 +117,15 @@ public final class InputFiles {
     return message == null || message.equals(file.toString())
         ? "cannot be opened (" + e.getClass().getSimpleName() + ")"
         : message;
+  }
+
+  /** Reads a monitoring profile from a file or by its built-in name. */
+  public static MonitoringProfile profile(Path file) {
+    try {
+      return MonitoringProfile.read(
+          file.toString(), text(file, EntryKind.PROFILE, "a monitoring profile"));
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems());
+    }
   }
 }

@@ -17,7 +17,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -76,11 +75,11 @@ public record RuleFiles(
     return files.stream().map(file -> new RuleSource(file.rules().name(), file.text())).toList();
   }
 
-  /** Reports the notes, and a warning for each skipped rule. */
-  public void reportNotes(Consumer<Object> note, Consumer<Object> warning) {
+  /** Prints the notes, and a warning for each skipped rule. */
+  public void printNotes(InputMessages messages) {
     RuleFile all = merged();
-    all.notes().forEach(note);
-    all.skipped().forEach(warning);
+    all.notes().forEach(messages::note);
+    all.skipped().forEach(messages::warn);
   }
 
   /** Reads an Alertmanager configuration. */

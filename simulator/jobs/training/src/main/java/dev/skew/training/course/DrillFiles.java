@@ -33,6 +33,10 @@ public record DrillFiles(
     dashboards = List.copyOf(dashboards);
   }
 
+  public DrillFiles withRules(List<SourceText> others) {
+    return new DrillFiles(others, routing, profile, runbooks, dashboards);
+  }
+
   /** The scenario with this profile. */
   public Scenario applyTo(Scenario scenario) throws BadFileException {
     return profile.isEmpty()

@@ -10,6 +10,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
@@ -88,7 +89,7 @@ public final class BacktestCommand extends CliCommand {
     RuleFiles files =
         RuleFiles.read(
             rules, Model.DEFAULT, new RuleFile.Dialect(settings.mode(), settings.intervalMillis()));
-    files.reportNotes(console::note, console::warn);
+    files.printNotes(console);
     List<RuleGroup> groups = files.groups();
     if (groups.stream()
         .flatMap(group -> group.rules().stream())
@@ -114,7 +115,7 @@ public final class BacktestCommand extends CliCommand {
     if (profile == null) {
       return source.settings(null, intervalMillis, console);
     }
-    RuleFile.Dialect dialect = ProfileOption.read(profile).dialect();
+    RuleFile.Dialect dialect = InputFiles.profile(profile).dialect();
     return source.settings(
         dialect.mode(),
         Objects.requireNonNullElse(intervalMillis, dialect.intervalMillis()),

@@ -92,7 +92,7 @@ public final class TestRulesCommand extends CliCommand {
     RuleFile.Dialect dialect = new RuleFile.Dialect(mode, tests.intervalMillis());
     RuleFiles rules =
         paths.isEmpty() ? RuleFiles.NONE : RuleFiles.read(paths, Model.DEFAULT, dialect);
-    rules.reportNotes(console::note, console::warn);
+    rules.printNotes(console);
     return tests.run(rules.groups(), rules.merged().skipped());
   }
 

@@ -422,7 +422,7 @@ public final class TuneCommand extends CliCommand {
             .map(own -> RuleFiles.onSystem(paths, own.scenario()))
             .orElseGet(
                 () -> RuleFiles.read(paths, selection.model(), selection.profile().dialect()));
-    files.reportNotes(console::note, console::warn);
+    files.printNotes(console);
     return files;
   }
 }

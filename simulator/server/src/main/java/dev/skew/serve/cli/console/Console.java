@@ -3,6 +3,7 @@ package dev.skew.serve.cli.console;
 import com.google.errorprone.annotations.FormatMethod;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.shell.ShellAnswer;
+import dev.skew.runs.input.InputMessages;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Locale;
@@ -24,7 +25,8 @@ public record Console(
     boolean colors,
     boolean isLive,
     boolean isInteractive,
-    int columns) {
+    int columns)
+    implements InputMessages {
 
   private static final String CLEAR_LINE = "\r\u001b[K";
 
@@ -75,10 +77,12 @@ public record Console(
     JsonResults.print(out, fields);
   }
 
+  @Override
   public void note(Object message) {
     err.println("note: " + message);
   }
 
+  @Override
   public void warn(Object message) {
     err.println("warning: " + message);
   }

@@ -22,13 +22,15 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.RunProgress;
 import dev.skew.serve.cli.console.TextOrJson;
-import dev.skew.serve.cli.input.CourseReader;
 import dev.skew.serve.cli.input.InputRun;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.RecordingFile;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.Responder;
+import dev.skew.training.input.CourseReader;
+import dev.skew.training.input.IncidentSource;
 import dev.skew.training.review.Review;
 import dev.skew.training.review.ReviewJson;
 import dev.skew.training.review.ReviewMarkdown;
@@ -154,6 +156,9 @@ public final class DrillCommand extends CliCommand {
     List<String> historyWarnings = options.deferHistoryWarnings();
     ScenarioFile file = scenarioFile();
     CourseDrill own = file == null ? null : generates ? generated() : ownDrill(file);
+    if (own != null) {
+      options.overrides().lookbackWarning(own).ifPresent(historyWarnings::add);
+    }
     InputRun input =
         options.apply(
             file == null ? recorded() : run(own == null ? file.scenario() : own.scenario()),
@@ -190,17 +195,20 @@ public final class DrillCommand extends CliCommand {
 
   /** The incident has a seed of its own, which replaces that of the option. */
   private CourseDrill generated() {
-    IncidentSource.Generated incident =
-        IncidentSource.read(Objects.requireNonNull(scenario), model.value(), options, console)
-            .generate(seed == null ? 1 : seed, Set.of(), fault);
+    IncidentSource source =
+        IncidentSource.read(
+            Objects.requireNonNull(scenario), model.value(), options.overrides(), console);
+    Assignment incident =
+        TrainCommand.generate(source, seed == null ? 1 : seed, Set.of(), fault, console);
     seed = incident.seed();
     return incident.drill();
   }
 
   /** The drill with its team's files; null for a built-in name or another kind of scenario. */
   private @Nullable CourseDrill ownDrill(ScenarioFile file) {
-    return file.file().equals(scenario) && CourseReader.playsInCourse(file, options, console)
-        ? CourseReader.drill(file, options, console)
+    return file.file().equals(scenario)
+            && CourseReader.playsInCourse(file, options.overrides(), console)
+        ? CourseReader.drill(file, options.overrides(), console)
         : null;
   }
 

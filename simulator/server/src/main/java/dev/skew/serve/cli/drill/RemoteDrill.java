@@ -9,12 +9,12 @@ import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.input.CourseReader;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.DrillFiles;
+import dev.skew.training.input.CourseReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -90,9 +90,10 @@ final class RemoteDrill {
     ScenarioFile file = Files.exists(scenario) ? ScenarioFile.read(scenario, model) : null;
     Map<String, Object> fields = new HashMap<>();
     fields.put("scenario", file == null ? scenario.toString() : file.text());
-    if (file != null && CourseReader.playsInCourse(file, options, console)) {
+    if (file != null && CourseReader.playsInCourse(file, options.overrides(), console)) {
       options.requireNoHistory();
-      CourseDrill drill = CourseReader.drill(file, options, console);
+      CourseDrill drill = CourseReader.drill(file, options.overrides(), console);
+      options.overrides().lookbackWarning(drill).ifPresent(console::warn);
       DrillFiles files = drill.files();
       fields.putAll(
           Map.of(

@@ -7,13 +7,15 @@ import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.drill.Training.Debrief;
-import dev.skew.serve.cli.input.CourseReader;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.server.RemoteOptions;
 import dev.skew.serve.cli.terminal.LineEditor;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
+import dev.skew.training.input.CourseReader;
+import dev.skew.training.input.IncidentSource;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Syllabus;
 import java.io.IOException;
@@ -155,23 +157,28 @@ public final class TrainCommand extends CliCommand {
           source
               + " is a scenario, not a course; remove DRILL, --surprise, --list, --overview and --token");
     }
-    List<String> historyWarnings = monitoring.deferHistoryWarnings();
-    IncidentSource incidents = IncidentSource.read(source, null, monitoring, console);
+
+    IncidentSource incidents = IncidentSource.read(source, null, monitoring.overrides(), console);
     String traineeName = trainee.name();
     if (fault != null && seed == null) {
       seed = Attempt.freshSeed(); // the trainee knows the cause, so it is practice
     }
-    IncidentSource.Generated incident =
+    Assignment incident =
         seed == null
-            ? incidents.generate(
+            ? generate(
+                incidents,
                 Attempt.freshSeed(),
                 LocalTraining.causesSeen(
                     trainee.progressFile(), traineeName, incidents.course(), console),
-                null)
-            : incidents.generate(seed, Set.of(), fault);
+                null,
+                console)
+            : generate(incidents, seed, Set.of(), fault, console);
     String options = monitoring.arguments() + " --seed " + incident.seed();
     if (saves) {
-      String saved = DisplayText.quoted(incidents.save(incident.drill()).toString());
+      IncidentSource.Saved files = incidents.save(incident.drill());
+      console.println("created " + files.drill());
+      console.println("created " + files.responder());
+      String saved = DisplayText.quoted(files.drill().toString());
       console.printf("Play it with: %s %s%n", services.program(), "drill " + saved + options);
       return ExitCode.MET;
     }
@@ -193,7 +200,7 @@ public final class TrainCommand extends CliCommand {
             + project.argument()
             + options;
     debrief.ifPresent(each -> text.debrief(each, repeat));
-    historyWarnings.forEach(console::warn);
+    incidents.overrides().lookbackWarning(drill).ifPresent(console::warn);
     return exitCode(debrief);
   }
 
@@ -296,5 +303,15 @@ public final class TrainCommand extends CliCommand {
 
   private LocalTraining local(Course course) {
     return new LocalTraining(course, trainee.progressFile(), console, services.wallNanos());
+  }
+
+  static Assignment generate(
+      IncidentSource source, long seed, Set<String> seen, @Nullable String fault, Console console) {
+    console.live("Preparing an incident...");
+    try {
+      return source.generate(seed, seen, fault);
+    } finally {
+      console.clearLive();
+    }
   }
 }

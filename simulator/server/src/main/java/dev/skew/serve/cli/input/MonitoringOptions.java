@@ -2,38 +2,26 @@ package dev.skew.serve.cli.input;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.lint.Finding;
-import dev.skew.observe.lint.RuleLint;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Durations;
-import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.monitor.Calibration;
-import dev.skew.rehearse.monitor.ReferenceSeries;
-import dev.skew.rehearse.scenario.BuiltInQueries;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.tune.rule.Lookback;
-import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.BuiltIns;
-import dev.skew.runs.input.CourseLayout.Part;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.input.ScenarioRules;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.setup.project.Project;
-import dev.skew.training.course.CourseDrill;
-import dev.skew.training.course.DrillFiles;
+import dev.skew.training.input.FileOverrides;
 import dev.skew.world.fault.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -154,61 +142,20 @@ public final class MonitoringOptions {
 
   /** Reads the rules for a scenario to which the profile has been applied, and prints notes. */
   public RuleFiles rules(Scenario scenario, Console console) {
-    RuleFiles files = rulesInAnyRun(scenario, console);
+    RuleFiles files = ScenarioRules.read(rules, scenario, console);
     if (!rules.isEmpty()) {
-      warnOfLookback(files.groups(), scenario, console);
+      ScenarioRules.lookbackWarning(files.groups(), scenario).ifPresent(historyWarnings(console));
     }
     return files;
   }
 
-  /** Omits the warnings that depend on the timeline and the history. */
-  private RuleFiles rulesInAnyRun(Scenario scenario, Console console) {
-    RuleFiles files = readRules(rules, scenario);
-    files.reportNotes(console::note, console::warn);
-    if (!rules.isEmpty()) {
-      profileWarnings(files.groups(), scenario).forEach(console::warn);
-    }
-    return files;
-  }
-
-  /** The aggregations that the labels of a scenario's profile split. */
-  static List<Finding> profileWarnings(List<RuleGroup> groups, Scenario scenario) {
-    return scenario.monitoring().equals(MonitoringProfile.DEFAULT)
-        ? List.of()
-        : RuleLint.splitAggregations(
-            groups, ReferenceSeries.lintContext(groups, scenario.monitoring()));
-  }
-
-  /** Warns if the team's rules need more history than a drill has with {@code --history}. */
-  public void warnOfLookback(CourseDrill drill, Console console) {
-    if (!drill.files().rules().isEmpty()) {
-      Scenario scenario = drill.scenario();
-      warnOfLookback(
-          drill.alerting().rules(),
-          history == null ? scenario : scenario.withHistory(history),
-          console);
-    }
-  }
-
-  private void warnOfLookback(List<RuleGroup> groups, Scenario scenario, Console console) {
-    List<RuleGroup> builtIn = scenario.builtInRules();
-    Lookback.warning(groups, rule -> !RuleSet.contains(builtIn, rule), scenario)
-        .ifPresent(historyWarnings(console));
-  }
-
-  /** The parts of a course that no option replaces. */
-  Set<Part> partsOfCourse() {
-    Set<Part> parts = EnumSet.of(Part.RUNBOOKS, Part.DASHBOARDS);
-    if (rules.isEmpty()) {
-      parts.add(Part.RULES);
-    }
-    if (routing == null) {
-      parts.add(Part.ROUTING);
-    }
-    if (!profile.isGiven()) {
-      parts.add(Part.PROFILE);
-    }
-    return parts;
+  /** The options as replacements for the files of a drill. */
+  public FileOverrides overrides() {
+    return new FileOverrides(
+        rules,
+        routingFile(),
+        profile.isGiven() ? Optional.of(profile.value()) : Optional.empty(),
+        history());
   }
 
   /** Applies {@code --profile} and {@code --history} to a run. */
@@ -224,39 +171,6 @@ public final class MonitoringOptions {
 
   private Scenario apply(Scenario scenario, Console console) {
     return profile.apply(history == null ? scenario : scenario.withHistory(history), console);
-  }
-
-  /** The files of a drill, with those of the options in their place. */
-  DrillFiles applyTo(DrillFiles files, Scenario scenario, Console console) {
-    String profileText = profile.value().source().map(SourceText::text).orElse(files.profile());
-    routing(console);
-    List<SourceText> texts = files.rules();
-    if (!rules.isEmpty()) {
-      try {
-        Scenario monitored =
-            new DrillFiles(texts, "", profileText, List.of(), List.of()).applyTo(scenario);
-        texts =
-            requireUsable(rulesInAnyRun(monitored, console)).files().stream()
-                .map(each -> SourceText.ofRules(each.rules().name(), each.text()))
-                .toList();
-      } catch (BadFileException e) {
-        throw new BadInputException(e.problems());
-      }
-    }
-    return new DrillFiles(
-        texts,
-        routingSource().map(SourceText::text).orElse(files.routing()),
-        profileText,
-        files.runbooks(),
-        files.dashboards());
-  }
-
-  private static RuleFiles requireUsable(RuleFiles files) {
-    if (!files.paths().isEmpty()
-        && files.groups().stream().allMatch(group -> group.rules().isEmpty())) {
-      throw new BadInputException("--rules: the files contain no usable rules; see skew check");
-    }
-    return files;
   }
 
   /** Whether the options or the recording replace the built-in rules or the default routing. */
@@ -282,8 +196,8 @@ public final class MonitoringOptions {
     Scenario scenario = input.request().scenario();
     List<RuleFile> files =
         rules.isEmpty() && !input.rules().isEmpty()
-            ? input.rules().stream().map(file -> parse(file, scenario)).toList()
-            : List.of(requireUsable(rules(scenario, console)).merged());
+            ? input.rules().stream().map(file -> ScenarioRules.parse(file, scenario)).toList()
+            : List.of(ScenarioRules.requireUsable(rules(scenario, console)).merged());
     RuleFile all = RuleFile.merge("rules", files);
     Optional<Routing> routes = parseRouting(routingFile().or(input::routing), console);
     return new AlertingConfig(
@@ -316,60 +230,20 @@ public final class MonitoringOptions {
     profile.value().source().ifPresent(source -> fields.put("profile", source.text()));
     if (!rules.isEmpty()) {
       RuleFiles files = RuleFiles.read(rules, Model.DEFAULT, profile.value().dialect());
-      files.reportNotes(console::note, console::warn);
+      files.printNotes(console);
       fields.put("rules", files.files().stream().map(this::requestItem).toList());
     }
     routingSource().ifPresent(source -> fields.put("routing", source.text()));
     return fields;
   }
 
-  /** Reads rules in the dialect of the scenario's profile, and adapts built-in rules to it. */
-  static RuleFiles readRules(List<Path> paths, Scenario scenario) {
-    if (paths.isEmpty()) {
-      return new RuleFiles(paths, scenario.builtInRules(), scenario.model());
-    }
-    RuleFiles read = RuleFiles.read(paths, scenario.model(), scenario.monitoring().dialect());
-    if (scenario.monitoring().equals(MonitoringProfile.DEFAULT)) {
-      return read;
-    }
-
-    List<RuleFiles.Entry> files = new ArrayList<>();
-    for (RuleFiles.Entry file : read.files()) {
-      if (isBuiltInName(file, paths)) {
-        String text = new BuiltInQueries(scenario).adapt(file.text());
-        files.add(
-            new RuleFiles.Entry(
-                file.path(), text, parse(new SourceText(file.rules().name(), text), scenario)));
-      } else {
-        files.add(file);
-      }
-    }
-    List<RuleGroup> groups =
-        files.stream().flatMap(file -> file.rules().groups().stream()).toList();
-    return new RuleFiles(paths, groups, scenario.model(), files, read.notes());
-  }
-
-  private static boolean isBuiltInName(RuleFiles.Entry file, List<Path> arguments) {
-    return !arguments.contains(file.path())
-        && BuiltIns.CATALOG.list(EntryKind.RULES).stream()
-            .anyMatch(each -> BuiltIns.path(each).equals(file.path()));
-  }
-
   /** The server adapts a built-in file to the profile if it has its original name. */
   private Map<String, String> requestItem(RuleFiles.Entry file) {
     String name =
-        isBuiltInName(file, rules)
+        ScenarioRules.isBuiltInName(file, rules)
             ? String.valueOf(file.path().getFileName())
             : file.rules().name();
     return Map.of("name", name, "text", SourceText.ofRules(name, file.text()).text());
-  }
-
-  private static RuleFile parse(SourceText file, Scenario scenario) {
-    try {
-      return RuleFile.read(file.name(), file.text(), scenario.monitoring().dialect());
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
   }
 
   /** Reads the file of {@code --routing}, if there is one, and prints its notes. */

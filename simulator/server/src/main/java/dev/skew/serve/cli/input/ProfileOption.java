@@ -1,11 +1,8 @@
 package dev.skew.serve.cli.input;
 
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ProfileWarnings;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
@@ -37,18 +34,9 @@ public final class ProfileOption {
   /** The selected profile, or the default one. */
   public MonitoringProfile value() {
     if (profile == null) {
-      profile = file == null ? MonitoringProfile.DEFAULT : read(file);
+      profile = file == null ? MonitoringProfile.DEFAULT : InputFiles.profile(file);
     }
     return profile;
-  }
-
-  public static MonitoringProfile read(Path file) {
-    try {
-      return MonitoringProfile.read(
-          file.toString(), InputFiles.text(file, EntryKind.PROFILE, "a monitoring profile"));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
   }
 
   /** Replaces the profile of the scenario if one was selected, and warns about lost telemetry. */

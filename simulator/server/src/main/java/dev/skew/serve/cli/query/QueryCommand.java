@@ -243,7 +243,7 @@ public final class QueryCommand extends CliCommand {
     }
     MonitoringProfile evaluation = mode == null ? profile : profile.withMode(mode);
     RuleFiles rules = RuleFiles.read(options.rulePaths(), Model.DEFAULT, evaluation.dialect());
-    rules.reportNotes(console::note, console::warn);
+    rules.printNotes(console);
     long spanMillis = samples.lastMillis() - samples.firstMillis();
     if (rules.groups().stream()
         .anyMatch(group -> spanMillis / group.intervalMillis() > MAX_EVALUATIONS)) {

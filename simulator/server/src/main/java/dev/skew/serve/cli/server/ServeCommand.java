@@ -7,7 +7,6 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
-import dev.skew.serve.cli.input.CourseReader;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.http.Server;
@@ -15,6 +14,7 @@ import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.setup.project.Project;
 import dev.skew.training.course.Course;
+import dev.skew.training.input.CourseReader;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -153,7 +153,7 @@ public final class ServeCommand extends CliCommand {
     MonitoringOptions files = new MonitoringOptions();
     ScenarioFile file = ScenarioFile.read(files.useProject(found, console), null);
     return ProjectScenario.of(
-        file.scenario(), file.text(), CourseReader.files(file, files, console));
+        file.scenario(), file.text(), CourseReader.files(file, files.overrides(), console));
   }
 
   private Config config() {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.input.ExampleCourse;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
+import dev.skew.training.input.ExampleCourse;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.MemberDown;
 import java.io.IOException;

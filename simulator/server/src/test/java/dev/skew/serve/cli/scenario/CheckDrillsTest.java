@@ -3,7 +3,7 @@ package dev.skew.serve.cli.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.input.ExampleCourse;
+import dev.skew.training.input.ExampleCourse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

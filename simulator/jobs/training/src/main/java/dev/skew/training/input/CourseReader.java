@@ -1,4 +1,4 @@
-package dev.skew.serve.cli.input;
+package dev.skew.training.input;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Suggestions;
@@ -15,19 +15,19 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
-import dev.skew.runs.input.CourseLayout;
-import dev.skew.runs.input.CourseLayout.Part;
 import dev.skew.runs.input.FileKind;
 import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.InputMessages;
 import dev.skew.runs.input.RuleDirectory;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
-import dev.skew.serve.cli.console.Console;
+import dev.skew.runs.input.ScenarioRules;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.DrillFiles;
 import dev.skew.training.course.GrafanaDashboard;
 import dev.skew.training.course.Responder;
+import dev.skew.training.input.CourseLayout.Part;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,8 +55,8 @@ public final class CourseReader {
   private static final int MAX_FILES = 1000;
 
   private final CourseLayout layout;
-  private final MonitoringOptions options;
-  private final Console console;
+  private final FileOverrides overrides;
+  private final InputMessages messages;
   private final Set<String> problems = new LinkedHashSet<>();
   private final Set<String> notes = new HashSet<>();
   private final Set<Path> used = new HashSet<>();
@@ -64,17 +64,19 @@ public final class CourseReader {
   private boolean printsNotes = true;
 
   /** Shared files are read once. */
-  private final Map<List<Object>, DrillFiles> loaded = new HashMap<>();
+  private final Map<FilesKey, DrillFiles> loaded = new HashMap<>();
 
-  private CourseReader(Path root, MonitoringOptions options, Console console) {
-    this.layout = CourseLayout.of(root, options.partsOfCourse());
-    this.options = options;
-    this.console = console;
+  private record FilesKey(Map<Part, List<Path>> paths, MonitoringProfile profile) {}
+
+  private CourseReader(Path root, FileOverrides overrides, InputMessages messages) {
+    this.layout = CourseLayout.of(root, overrides.partsOfCourse());
+    this.overrides = overrides;
+    this.messages = messages;
   }
 
   /** The course in a directory, or a course of the one drill in a file. */
-  public static Course course(Path path, @Nullable Model model, Console console) {
-    CourseReader reader = at(path, console);
+  public static Course course(Path path, @Nullable Model model, InputMessages messages) {
+    CourseReader reader = at(path, messages);
     return new Course(
         reader.layout.name(),
         reader.layout.title(),
@@ -82,20 +84,19 @@ public final class CourseReader {
   }
 
   /** The same drills by their files, without notes on rules and routing. */
-  public static Map<Path, CourseDrill> drills(Path path, @Nullable Model model, Console console) {
-    CourseReader reader = at(path, console);
+  public static Map<Path, CourseDrill> drills(
+      Path path, @Nullable Model model, InputMessages messages) {
+    CourseReader reader = at(path, messages);
     reader.printsNotes = false;
     return reader.drills(path, model);
   }
 
-  private static CourseReader at(Path path, Console console) {
+  private static CourseReader at(Path path, InputMessages messages) {
     if (!Files.exists(path)) {
       throw new BadInputException(path + ": no such file or directory");
     }
     return new CourseReader(
-        Files.isDirectory(path) ? path : CourseLayout.rootOf(path),
-        new MonitoringOptions(),
-        console);
+        Files.isDirectory(path) ? path : CourseLayout.rootOf(path), FileOverrides.NONE, messages);
   }
 
   /** Whether a path is a valid course drill, or a directory with one or with a course.yaml. */
@@ -129,7 +130,7 @@ public final class CourseReader {
    * leaves files beside the drill unused.
    */
   public static boolean playsInCourse(
-      ScenarioFile file, MonitoringOptions options, Console console) {
+      ScenarioFile file, FileOverrides overrides, InputMessages messages) {
     if (isCourseDrill(file)) {
       return true;
     }
@@ -138,9 +139,9 @@ public final class CourseReader {
       return !filesBeside(file, EnumSet.allOf(Part.class)).isEmpty()
           && !BuiltIns.isScenario(file.file());
     }
-    List<Path> unused = filesBeside(file, options.partsOfCourse());
+    List<Path> unused = filesBeside(file, overrides.partsOfCourse());
     if (!unused.isEmpty()) {
-      console.warn(
+      messages.warn(
           "not using %s; to use them as skew train does, add \"level: 1\" to the drill section of %s"
               .formatted(RuleDirectory.listing(unused), file.file()));
     }
@@ -158,34 +159,24 @@ public final class CourseReader {
     }
   }
 
-  /** The directory for new drills of the course that contains a file. */
-  public static Path drillsOf(Path file) {
-    return CourseLayout.drillsOf(file);
-  }
-
   /** Whether a file is the {@code course.yaml} of a course. */
   public static boolean isManifest(Path file) {
     return CourseLayout.MANIFEST.matcher(CourseLayout.fileName(file)).matches();
   }
 
-  /** One drill. The options replace its files. */
-  public static CourseDrill drill(ScenarioFile file, MonitoringOptions options, Console console) {
-    CourseDrill drill = drill(file, files(file, options, console));
-    options.warnOfLookback(drill, console);
-    return drill;
+  /** One drill. The overrides replace its files. */
+  public static CourseDrill drill(
+      ScenarioFile file, FileOverrides overrides, InputMessages messages) {
+    return drill(file, files(file, overrides, messages));
   }
 
-  /** The files of the options alone, for a built-in scenario. */
-  public static DrillFiles files(Scenario builtIn, MonitoringOptions options, Console console) {
-    return options.applyTo(DrillFiles.NONE, builtIn, console);
-  }
-
-  /** The files that a scenario names or that are beside it. The options replace them. */
-  public static DrillFiles files(ScenarioFile file, MonitoringOptions options, Console console) {
-    CourseReader reader = new CourseReader(CourseLayout.rootOf(file.file()), options, console);
+  /** The files that a scenario names or that are beside it. The overrides replace them. */
+  public static DrillFiles files(
+      ScenarioFile file, FileOverrides overrides, InputMessages messages) {
+    CourseReader reader = new CourseReader(CourseLayout.rootOf(file.file()), overrides, messages);
     DrillFiles files = reader.files(file);
     reader.throwIfAny();
-    return options.applyTo(files, file.scenario(), console);
+    return overrides.applyTo(files, file.scenario(), messages);
   }
 
   private Map<Path, CourseDrill> drills(Path source, @Nullable Model model) {
@@ -236,7 +227,7 @@ public final class CourseReader {
           case RULE_TESTS, DECISION, PROJECT -> "";
         };
     if (!remedy.isEmpty()) {
-      console.warn(path + ": not part of the course; " + remedy);
+      messages.warn(path + ": not part of the course; " + remedy);
     }
   }
 
@@ -282,17 +273,16 @@ public final class CourseReader {
     Map<Part, List<Path>> paths = layout.pathsOf(file);
     paths.values().forEach(each -> each.forEach(path -> used.add(path.normalize())));
     return loaded.computeIfAbsent(
-        List.of(paths, file.scenario().monitoring()),
+        new FilesKey(paths, file.scenario().monitoring()),
         key -> load(part -> paths.getOrDefault(part, List.of()), file.scenario()));
   }
 
   private DrillFiles load(Function<Part, List<Path>> paths, Scenario scenario) {
     MonitoringProfile profile =
-        options.profile().isGiven()
-            ? options.profile().value()
-            : each(paths.apply(Part.PROFILE), ProfileOption::read).stream()
-                .findFirst()
-                .orElse(null);
+        overrides
+            .profile()
+            .or(() -> each(paths.apply(Part.PROFILE), InputFiles::profile).stream().findFirst())
+            .orElse(null);
     Scenario monitored = profile == null ? scenario : scenario.withMonitoring(profile);
     List<SourceText> rules = new ArrayList<>();
     attempt(() -> rules.addAll(rules(paths.apply(Part.RULES), monitored)));
@@ -315,8 +305,8 @@ public final class CourseReader {
     }
     RuleFiles read = RuleFiles.read(paths, scenario.model(), scenario.monitoring().dialect());
     read.merged().messages().forEach(this::note);
-    MonitoringOptions.profileWarnings(read.groups(), scenario)
-        .forEach(each -> printOnce(each, console::warn));
+    ScenarioRules.profileWarnings(read.groups(), scenario)
+        .forEach(each -> printOnce(each, messages::warn));
     Path root = layout.root().toAbsolutePath();
     return read.files().stream()
         .map(each -> SourceText.ofRules(nameBelow(root, each.path().toAbsolutePath()), each.text()))
@@ -353,7 +343,7 @@ public final class CourseReader {
               .collect(Collectors.partitioningBy(file -> !isDirectory || isOfKind.test(file)));
       List<Path> others = byKind.getOrDefault(false, List.of());
       if (!others.isEmpty()) {
-        console.warn("skipped, not %s: %s".formatted(kind, RuleDirectory.listing(others)));
+        messages.warn("skipped, not %s: %s".formatted(kind, RuleDirectory.listing(others)));
       }
       Path base = isDirectory ? path : path.resolveSibling("");
       for (SourceText text :
@@ -416,7 +406,7 @@ public final class CourseReader {
   }
 
   private void note(Object message) {
-    printOnce(message, console::note);
+    printOnce(message, messages::note);
   }
 
   private void printOnce(Object message, Consumer<Object> printer) {

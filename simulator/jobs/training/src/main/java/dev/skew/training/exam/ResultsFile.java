@@ -1,7 +1,9 @@
-package dev.skew.serve.agent;
+package dev.skew.training.exam;
 
 import dev.skew.kernel.text.JsonText;
 import dev.skew.runs.file.OutputFile;
+import dev.skew.training.Play;
+import dev.skew.training.Scoreboard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;

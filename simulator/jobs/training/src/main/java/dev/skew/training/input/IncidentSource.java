@@ -1,4 +1,4 @@
-package dev.skew.serve.cli.drill;
+package dev.skew.training.input;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.catalog.EntryKind;
@@ -8,10 +8,9 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
+import dev.skew.runs.input.InputMessages;
 import dev.skew.runs.input.ScenarioFile;
-import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.input.CourseReader;
-import dev.skew.serve.cli.input.MonitoringOptions;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.DrillFiles;
 import dev.skew.training.generate.GeneratedIncident;
@@ -30,18 +29,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param directory where they are saved
  */
-record IncidentSource(
-    ScenarioFile input,
-    DrillFiles files,
-    MonitoringOptions options,
-    Path directory,
-    Console console) {
+public record IncidentSource(
+    ScenarioFile input, DrillFiles files, FileOverrides overrides, Path directory) {
 
-  /** An incident as a drill, with the seed that it was verified with. */
-  record Generated(CourseDrill drill, long seed) {}
+  /** The files of a saved incident. */
+  public record Saved(Path drill, Path responder) {}
 
   /** Whether an argument is a built-in scenario, or a scenario file that is no drill. */
-  static boolean isScenario(Path argument) {
+  public static boolean isScenario(Path argument) {
     return Files.exists(argument)
         ? Files.isRegularFile(argument)
             && !CourseReader.isManifest(argument)
@@ -49,31 +44,32 @@ record IncidentSource(
         : BuiltIns.find(argument.toString(), List.of(EntryKind.SCENARIO)).isPresent();
   }
 
-  static IncidentSource read(
-      Path argument, @Nullable Model model, MonitoringOptions options, Console console) {
+  public static IncidentSource read(
+      Path argument, @Nullable Model model, FileOverrides overrides, InputMessages messages) {
     ScenarioFile input = ScenarioFile.read(argument, model);
     boolean isBuiltIn = !input.file().equals(argument);
     return new IncidentSource(
         input,
         isBuiltIn
-            ? CourseReader.files(input.scenario(), options, console)
-            : CourseReader.files(input, options, console),
-        options,
-        CourseReader.drillsOf(isBuiltIn ? argument.getFileName() : argument),
-        console);
+            ? overrides.applyTo(DrillFiles.NONE, input.scenario(), messages)
+            : CourseReader.files(input, overrides, messages),
+        overrides,
+        CourseLayout.drillsOf(isBuiltIn ? argument.getFileName() : argument));
   }
 
   /** The name under which attempts are recorded. */
-  String course() {
+  public String course() {
     return "incidents of " + input.scenario().name();
   }
 
   /**
+   * Generates a drill, with the seed that it was verified with.
+   *
    * @param seen the causes to avoid
    * @param fault the name of its fault; null to let the seed select one
    */
-  Generated generate(long seed, Set<String> seen, @Nullable String fault) {
-    console.live("Preparing an incident...");
+  public Assignment generate(long seed, Set<String> seen, @Nullable String fault) {
+
     try {
       Scenario monitored = files.applyTo(input.scenario());
       IncidentGenerator generator =
@@ -82,12 +78,10 @@ record IncidentSource(
           fault == null
               ? generator.generate(seed, seen, files.alerting(monitored))
               : generator.generate(fault, seed, files.alerting(monitored));
-      Scenario played =
-          options.history().map(incident.scenario()::withHistory).orElse(incident.scenario());
+      Scenario played = overrides.applyHistoryTo(incident.scenario());
       CourseDrill drill = CourseDrill.of(played, incident.text(), files, incident.responder());
-      console.clearLive();
-      options.warnOfLookback(drill, console);
-      return new Generated(drill, incident.seed());
+
+      return new Assignment(drill, incident.seed());
     } catch (NoIncidentException e) {
       throw new BadInputException(
           input.file() + ": cannot generate an incident: " + e.getMessage());
@@ -96,13 +90,11 @@ record IncidentSource(
     } catch (ScenarioException e) {
       // An alias can refer to an anchor in the timeline, which was replaced.
       throw new BadInputException(e.problems());
-    } finally {
-      console.clearLive();
     }
   }
 
-  /** Writes a drill and its reference responder, and returns the path of the drill. */
-  Path save(CourseDrill drill) {
+  /** Writes a drill and its reference responder. */
+  public Saved save(CourseDrill drill) {
     Path file = directory.resolve(drill.name() + ".yaml");
     Path responder = directory.resolve(drill.name() + ".sh");
     for (Path each : List.of(file, responder)) {
@@ -117,8 +109,6 @@ record IncidentSource(
     }
     OutputFile.replaceAll(
         Map.of(file, drill.text(), responder, drill.responder()), OutputFile::generated);
-    console.println("created " + file);
-    console.println("created " + responder);
-    return file;
+    return new Saved(file, responder);
   }
 }

@@ -1,7 +1,9 @@
-package dev.skew.serve.agent;
+package dev.skew.training.exam;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.training.Play;
+import dev.skew.training.Scoreboard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

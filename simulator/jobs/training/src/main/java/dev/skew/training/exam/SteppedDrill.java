@@ -1,4 +1,4 @@
-package dev.skew.serve.agent;
+package dev.skew.training.exam;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.DrillScript;
@@ -8,6 +8,7 @@ import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Shell;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.Responder;
 import dev.skew.training.progress.DrillTool;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A drill whose time passes only in the agent's calls, at the pace of a responder script. */
-final class SteppedDrill implements AutoCloseable {
+public final class SteppedDrill implements AutoCloseable {
   private static final String NAME = "agent";
   private static final long STEP_NANOS = 10 * SimTime.MILLISECOND;
 
@@ -32,7 +33,7 @@ final class SteppedDrill implements AutoCloseable {
   private final Shell shell;
   private int lines;
 
-  SteppedDrill(Assignment assignment) {
+  public SteppedDrill(Assignment assignment) {
     this.drill = assignment.drill();
     this.notices = new NoticeWatch(drill.scenario(), drill.alerting());
     RunRequest request = RunRequest.of(drill.scenario(), assignment.seed());
@@ -43,7 +44,7 @@ final class SteppedDrill implements AutoCloseable {
   }
 
   /** Runs to the moment at which a responder script would start; false if there is none. */
-  boolean awaitPage() {
+  public boolean awaitPage() {
     Optional<String> variables = Responder.awaitPage(session, drill.scenario(), drill.alerting());
     variables.ifPresent(line -> session.type(NAME, line));
     shell.beforeTool(call -> DrillSession.pauseBefore(call, Responder.HUMAN_PACE));
@@ -51,7 +52,7 @@ final class SteppedDrill implements AutoCloseable {
   }
 
   /** Runs a line until it finishes, or interrupts it at the timeout or the end of the drill. */
-  ShellAnswer run(String line, Duration timeout) throws Refusal {
+  public ShellAnswer run(String line, Duration timeout) throws Refusal {
     if (++lines > MAX_LINES) {
       throw new Refusal("A drill is limited to %d commands. Call finish.".formatted(MAX_LINES));
     }
@@ -74,7 +75,7 @@ final class SteppedDrill implements AutoCloseable {
   }
 
   /** Advances to the next notice, but by no more than the limit. */
-  void waitForNotice(Duration limit) {
+  public void waitForNotice(Duration limit) {
     int known = allNotices().size();
     long limitNanos = session.nowNanos() + limit.toNanos();
     while (!hasEnded() && session.nowNanos() < limitNanos && allNotices().size() == known) {
@@ -82,26 +83,26 @@ final class SteppedDrill implements AutoCloseable {
     }
   }
 
-  List<Notice> allNotices() {
+  public List<Notice> allNotices() {
     return notices.all(session.bastion().alerts(session.nowNanos()), false);
   }
 
   /** The notices since the previous call. */
-  List<Notice> takeNotices() {
+  public List<Notice> takeNotices() {
     return notices.take(session.bastion().alerts(session.nowNanos()), false);
   }
 
   /** The time and the shell's prompt, which shows the current host. */
-  String status() {
+  public String status() {
     return "[%s] %s".formatted(DisplayText.shortClock(session.nowNanos()), shell.prompt().strip());
   }
 
-  boolean hasEnded() {
+  public boolean hasEnded() {
     return session.isFinished();
   }
 
   /** Runs to the end. Must be called only once. */
-  Score finish() {
+  public Score finish() {
     return session.finish().score();
   }
 

@@ -1,37 +1,35 @@
-package dev.skew.serve.cli.input;
+package dev.skew.training.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
-import dev.skew.serve.cli.console.Console;
 import dev.skew.training.course.Course;
 import dev.skew.training.course.CourseDrill;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 class CourseReaderTest {
 
   private static final String DRILL = "orders-fail.yaml";
 
   private final ExampleCourse files;
-  private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
+  private final MessageLog messages = new MessageLog();
 
   CourseReaderTest(@TempDir Path directory) throws IOException {
     files = ExampleCourse.copyTo(directory.resolve("training"));
@@ -55,7 +53,7 @@ class CourseReaderTest {
         .extracting(SourceText::name)
         .containsExactly("bookstore");
     assertThat(drill.responder()).contains("claim");
-    assertThat(messages.size()).isZero();
+    assertThat(messages.text()).isEmpty();
   }
 
   @ParameterizedTest
@@ -87,8 +85,7 @@ class CourseReaderTest {
     files.write("own.yml", rules.replace("OrdersFailing", "OfTheDrill"));
     files.write("course.yaml", "rules: [../prometheus]\n");
     assertThat(drill().alerting().alerts()).extracting(Rule::name).containsExactly("OfTheCourse");
-    assertThat(messages.toString(StandardCharsets.UTF_8))
-        .contains("own.yml: not part of the course");
+    assertThat(messages.text()).contains("own.yml: not part of the course");
 
     files.edit(DRILL, "level: 1", "rules: own.yml");
     assertThat(drill().alerting().alerts()).extracting(Rule::name).containsExactly("OfTheDrill");
@@ -145,9 +142,7 @@ class CourseReaderTest {
     }
 
     assertThat(drill().files().runbooks()).hasSize(1);
-    assertThat(messages.toString(StandardCharsets.UTF_8))
-        .contains("mkdocs.yml", "package.json")
-        .doesNotContain("graph.png");
+    assertThat(messages.text()).contains("mkdocs.yml", "package.json").doesNotContain("graph.png");
   }
 
   @Test
@@ -158,21 +153,12 @@ class CourseReaderTest {
   }
 
   /** Reads one drill, as {@code skew drill} does. */
-  private CourseDrill single(String file, String... arguments) {
-    return CourseReader.drill(scenario(file), options(arguments), console());
+  private CourseDrill single(String file, FileOverrides overrides) {
+    return CourseReader.drill(scenario(file), overrides, messages);
   }
 
   private ScenarioFile scenario(String file) {
     return ScenarioFile.read(files.root().resolve(file), null);
-  }
-
-  private static MonitoringOptions options(String... arguments) {
-    return CommandLine.populateCommand(new MonitoringOptions(), arguments);
-  }
-
-  private Console console() {
-    PrintStream out = new PrintStream(messages, true, StandardCharsets.UTF_8);
-    return new Console(InputStream.nullInputStream(), out, out, false, false, false, 0);
   }
 
   @ParameterizedTest
@@ -181,7 +167,7 @@ class CourseReaderTest {
     files.write(file, files.text("system.yaml") + "drill: {}");
 
     assertThat(CourseReader.isCourseDrill(scenario(file))).isTrue();
-    assertThat(single(file).files()).isEqualTo(drill().files());
+    assertThat(single(file, FileOverrides.NONE).files()).isEqualTo(drill().files());
   }
 
   @Test
@@ -190,9 +176,11 @@ class CourseReaderTest {
     files.write("plain.yaml", files.text("system.yaml") + "drill: {}");
     files.write("alone/plain.yaml", files.text("plain.yaml"));
 
-    assertThat(CourseReader.playsInCourse(scenario("plain.yaml"), options(), console())).isTrue();
-    assertThat(single("plain.yaml").files().rules()).isNotEmpty();
-    assertThat(CourseReader.playsInCourse(scenario("alone/plain.yaml"), options(), console()))
+    assertThat(CourseReader.playsInCourse(scenario("plain.yaml"), FileOverrides.NONE, messages))
+        .isTrue();
+    assertThat(single("plain.yaml", FileOverrides.NONE).files().rules()).isNotEmpty();
+    assertThat(
+            CourseReader.playsInCourse(scenario("alone/plain.yaml"), FileOverrides.NONE, messages))
         .isFalse();
   }
 
@@ -200,7 +188,7 @@ class CourseReaderTest {
   void theBuiltInRulesMakeNoCourseOfABuiltInScenario() {
     ScenarioFile builtIn = ScenarioFile.read(Path.of("truth-crisis"), null);
 
-    assertThat(CourseReader.playsInCourse(builtIn, options(), console())).isFalse();
+    assertThat(CourseReader.playsInCourse(builtIn, FileOverrides.NONE, messages)).isFalse();
   }
 
   @Test
@@ -210,10 +198,16 @@ class CourseReaderTest {
 
     boolean isInCourse =
         CourseReader.playsInCourse(
-            scenario("plain.yaml"), options("--routing", "a.yml"), console());
+            scenario("plain.yaml"),
+            new FileOverrides(
+                List.of(),
+                Optional.of(new SourceText("a.yml", "")),
+                Optional.empty(),
+                Optional.empty()),
+            messages);
 
     assertThat(isInCourse).isFalse();
-    assertThat(messages.toString(StandardCharsets.UTF_8))
+    assertThat(messages.text())
         .contains("not using", "rules", "level: 1")
         .doesNotContain("alertmanager.yml");
   }
@@ -221,7 +215,7 @@ class CourseReaderTest {
   @Test
   void aFileThatAnOptionReplacesIsNotRead() throws IOException {
     files.write("../rules.yml", files.text("rules/bookstore.yml"));
-    files.write("../routing.yml", files.text("alertmanager.yml"));
+    SourceText routing = new SourceText("routing.yml", files.text("alertmanager.yml"));
     for (String file :
         List.of("rules/bookstore.yml", "alertmanager.yml", "routing.yml", "profile.yml")) {
       files.write(file, "[");
@@ -232,9 +226,11 @@ class CourseReaderTest {
     CourseDrill drill =
         single(
             DRILL,
-            "--rules=" + parent.resolve("rules.yml"),
-            "--routing=" + parent.resolve("routing.yml"),
-            "--profile=kube-prometheus");
+            new FileOverrides(
+                List.of(parent.resolve("rules.yml")),
+                Optional.of(routing),
+                kubePrometheus(),
+                Optional.empty()));
 
     assertThat(drill.alerting().alerts()).extracting(Rule::name).containsExactly("OrdersFailing");
   }
@@ -245,18 +241,26 @@ class CourseReaderTest {
         "rules/more.yml",
         "groups: [{name: a, rules: [{alert: Slow, expr: 'sum without (instance) (avg_over_time(up[1h])) < 1'}]}]");
 
-    single(DRILL, "--history=1h", "--profile=kube-prometheus");
-    assertThat(messages.toString(StandardCharsets.UTF_8))
-        .contains("Slow does not aggregate")
-        .doesNotContain("looks back");
-    single(DRILL);
-    assertThat(messages.toString(StandardCharsets.UTF_8)).contains("Slow (1h) looks back");
+    FileOverrides withHistory =
+        new FileOverrides(
+            List.of(), Optional.empty(), kubePrometheus(), Optional.of(Duration.ofHours(1)));
+
+    CourseDrill drill = single(DRILL, withHistory);
+
+    assertThat(messages.text()).contains("Slow does not aggregate");
+    assertThat(withHistory.lookbackWarning(drill)).isEmpty();
+    assertThat(FileOverrides.NONE.lookbackWarning(drill).orElseThrow())
+        .contains("Slow (1h) looks back");
   }
 
   @ParameterizedTest
   @CsvSource({"a.yaml, drills", "drills/a.yaml, drills", "drills/shop/a.yaml, drills/shop"})
   void newDrillsAreSavedWhereTheCourseFindsThem(String file, String directory) {
-    assertThat(CourseReader.drillsOf(files.root().resolve(file)))
+    assertThat(CourseLayout.drillsOf(files.root().resolve(file)))
         .isEqualTo(files.root().resolve(directory));
+  }
+
+  private static Optional<MonitoringProfile> kubePrometheus() {
+    return Optional.of(InputFiles.profile(Path.of("kube-prometheus")));
   }
 }

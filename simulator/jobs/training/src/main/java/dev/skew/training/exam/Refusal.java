@@ -1,10 +1,10 @@
-package dev.skew.serve.agent;
+package dev.skew.training.exam;
 
 /** Thrown for a tool call that cannot be served. The message tells the agent what to do instead. */
-final class Refusal extends Exception {
+public final class Refusal extends Exception {
   private static final long serialVersionUID = 1L;
 
-  Refusal(String message) {
+  public Refusal(String message) {
     super(message);
   }
 }

@@ -1,16 +1,11 @@
-package dev.skew.serve.cli.input;
+package dev.skew.training.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.console.Console;
 import dev.skew.testkit.Checkout;
 import dev.skew.training.course.Course;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -21,7 +16,7 @@ public record ExampleCourse(Path root) {
   public static final Path ORIGINAL = Checkout.path("docs/example-course");
 
   public static Course read() {
-    return new ExampleCourse(ORIGINAL).read(new ByteArrayOutputStream());
+    return new ExampleCourse(ORIGINAL).read(new MessageLog());
   }
 
   public static ExampleCourse copyTo(Path directory) throws IOException {
@@ -34,10 +29,8 @@ public record ExampleCourse(Path root) {
     return copy;
   }
 
-  Course read(ByteArrayOutputStream messages) {
-    PrintStream out = new PrintStream(messages, true, StandardCharsets.UTF_8);
-    return CourseReader.course(
-        root, null, new Console(InputStream.nullInputStream(), out, out, false, false, false, 0));
+  Course read(MessageLog messages) {
+    return CourseReader.course(root, null, messages);
   }
 
   public String text(String file) {

@@ -1,4 +1,4 @@
-package dev.skew.serve.agent;
+package dev.skew.training.check;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonObject;
@@ -15,6 +15,8 @@ import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.simulation.AlertHistory;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.training.Play;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.course.Responder;
 import dev.skew.world.fault.Quantities;

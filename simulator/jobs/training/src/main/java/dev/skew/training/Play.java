@@ -1,4 +1,4 @@
-package dev.skew.serve.agent;
+package dev.skew.training;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
@@ -9,6 +9,7 @@ import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreJson;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Responder;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,20 +88,20 @@ public record Play(
         JsonText.object(json -> ScoreJson.write(json, score)));
   }
 
-  static Play noPage(Assignment assignment) {
+  public static Play noPage(Assignment assignment) {
     return unscored(assignment, Result.NO_PAGE, "nothing paged, so the responder did not run");
   }
 
-  static Play crashed(Assignment assignment, Throwable error) {
+  public static Play crashed(Assignment assignment, Throwable error) {
     return unscored(assignment, Result.CRASHED, "internal error: " + error);
   }
 
-  static Play abandoned(Assignment assignment) {
+  public static Play abandoned(Assignment assignment) {
     return unscored(assignment, Result.ABANDONED, "the agent left before the end");
   }
 
   /** Stands for a play while it runs, without revealing the incident. */
-  static Play started(Assignment assignment) {
+  public static Play started(Assignment assignment) {
     List<String> reasons = List.of("the drill is running, or its server was killed");
     return new Play(assignment.drill().name(), null, "", Result.ABANDONED, reasons, null);
   }

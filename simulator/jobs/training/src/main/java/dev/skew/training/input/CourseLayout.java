@@ -1,9 +1,13 @@
-package dev.skew.runs.input;
+package dev.skew.training.input;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.RuleDirectory;
+import dev.skew.runs.input.ScenarioFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +28,7 @@ import java.util.stream.Stream;
  */
 public record CourseLayout(Path root, String name, String title, Map<Part, List<Path>> shared) {
 
-  public static final Pattern MANIFEST = Pattern.compile("course\\.ya?ml");
+  static final Pattern MANIFEST = Pattern.compile("course\\.ya?ml");
 
   private static final String DRILLS = "drills";
   private static final Pattern YAML = Pattern.compile("(?i)\\.ya?ml$");
@@ -54,7 +58,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
    * The directory of the course that contains a drill: its own, or the one above {@code drills/}.
    * Deeper below {@code drills/}, only a {@code course.yaml} shows where the course begins.
    */
-  public static Path rootOf(Path drill) {
+  static Path rootOf(Path drill) {
     Path own = drill.resolveSibling("");
     Path directory = own;
     for (Path each = own.toAbsolutePath().normalize();
@@ -70,7 +74,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
   }
 
   /** The directory for new drills of the course that contains a file. */
-  public static Path drillsOf(Path file) {
+  static Path drillsOf(Path file) {
     Path own = file.resolveSibling("");
     return rootOf(file).equals(own) ? own.resolve(DRILLS) : own;
   }
@@ -87,7 +91,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
   /**
    * @param parts those to look for
    */
-  public static CourseLayout of(Path root, Set<Part> parts) {
+  static CourseLayout of(Path root, Set<Part> parts) {
     Map<Part, List<Path>> shared = new EnumMap<>(Part.class);
     parts.forEach(part -> shared.put(part, usualFiles(root, Set.of(part))));
     Map<String, String> texts = new HashMap<>();
@@ -129,7 +133,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
     throwIfAny(problems);
   }
 
-  public static boolean hasManifest(Path root) {
+  static boolean hasManifest(Path root) {
     return !manifests(root).isEmpty();
   }
 
@@ -145,7 +149,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
   }
 
   /** The files that may be drills: YAML in the course's directory, and below {@code drills}. */
-  public static List<Path> candidates(Path root) {
+  static List<Path> candidates(Path root) {
     Path drills = root.resolve(DRILLS);
     return Stream.concat(
             children(root).stream()
@@ -156,7 +160,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
   }
 
   /** Whether a file has a {@code drill} section, even if it has errors. */
-  public static boolean isDrill(Path file) {
+  static boolean isDrill(Path file) {
     if (!Files.isRegularFile(file)) {
       return false;
     }
@@ -168,7 +172,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
   }
 
   /** The paths for one scenario. Its {@code monitoring} key replaces the shared profile. */
-  public Map<Part, List<Path>> pathsOf(ScenarioFile scenario) {
+  Map<Part, List<Path>> pathsOf(ScenarioFile scenario) {
     Map<Part, List<Path>> paths = new EnumMap<>(shared);
     Problems problems = new Problems(scenario.file().toString());
     YamlValue root = Objects.requireNonNull(YamlValue.read(scenario.text(), KIND, problems));
@@ -184,7 +188,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
   }
 
   /** The script that a drill names, or else the one of the same name beside it. */
-  public static Optional<Path> responderOf(ScenarioFile drill) {
+  static Optional<Path> responderOf(ScenarioFile drill) {
     Problems problems = new Problems(drill.file().toString());
     YamlValue root = Objects.requireNonNull(YamlValue.read(drill.text(), KIND, problems));
     YamlValue named = root.at("drill", "responder");
@@ -219,7 +223,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
   }
 
   /** YAML with an entry for the level of a drill that has none. */
-  public static String withFirstLevel(String text) {
+  static String withFirstLevel(String text) {
     YamlValue root = Objects.requireNonNull(YamlValue.read(text, KIND, new Problems("")));
     return Objects.requireNonNull(root.at("drill")).withEntry("level: 1");
   }
@@ -234,7 +238,7 @@ public record CourseLayout(Path root, String name, String title, Map<Part, List<
     return files.stream().filter(file -> name.matcher(fileName(file)).matches()).toList();
   }
 
-  public static String fileName(Path file) {
+  static String fileName(Path file) {
     return String.valueOf(file.getFileName());
   }
 

@@ -1,4 +1,4 @@
-package dev.skew.serve.agent;
+package dev.skew.training;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,7 +1,10 @@
-package dev.skew.serve.agent;
+package dev.skew.training.exam;
 
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.shell.Columns;
+import dev.skew.training.Play;
+import dev.skew.training.Scoreboard;
+import dev.skew.training.course.Assignment;
 import dev.skew.training.course.CourseDrill;
 import dev.skew.training.progress.Attempt;
 import java.util.ArrayList;
@@ -69,7 +72,7 @@ public final class Exam {
   }
 
   /** What the agent may know about the drills. */
-  synchronized String listing() {
+  public synchronized String listing() {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("DRILL", "LEVEL", "PLAYS LEFT", "TITLE"));
     for (CourseDrill drill : drills) {
@@ -84,7 +87,7 @@ public final class Exam {
    *
    * @param name null for the first of the drills that have been played least
    */
-  synchronized Assignment begin(@Nullable String name) throws Refusal {
+  public synchronized Assignment begin(@Nullable String name) throws Refusal {
     CourseDrill drill =
         name == null
             ? Collections.min(drills, Comparator.comparingInt(this::played))
@@ -109,7 +112,7 @@ public final class Exam {
   }
 
   /** Gives the running play its result. */
-  synchronized void end(Play play) {
+  public synchronized void end(Play play) {
     if (running != null) {
       running = null;
       plays.set(plays.size() - 1, play);

@@ -1,11 +1,10 @@
-package dev.skew.serve.agent;
+package dev.skew.training.course;
 
-import dev.skew.training.course.CourseDrill;
 import java.util.Optional;
 
 /** A drill with the seed that selects its incident. */
 public record Assignment(CourseDrill drill, long seed) {
-  Optional<String> cause() {
+  public Optional<String> cause() {
     return drill.scenario().cause(seed);
   }
 }
