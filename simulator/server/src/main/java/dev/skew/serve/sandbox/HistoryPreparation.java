@@ -1,16 +1,16 @@
 package dev.skew.serve.sandbox;
 
 import dev.skew.rehearse.monitor.Calibration;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.result.DisplayText;
-import dev.skew.serve.sandbox.SandboxRunActor.Built;
-import dev.skew.serve.sandbox.SandboxRunActor.Command;
-import dev.skew.serve.sandbox.SandboxRunActor.Overdue;
-import dev.skew.serve.sandbox.SandboxRunActor.Prepared;
-import dev.skew.serve.sandbox.SandboxRunActor.Setup;
-import dev.skew.serve.sandbox.SandboxRunActor.Stop;
-import dev.skew.serve.sandbox.SandboxRunActor.Waiting;
+import dev.skew.serve.sandbox.RunProtocol.Command;
+import dev.skew.serve.sandbox.RunProtocol.Overdue;
+import dev.skew.serve.sandbox.RunProtocol.PreparationFailed;
+import dev.skew.serve.sandbox.RunProtocol.Prepared;
+import dev.skew.serve.sandbox.RunProtocol.Stop;
+import dev.skew.serve.sandbox.RunProtocol.Waiting;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,38 +44,52 @@ final class HistoryPreparation {
   static final String NOT_READY = "the sandbox is still computing its history; retry later";
 
   /** The interval at which waiting requests are answered; well below a caller's timeout. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+  private static final Duration REPLY_INTERVAL = Duration.ofSeconds(2);
 
   /** How often to send a query, for about three minutes in all. */
   static final int MAX_ATTEMPTS = 90;
 
-  /** How long after its creation a sandbox that has not run keeps its callers waiting. */
-  private static final Duration FIRST_START = MAX_WAIT.multipliedBy(MAX_ATTEMPTS - 5);
+  /** The attempts that a caller still has when its sandbox stops counting as new. */
+  private static final int SPARE_ATTEMPTS = 5;
+
+  /** How long after its creation a sandbox that has not run counts as new. */
+  private static final Duration NEW_SANDBOX_AGE =
+      REPLY_INTERVAL.multipliedBy(MAX_ATTEMPTS - SPARE_ATTEMPTS);
+
+  private static final String DISPATCHER = "skew.history-dispatcher";
 
   private final AtomicInteger simulations = new AtomicInteger();
+
+  /** Written by the pool, and formatted only if the actor reports it. */
   private volatile Supplier<String> progress = () -> "waiting to start";
+
   private final AtomicBoolean isWanted = new AtomicBoolean(true);
   private final ActorContext<Command> context;
   private final StashBuffer<Command> stash;
   private final TimerScheduler<Command> timers;
-  private final Setup setup;
+  private final RunSetup setup;
 
   private HistoryPreparation(
       ActorContext<Command> context,
       StashBuffer<Command> stash,
       TimerScheduler<Command> timers,
-      Setup setup) {
+      RunSetup setup) {
     this.context = context;
     this.stash = stash;
     this.timers = timers;
     this.setup = setup;
   }
 
+  /** Whether a scenario needs calibration. Any other run is built by its actor. */
+  static boolean isNeededFor(Scenario scenario) {
+    return !scenario.history().isZero() || scenario.hasNoise();
+  }
+
   /** Defers all commands until the run is built, and then passes them to it. */
   static Behavior<Command> before(
-      Function<Built, Behavior<Command>> running,
+      Function<BuiltRun, Behavior<Command>> running,
       RunRequest request,
-      Setup setup,
+      RunSetup setup,
       MemoryBudget budget) {
     return Behaviors.setup(
         context ->
@@ -91,32 +105,29 @@ final class HistoryPreparation {
                         })));
   }
 
-  private CompletableFuture<Built> start(RunRequest request, BudgetedRunner budgeted) {
+  private CompletableFuture<BuiltRun> start(RunRequest request, BudgetedRunner budgeted) {
     Executor pool =
-        context
-            .getSystem()
-            .dispatchers()
-            .lookup(DispatcherSelector.fromConfig("skew.history-dispatcher"));
+        context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig(DISPATCHER));
     SimulationRunner runner =
-        (healthy, listener) -> {
-          int number = simulations.incrementAndGet();
-          String end = DisplayText.clock(healthy.scenario().duration().toNanos());
-          LongPredicate watcher =
-              nowNanos -> {
-                progress =
-                    () ->
-                        "simulation %d is at %s of %s"
-                            .formatted(number, DisplayText.clock(nowNanos), end);
-                return isWanted.get();
-              };
-          return budgeted
-              .runWatched(healthy, listener, watcher)
-              .orElseThrow(CancellationException::new);
-        };
+        (healthy, listener) ->
+            budgeted
+                .runWatched(healthy, listener, watcherOf(healthy))
+                .orElseThrow(CancellationException::new);
     return CompletableFuture.supplyAsync(() -> prepare(request, runner), pool);
   }
 
-  private Built prepare(RunRequest request, SimulationRunner runner) {
+  /** Records the progress of one simulation, and ends it when the sandbox is unloaded. */
+  private LongPredicate watcherOf(RunRequest simulation) {
+    int number = simulations.incrementAndGet();
+    String end = DisplayText.clock(simulation.scenario().duration().toNanos());
+    return nowNanos -> {
+      progress =
+          () -> "simulation %d is at %s of %s".formatted(number, DisplayText.clock(nowNanos), end);
+      return isWanted.get();
+    };
+  }
+
+  private BuiltRun prepare(RunRequest request, SimulationRunner runner) {
     Calibration calibration = Calibration.of(request.scenario(), request.seed(), runner);
     if (!isWanted.get()) {
       throw new CancellationException();
@@ -131,11 +142,15 @@ final class HistoryPreparation {
   }
 
   private Behavior<Command> await(
-      CompletableFuture<Built> pending, Function<Built, Behavior<Command>> running) {
-    context.pipeToSelf(pending, Prepared::new);
-    timers.startTimerWithFixedDelay(Overdue.OVERDUE, MAX_WAIT);
+      CompletableFuture<BuiltRun> pending, Function<BuiltRun, Behavior<Command>> running) {
+    context.pipeToSelf(
+        pending,
+        (built, failure) ->
+            failure == null ? new Prepared(built) : new PreparationFailed(causeOf(failure)));
+    timers.startTimerWithFixedDelay(Overdue.OVERDUE, REPLY_INTERVAL);
     return Behaviors.receive(Command.class)
-        .onMessage(Prepared.class, done -> stash.unstashAll(next(done, running)))
+        .onMessage(Prepared.class, done -> continueAs(running.apply(done.built())))
+        .onMessage(PreparationFailed.class, this::onFailed)
         .onMessageEquals(Stop.STOP, Behaviors::stopped)
         .onMessageEquals(Overdue.OVERDUE, this::onOverdue)
         .onAnyMessage(
@@ -147,17 +162,20 @@ final class HistoryPreparation {
         .build();
   }
 
-  private Behavior<Command> next(Prepared done, Function<Built, Behavior<Command>> running) {
+  private static Throwable causeOf(Throwable failure) {
+    return failure instanceof CompletionException
+        ? Objects.requireNonNullElse(failure.getCause(), failure)
+        : failure;
+  }
+
+  private Behavior<Command> onFailed(PreparationFailed failed) {
+    return continueAs(
+        RunFailures.failed(context, setup, RunFailures.explain(context, failed.cause())));
+  }
+
+  private Behavior<Command> continueAs(Behavior<Command> next) {
     timers.cancel(Overdue.OVERDUE);
-    Throwable failure = done.failure();
-    if (failure == null) {
-      return running.apply(Objects.requireNonNull(done.result()));
-    }
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return SandboxRunActor.failed(
-        context,
-        setup,
-        SandboxRunActor.explain(context, Objects.requireNonNullElse(cause, failure)));
+    return stash.unstashAll(next);
   }
 
   /**
@@ -165,14 +183,12 @@ final class HistoryPreparation {
    * sandbox is recovering, and reports its progress as it does during the replay.
    */
   private Behavior<Command> onOverdue() {
-    Instant created = Objects.requireNonNull(setup.stored().plan()).created();
-    boolean isNew =
-        setup.stored().reachedNanos() == 0 && created.plus(FIRST_START).isAfter(Instant.now());
+    boolean isNew = isNewSandbox();
     List<Waiting> waiting = new ArrayList<>();
     stash.forEach(command -> waiting.add(Waiting.of(command)));
     stash.clear();
     for (Waiting each : waiting) {
-      if (isNew && each.command() instanceof SandboxRunActor.Query<?>) {
+      if (isNew && each.command() instanceof RunProtocol.Query<?>) {
         reject(each, NOT_READY);
       } else if (!isNew && each.replyTo() != null && each.isOverdue()) {
         reject(
@@ -188,15 +204,20 @@ final class HistoryPreparation {
     return Behaviors.same();
   }
 
-  private static void reject(Command command, String reason) {
-    SandboxRunActor.reject(
-        command, new SandboxException(SandboxException.Kind.UNAVAILABLE, reason));
+  private boolean isNewSandbox() {
+    Instant created = Objects.requireNonNull(setup.stored().plan()).created();
+    return setup.stored().reachedNanos() == 0
+        && created.plus(NEW_SANDBOX_AGE).isAfter(Instant.now());
   }
 
-  private Behavior<Command> onStop(CompletableFuture<Built> pending) {
+  private static void reject(Command command, String reason) {
+    command.reject(new SandboxException(SandboxException.Kind.UNAVAILABLE, reason));
+  }
+
+  private Behavior<Command> onStop(CompletableFuture<BuiltRun> pending) {
     isWanted.set(false);
     var unused = pending.thenAccept(built -> built.run().close());
-    stash.forEach(command -> SandboxRunActor.reject(command, SandboxRunActor.unloaded()));
+    stash.forEach(command -> command.reject(RunFailures.unloaded()));
     return Behaviors.same();
   }
 }

@@ -80,8 +80,8 @@ public final class SandboxProtocol {
   public record Query<T>(Function<SandboxRun, T> function, ActorRef<StatusReply<T>> replyTo)
       implements Command {
 
-    SandboxRunActor.Command forRunActor() {
-      return new SandboxRunActor.Query<>(function, replyTo);
+    RunProtocol.Command forRunActor() {
+      return new RunProtocol.Query<>(function, replyTo);
     }
   }
 
@@ -124,11 +124,7 @@ public final class SandboxProtocol {
       implements Command {}
 
   public record AddRemark(Remark remark, ActorRef<StatusReply<ResponderActivity>> replyTo)
-      implements Command {
-    SandboxEvent event() {
-      return new SandboxEvent.Remarked(remark);
-    }
-  }
+      implements Command {}
 
   /** Stores a command line for the debrief. */
   public record RecordLine(
@@ -191,39 +187,23 @@ public final class SandboxProtocol {
       implements Command {}
 
   /** The run is paused at this time until a command is stored. */
-  record Held(ActorRef<SandboxRunActor.Command> runActor, Execute command, long atNanos)
+  record Held(ActorRef<RunProtocol.Command> runActor, Execute command, long atNanos)
       implements Command {}
 
   /** The run has advanced. */
   record Progress(
-      ActorRef<SandboxRunActor.Command> runActor, long atNanos, @Nullable Checkpoint checkpoint)
+      ActorRef<RunProtocol.Command> runActor, long atNanos, @Nullable Checkpoint checkpoint)
       implements Command {}
 
   /** The run has stopped at a memory limit. */
-  record LimitReached(ActorRef<SandboxRunActor.Command> runActor) implements Command {}
+  record LimitReached(ActorRef<RunProtocol.Command> runActor) implements Command {}
 
   /** The run cannot continue, and rejects requests until it is stopped. */
-  record Failed(ActorRef<SandboxRunActor.Command> runActor, SandboxException reason)
+  record Failed(ActorRef<RunProtocol.Command> runActor, SandboxException reason)
       implements Command {}
 
   /** The sandbox has not been used for a while, or its memory is needed. */
   enum Idle implements Command {
     IDLE
-  }
-
-  static SandboxEvent eventOf(Silence command) {
-    return new SandboxEvent.Silenced(command.silence());
-  }
-
-  static SandboxEvent eventOf(ExpireSilence command) {
-    return new SandboxEvent.SilenceEnded(command.id(), command.atNanos());
-  }
-
-  static SandboxEvent eventOf(Acknowledge command) {
-    return new SandboxEvent.Acknowledged(command.fingerprint(), command.acknowledgement());
-  }
-
-  static SandboxEvent eventOf(RecordLine command) {
-    return new SandboxEvent.LineEntered(command.line());
   }
 }

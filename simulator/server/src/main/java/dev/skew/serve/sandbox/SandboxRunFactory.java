@@ -94,7 +94,7 @@ public final class SandboxRunFactory {
     }
   }
 
-  Behavior<SandboxRunActor.Command> behavior(
+  Behavior<RunProtocol.Command> behavior(
       String id,
       SandboxState state,
       ActorRef<SandboxProtocol.Command> entity,
@@ -114,7 +114,7 @@ public final class SandboxRunFactory {
           }
         };
     return SandboxRunActor.create(
-        new SandboxRunActor.Setup(
+        new RunSetup(
             () -> request(plan, state),
             (request, checkpoints) -> createRun(plan, state, request, checkpoints),
             state,

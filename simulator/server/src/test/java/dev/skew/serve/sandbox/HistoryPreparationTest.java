@@ -6,8 +6,8 @@ import com.typesafe.config.ConfigFactory;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.sandbox.RunProtocol.Command;
 import dev.skew.serve.sandbox.SandboxException.Kind;
-import dev.skew.serve.sandbox.SandboxRunActor.Command;
 import dev.skew.testkit.Poll;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,8 +49,8 @@ class HistoryPreparationTest {
         SandboxState.NONE.with(
             new SandboxEvent.Created(
                 SandboxEntityTest.definition(SCENARIO), Pace.running(1), InheritedHistory.NONE));
-    SandboxRunActor.Setup setup =
-        new SandboxRunActor.Setup(
+    RunSetup setup =
+        new RunSetup(
             () -> request,
             (wanted, checkpoints) -> factory.apply(wanted),
             stored,
@@ -97,7 +97,7 @@ class HistoryPreparationTest {
     EventFeed events;
     try {
       events = feed.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-      actor.tell(SandboxRunActor.Stop.STOP);
+      actor.tell(RunProtocol.Stop.STOP);
       kit.createTestProbe().expectTerminated(actor, TIMEOUT);
       assertThat(hasEnded(events)).isFalse();
     } finally {

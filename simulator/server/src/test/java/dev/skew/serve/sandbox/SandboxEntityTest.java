@@ -131,15 +131,14 @@ class SandboxEntityTest {
         SandboxState.NONE.with(
             new SandboxEvent.Created(
                 definition(SCENARIO + "history: 1h\n"), Pace.running(1), InheritedHistory.NONE));
-    ActorRef<SandboxRunActor.Command> run =
+    ActorRef<RunProtocol.Command> run =
         kit.spawn(factory().behavior("a", stored, kit.system().ignoreRef(), new SandboxStatus()));
     TestProbe<StatusReply<Long>> caller = kit.createTestProbe();
-    SandboxRunActor.Query<Long> query =
-        new SandboxRunActor.Query<>(SandboxRun::nowNanos, caller.ref());
+    RunProtocol.Query<Long> query = new RunProtocol.Query<>(SandboxRun::nowNanos, caller.ref());
 
     try {
       run.tell(query);
-      run.tell(new SandboxRunActor.Waiting(query, System.nanoTime() - 15 * SimTime.SECOND));
+      run.tell(new RunProtocol.Waiting(query, System.nanoTime() - 15 * SimTime.SECOND));
 
       assertThat(caller.receiveMessage(Duration.ofSeconds(60)).getError())
           .hasMessage(

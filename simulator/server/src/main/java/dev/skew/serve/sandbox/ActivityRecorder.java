@@ -1,0 +1,136 @@
+package dev.skew.serve.sandbox;
+
+import dev.skew.serve.sandbox.SandboxException.Kind;
+import dev.skew.serve.sandbox.SandboxProtocol.Acknowledge;
+import dev.skew.serve.sandbox.SandboxProtocol.AddClaimOrHint;
+import dev.skew.serve.sandbox.SandboxProtocol.AddRemark;
+import dev.skew.serve.sandbox.SandboxProtocol.ExpireSilence;
+import dev.skew.serve.sandbox.SandboxProtocol.Finish;
+import dev.skew.serve.sandbox.SandboxProtocol.ForgetPerson;
+import dev.skew.serve.sandbox.SandboxProtocol.RecordLine;
+import dev.skew.serve.sandbox.SandboxProtocol.SaveShell;
+import dev.skew.serve.sandbox.SandboxProtocol.Silence;
+import dev.skew.serve.sandbox.SandboxProtocol.TickStep;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.StatusReply;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+
+/**
+ * Stores a sandbox's {@link ResponderActivity} and its final score, and erases personal data. The
+ * score is stored once and covers all claims and hints; none is accepted after it.
+ */
+record ActivityRecorder(RunLoader loader, SandboxEffects effects, ActorSystem<?> system) {
+
+  Effect<SandboxEvent, SandboxState> onSilence(SandboxState state, Silence request) {
+    return store(state, new SandboxEvent.Silenced(request.silence()), request.replyTo());
+  }
+
+  Effect<SandboxEvent, SandboxState> onExpireSilence(SandboxState state, ExpireSilence request) {
+    SandboxEvent event = new SandboxEvent.SilenceEnded(request.id(), request.atNanos());
+    return store(state, event, request.replyTo());
+  }
+
+  Effect<SandboxEvent, SandboxState> onAcknowledge(SandboxState state, Acknowledge request) {
+    SandboxEvent event =
+        new SandboxEvent.Acknowledged(request.fingerprint(), request.acknowledgement());
+    return store(state, event, request.replyTo());
+  }
+
+  Effect<SandboxEvent, SandboxState> onRecordLine(SandboxState state, RecordLine request) {
+    return store(state, new SandboxEvent.LineEntered(request.line()), request.replyTo());
+  }
+
+  Effect<SandboxEvent, SandboxState> onSaveShell(SandboxState state, SaveShell request) {
+    return store(state, state.handling().shells().eventOf(request), request.replyTo());
+  }
+
+  Effect<SandboxEvent, SandboxState> onAddRemark(SandboxState state, AddRemark request) {
+    return store(state, new SandboxEvent.Remarked(request.remark()), request.replyTo());
+  }
+
+  Effect<SandboxEvent, SandboxState> onAddClaimOrHint(SandboxState state, AddClaimOrHint request) {
+    if (state.score() != null) {
+      return effects.reject(
+          request.replyTo(), Kind.CONFLICT, "the drill has ended and its score is final");
+    }
+    // Concurrent callers read the clock in one order and can arrive here in another.
+    ClaimOrHint entry = request.entry();
+    long atNanos =
+        state.handling().sayings().stream()
+            .mapToLong(ClaimOrHint::atNanos)
+            .reduce(entry.atNanos(), Math::max);
+    ClaimOrHint inOrder = new ClaimOrHint(entry.who(), atNanos, entry.claim());
+    return store(state, new SandboxEvent.Said(inOrder), request.replyTo());
+  }
+
+  private Effect<SandboxEvent, SandboxState> store(
+      SandboxState state, SandboxEvent event, ActorRef<StatusReply<ResponderActivity>> replyTo) {
+    if (state.plan() == null || loader.failure() != null) {
+      return effects.rejectAsFailedOrUnknown(replyTo);
+    }
+    SandboxException refusal = StorageLimits.refusal(state.handling(), event);
+    if (refusal != null) {
+      return effects.reject(replyTo, refusal);
+    }
+    return effects
+        .store(event, replyTo)
+        .thenReply(replyTo, stored -> StatusReply.success(stored.handling()));
+  }
+
+  /** Replies once the run's checklists have been updated. */
+  Effect<SandboxEvent, SandboxState> onTickStep(SandboxState state, TickStep request) {
+    return effects.withRun(state, request.replyTo(), run -> storeTick(state, request, run));
+  }
+
+  private Effect<SandboxEvent, SandboxState> storeTick(
+      SandboxState state, TickStep request, ActorRef<RunProtocol.Command> run) {
+    SandboxEvent ticked = new SandboxEvent.Ticked(request.tick());
+    SandboxException refusal = StorageLimits.refusal(state.handling(), ticked);
+    if (refusal != null) {
+      return effects.reject(request.replyTo(), refusal);
+    }
+    return effects
+        .store(ticked, request.replyTo())
+        .thenRun((SandboxState stored) -> run.tell(checklistUpdate(request, stored.handling())));
+  }
+
+  private static RunProtocol.Command checklistUpdate(TickStep request, ResponderActivity reply) {
+    return new RunProtocol.Query<>(
+        run -> {
+          run.checklists().tick(request.tick());
+          return reply;
+        },
+        request.replyTo());
+  }
+
+  Effect<SandboxEvent, SandboxState> onFinish(SandboxState state, Finish request) {
+    String storedScore = state.score();
+    if (storedScore != null) {
+      return effects.reply(request.replyTo(), storedScore);
+    }
+    if (state.plan() == null) {
+      return effects.rejectAsFailedOrUnknown(request.replyTo());
+    }
+    if (request.entryCount() != state.handling().entryCount()) {
+      return effects.reject(
+          request.replyTo(), Kind.CONFLICT, "a diagnosis was submitted during scoring");
+    }
+    return effects
+        .store(new SandboxEvent.Finished(request.score()), request.replyTo())
+        .thenReply(request.replyTo(), stored -> StatusReply.success(request.score()));
+  }
+
+  Effect<SandboxEvent, SandboxState> onForgetPerson(SandboxState state, ForgetPerson request) {
+    PersonalRecords records = new PersonalRecords(request.name(), state);
+    loader.tellIfLoaded(
+        new RunProtocol.Query<>(run -> run.shells().erase(records::owns), system.ignoreRef()));
+    SandboxState anonymized = records.anonymized();
+    if (anonymized.equals(state)) {
+      return effects.reply(request.replyTo(), false);
+    }
+    return effects
+        .store(new SandboxEvent.Replaced(anonymized), request.replyTo())
+        .thenReply(request.replyTo(), stored -> StatusReply.success(true));
+  }
+}

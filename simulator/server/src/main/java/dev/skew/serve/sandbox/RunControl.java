@@ -1,0 +1,123 @@
+package dev.skew.serve.sandbox;
+
+import dev.skew.serve.sandbox.SandboxException.Kind;
+import dev.skew.serve.sandbox.SandboxProtocol.Execute;
+import dev.skew.serve.sandbox.SandboxProtocol.Held;
+import dev.skew.serve.sandbox.SandboxProtocol.IsOver;
+import dev.skew.serve.sandbox.SandboxProtocol.LimitReached;
+import dev.skew.serve.sandbox.SandboxProtocol.Progress;
+import dev.skew.serve.sandbox.SandboxProtocol.Query;
+import dev.skew.serve.sandbox.SandboxProtocol.SetPace;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.pattern.StatusReply;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+
+/**
+ * Keeps a sandbox's run in agreement with its journal: commands and changes of pace are stored
+ * before the run sees them.
+ *
+ * <p>A command takes three steps. The run is held and reports its virtual time, the command is
+ * stored with that time, and the run executes it. Each hold of the current run ends with exactly
+ * one execution or release. A caller that gets no reply can retry with the same ID.
+ */
+record RunControl(RunLoader loader, SandboxEffects effects, ActorSystem<?> system) {
+
+  Effect<SandboxEvent, SandboxState> onExecute(SandboxState state, Execute command) {
+    return effects.withRun(
+        state,
+        command.replyTo(),
+        run ->
+            isStored(state, command)
+                ? replyToDuplicate(state, command, run)
+                : effects.forward(run, new RunProtocol.Hold(command)));
+  }
+
+  Effect<SandboxEvent, SandboxState> onHeld(SandboxState state, Held held) {
+    ActorRef<RunProtocol.Command> run = held.runActor();
+    Execute command = held.command();
+    if (!loader.isCurrent(run)) { // The run was unloaded in the meantime.
+      return onExecute(state, command);
+    }
+    if (isStored(state, command)) { // A concurrent duplicate was stored first.
+      run.tell(RunProtocol.Release.RELEASE);
+      return replyToDuplicate(state, command, run);
+    }
+    SandboxException refusal = StorageLimits.refusal(state, command);
+    if (refusal != null) {
+      run.tell(RunProtocol.Release.RELEASE);
+      return effects.reject(command.replyTo(), refusal);
+    }
+    SandboxEvent given =
+        new SandboxEvent.CommandGiven(
+            command.id(), held.atNanos(), command.line(), command.byTrainer(), command.by());
+    RunProtocol.Execute execute =
+        new RunProtocol.Execute(command.line(), command.byTrainer(), command.replyTo());
+    return effects.store(given, command.replyTo()).thenRun(() -> run.tell(execute));
+  }
+
+  private static boolean isStored(SandboxState state, Execute command) {
+    return state.indexOf(command.id()) >= 0;
+  }
+
+  private Effect<SandboxEvent, SandboxState> replyToDuplicate(
+      SandboxState state, Execute command, ActorRef<RunProtocol.Command> run) {
+    int index = state.indexOf(command.id());
+    String storedLine = state.commands().get(index).command().line();
+    if (!storedLine.equals(command.line())) {
+      // The message omits the stored command, which may reveal a fault.
+      return effects.reject(
+          command.replyTo(),
+          Kind.CONFLICT,
+          "a different command already has the id " + command.id());
+    }
+    return effects.forward(
+        run, new RunProtocol.Query<>(loaded -> loaded.resultOf(index), command.replyTo()));
+  }
+
+  Effect<SandboxEvent, SandboxState> onQuery(SandboxState state, Query<?> query) {
+    return effects.withRun(
+        state, query.replyTo(), run -> effects.forward(run, query.forRunActor()));
+  }
+
+  Effect<SandboxEvent, SandboxState> onIsOver(SandboxState state, IsOver request) {
+    return onQuery(state, new Query<>(SandboxRun::isOver, request.replyTo()));
+  }
+
+  Effect<SandboxEvent, SandboxState> onSetPace(SandboxState state, SetPace request) {
+    return effects.withRun(
+        state,
+        request.replyTo(),
+        run -> storePace(request.change().apply(state.pace()), run, request.replyTo()));
+  }
+
+  /** The pause is stored, so that a restart does not run into the limit again. */
+  Effect<SandboxEvent, SandboxState> onLimitReached(SandboxState state, LimitReached limited) {
+    if (!loader.isCurrent(limited.runActor()) || state.pace().state() == Pace.State.PAUSED) {
+      return effects.none();
+    }
+    return storePace(state.pace().paused(), limited.runActor(), system.ignoreRef());
+  }
+
+  private Effect<SandboxEvent, SandboxState> storePace(
+      Pace pace, ActorRef<RunProtocol.Command> run, ActorRef<StatusReply<Pace>> replyTo) {
+    return effects
+        .store(new SandboxEvent.PaceSet(pace), replyTo)
+        .thenRun(
+            () -> {
+              run.tell(new RunProtocol.SetPace(pace));
+              replyTo.tell(StatusReply.success(pace));
+            });
+  }
+
+  /** The stored time never decreases, even if a memory limit ends a replay early. */
+  Effect<SandboxEvent, SandboxState> onProgress(SandboxState state, Progress progress) {
+    if (!loader.isCurrent(progress.runActor())) {
+      return effects.none();
+    }
+    long reachedNanos = Math.max(progress.atNanos(), state.reachedNanos());
+    SandboxEvent reached = new SandboxEvent.Reached(reachedNanos, progress.checkpoint());
+    boolean isAlreadyStored = state.with(reached).equals(state);
+    return isAlreadyStored ? effects.none() : effects.store(reached, system.ignoreRef());
+  }
+}
