@@ -22,17 +22,7 @@ import java.util.stream.Stream;
  * incomplete.
  */
 final class QuerySplitter {
-  private static final long HOUR_MILLIS = 3_600_000;
-  private static final long MAX_RAW_MILLIS = 48 * HOUR_MILLIS;
-
-  /** Prometheus allows 11,000 points per series. */
-  private static final long MAX_POINTS = 10_000;
-
-  private static final long TARGET_SAMPLES = 250_000;
   private static final int MAX_WARNINGS = 10;
-
-  /** Successful requests after which a size that once failed is tried again. */
-  private static final int PROBE_AFTER = 20;
 
   /** Receives the response for a closed range. Parts arrive in time order. */
   @FunctionalInterface
@@ -51,8 +41,7 @@ final class QuerySplitter {
   }
 
   void samples(String selector, TimeRange range, PartHandler handler) {
-    split(
-        selector, range, new Sizes(1, 1000, HOUR_MILLIS, MAX_RAW_MILLIS), client::samples, handler);
+    split(selector, range, RequestSize.forRawSamples(), client::samples, handler);
   }
 
   /** The values of a selector at each step. */
@@ -90,61 +79,60 @@ final class QuerySplitter {
     split(
         selector,
         aligned,
-        new Sizes(step, 1, 1000, MAX_POINTS),
+        RequestSize.forSteps(step),
         (shard, part) -> client.range(query.apply(shard), part, step),
         handler);
   }
 
-  /** Request sizes, in units. */
-  private record Sizes(long unitMillis, long min, long first, long max) {}
-
   private void split(
       String selector,
       TimeRange range,
-      Sizes sizes,
+      RequestSize size,
       BiFunction<String, TimeRange, ApiResponse> request,
       PartHandler handler) {
-    long size = sizes.first;
     long from = range.fromMillis();
-    int timeouts = 0;
-    int holdFor = 0;
-    // The limits that fewer series are expected to help with.
-    Set<Limit> byLabel = EnumSet.of(Limit.SERIES);
+    int timeoutsInARow = 0;
+    // At these limits, a selector is divided by label before the time is divided.
+    Set<Limit> shardedLimits = EnumSet.of(Limit.SERIES);
     while (from <= range.toMillis()) {
-      size = Math.min(size, (range.toMillis() - from) / sizes.unitMillis + 1);
-      TimeRange part = new TimeRange(from, from + (size - 1) * sizes.unitMillis);
+      TimeRange part = size.nextPart(from, range.toMillis());
       ApiResponse response;
       try {
-        response = requestShards(selector, part, request, byLabel);
+        response = requestShards(selector, part, request, shardedLimits);
       } catch (QueryLimitException e) {
-        if (e.limit() == Limit.TIME && ++timeouts > client.retries()) {
+        if (e.limit() == Limit.TIME && ++timeoutsInARow > client.retries()) {
           throw new HistoryException(explain(e, selector));
         }
-        if (e.limit() == Limit.TIME || size > sizes.min) {
-          size = Math.max(sizes.min, size / 2);
-        } else if (byLabel.add(e.limit())) {
-          size = sizes.first;
-        } else {
-          throw new SelectorTooLargeException(explain(e, selector));
-        }
-        holdFor = PROBE_AFTER;
+        askForLess(selector, e, size, shardedLimits);
         continue;
       }
-      timeouts = 0;
-      from = part.toMillis() + sizes.unitMillis;
+      timeoutsInARow = 0;
+      from = size.startAfter(part);
       note(selector, new TimeRange(part.fromMillis(), from), response);
       handler.accept(part, response);
-      long growth = holdFor-- > 0 ? 1 : 4;
-      long fitting = size * TARGET_SAMPLES / Math.max(1, response.sampleCount());
-      size = Math.max(sizes.min, Math.min(Math.min(size * growth, fitting), sizes.max));
+      size.onSuccess(response.sampleCount());
     }
   }
 
+  /** Tries less time first. If the shortest request is still too large, tries fewer series. */
+  private static void askForLess(
+      String selector, QueryLimitException refusal, RequestSize size, Set<Limit> shardedLimits) {
+    if (refusal.limit() == Limit.TIME || size.canShrink()) {
+      size.halve();
+    } else if (!shardedLimits.contains(refusal.limit())) {
+      shardedLimits.add(refusal.limit());
+      size.restart();
+    } else {
+      throw new SelectorTooLargeException(explain(refusal, selector));
+    }
+  }
+
+  /** Requests one part of the time from each shard of a selector, and merges the responses. */
   private ApiResponse requestShards(
       String selector,
       TimeRange part,
       BiFunction<String, TimeRange, ApiResponse> request,
-      Set<Limit> byLabel) {
+      Set<Limit> shardedLimits) {
     Shards shards = shardsBySelector.computeIfAbsent(selector, any -> new Shards(client, selector));
     List<ApiResponse> responses = new ArrayList<>();
     while (responses.size() < shards.count()) {
@@ -152,7 +140,7 @@ final class QuerySplitter {
       try {
         responses.add(request.apply(shards.selector(next), part));
       } catch (QueryLimitException e) {
-        if (!byLabel.contains(e.limit()) || !shards.split(next, part)) {
+        if (!shardedLimits.contains(e.limit()) || !shards.split(next, part)) {
           throw e;
         }
       }

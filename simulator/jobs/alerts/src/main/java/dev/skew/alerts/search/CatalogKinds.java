@@ -21,10 +21,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The applicable faults as candidates: a family is a kind, and its sizes are its strengths. */
+/**
+ * Turns the faults of the catalogs that apply to a scenario into candidates for a search. A family
+ * of faults, such as application errors, becomes one kind, and the sizes in it become strengths.
+ */
 final class CatalogKinds {
-  /** The kinds of target that are no application, workload or data store. */
-  private static final Set<String> OTHER_TARGETS = Set.of("host", "single", Targets.SYSTEM);
+  /** Only faults of applications, workloads and data stores are taken from the catalogs. */
+  private static final Set<String> SKIPPED_TARGETS = Set.of("host", "single", Targets.SYSTEM);
 
   private CatalogKinds() {}
 
@@ -47,6 +50,7 @@ final class CatalogKinds {
     return group(faults, ApplicableFault::kind).values().stream().map(CatalogKinds::kind).toList();
   }
 
+  /** A search needs faults that end, and tries neither lying nodes nor a generic fault twice. */
   private static boolean isSearched(ApplicableFault each, List<String> roles) {
     PlannedFault fault = each.fault();
     boolean canEnd =
@@ -55,11 +59,12 @@ final class CatalogKinds {
             || fault.command().contains(ScheduledFault.DURATION);
     List<Fault> steps = steps(fault.command());
     return canEnd
-        && !OTHER_TARGETS.contains(each.target().kind())
+        && !SKIPPED_TARGETS.contains(each.target().kind())
         && steps.stream().noneMatch(NodeFault.Lie.class::isInstance)
         && !(roles.contains(each.component()) && steps.stream().allMatch(CatalogKinds::isGeneric));
   }
 
+  /** Whether the search aims this fault at the nodes of every role, as it does a crash. */
   private static boolean isGeneric(Fault fault) {
     return FaultTypes.of(fault).searchEntries().stream().anyMatch(each -> each.targets() == null);
   }
@@ -86,7 +91,7 @@ final class CatalogKinds {
         byTarget.values().stream()
             .map(own -> sizes.stream().map(size -> nearest(own, size).command()).toList())
             .toList(),
-        sizes.get(0).every().orElse(""));
+        sizes.get(0).every());
   }
 
   /** A target can lack a size: the loss of a service's only instance is the loss of all. */

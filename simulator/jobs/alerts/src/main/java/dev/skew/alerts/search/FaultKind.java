@@ -1,6 +1,7 @@
 package dev.skew.alerts.search;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A candidate fault with all its strengths and targets.
@@ -16,7 +17,14 @@ record FaultKind(
     List<String> strengths,
     List<String> targets,
     List<List<String>> commands,
-    String every) {
+    Optional<String> every) {
+
+  FaultKind {
+    if (commands.size() != targets.size()
+        || commands.stream().anyMatch(row -> row.size() != strengths.size())) {
+      throw new IllegalArgumentException(name + " needs a command for each target and strength");
+    }
+  }
 
   /**
    * A fault whose variants differ in flags.
@@ -38,7 +46,7 @@ record FaultKind(
             .map(target -> String.join(" ", command, targetFlag, target))
             .map(aimed -> strengths.stream().map(flags -> (aimed + " " + flags).strip()).toList())
             .toList(),
-        "");
+        Optional.empty());
   }
 
   /** The command for a timeline entry. It can have the variable {@code ${duration}}. */

@@ -38,9 +38,9 @@ record ScheduledFault(
     YamlFlow entry = new YamlFlow().put("at", Units.wholeSeconds(atSeconds));
     String line = kind.line(strength, target);
     String duration = Units.wholeSeconds(durationSeconds);
-    if (!kind.every().isEmpty()) {
+    if (kind.every().isPresent()) {
       int until = Math.max(atSeconds, Math.min(atSeconds + durationSeconds, endSeconds - 1));
-      entry.put("every", kind.every()).put("until", Units.wholeSeconds(until));
+      entry.put("every", kind.every().get()).put("until", Units.wholeSeconds(until));
     } else if (atSeconds + durationSeconds < endSeconds && !line.contains(DURATION)) {
       entry.put("for", duration);
     }
