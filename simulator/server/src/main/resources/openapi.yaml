@@ -3249,11 +3249,17 @@ paths:
           application/json:
             schema:
               type: object
-              required: [rules]
+              description: "`rules` is required, unless the `system` is that of a project with rules."
               properties:
                 rules: { $ref: "#/components/schemas/Rules" }
                 routing: { $ref: "#/components/schemas/Routing" }
                 profile: { $ref: "#/components/schemas/Profile" }
+                system:
+                  description: Your own system, as a scenario. An alert that selects a name which it lacks is a finding.
+                  type: [string, object]
+                  additionalProperties: true
+                scrape: { type: string, description: "Scrape interval that the linter assumes (default: the profile's, or 15s)." }
+                model: { type: integer, description: Overrides the model version of the system. }
                 runbooks: { type: array, items: { $ref: "#/components/schemas/NamedFile" }, description: As for a sandbox. }
                 dashboards: { type: array, items: { $ref: "#/components/schemas/NamedFile" }, description: As for a sandbox. }
             examples:
@@ -3300,6 +3306,18 @@ paths:
                   baseline: "off"
                   lastSeed: 2
       responses:
+        "200":
+          description: With `dryRun`, the plan. No job is started.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [plan, formatted]
+                properties:
+                  plan: { $ref: "#/components/schemas/TuningPlan" }
+                  formatted: { type: string, description: The output of `skew tune --dry-run`. }
+                  notes: { $ref: "#/components/schemas/Notes" }
+                  skippedRules: { $ref: "#/components/schemas/SkippedRules" }
         "201":
           description: The job was started.
           headers:
@@ -3310,6 +3328,7 @@ paths:
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
+        "413": { $ref: "#/components/responses/TooLarge" }
         "429": { $ref: "#/components/responses/TooMany" }
         "503": { $ref: "#/components/responses/Unavailable" }
 
@@ -3340,6 +3359,101 @@ paths:
       security: [{ server: [] }]
       responses:
         "200": { $ref: "#/components/responses/Tuning" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
+  /api/history-sources:
+    get:
+      tags: [Sweeps]
+      operationId: listHistorySources
+      summary: List the configured sources of history
+      description: The names under `skew.history-sources`. Their URLs and credentials are not shown.
+      security: [{ server: [] }]
+      responses:
+        "200":
+          description: The names, in alphabetical order.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [sources]
+                properties:
+                  sources: { type: array, items: { type: string } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+
+  /api/backtests:
+    post:
+      tags: [Sweeps]
+      operationId: beginBacktest
+      summary: Start a backtest
+      description: |
+        Shows when alert rules would have fired on recorded history, as `skew backtest` does. The source's
+        version decides how rules are parsed, so errors in the rules or the history appear in the job's `problem`.
+      security: [{ server: [] }]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/BacktestOrder" }
+            examples:
+              upload:
+                summary: One rule on an uploaded file
+                value:
+                  rules: "groups: [{name: targets, rules: [{alert: Down, expr: up == 0}]}]"
+                  history:
+                    upload:
+                      name: up.om
+                      text: |
+                        up 1 1767225600
+                        up 0 1767225660
+                        up 1 1767225720
+                        # EOF
+      responses:
+        "201":
+          description: The job was started.
+          headers:
+            Location: { description: Path of the new resource., schema: { type: string } }
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/JobStarted" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "429": { $ref: "#/components/responses/TooMany" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
+  /api/backtests/{backtest}:
+    parameters:
+      - name: backtest
+        in: path
+        required: true
+        description: Job ID.
+        schema: { type: string }
+        example: 5f0c2a7e
+    get:
+      tags: [Sweeps]
+      operationId: showBacktest
+      summary: Get backtest progress and results
+      security: [{ server: [] }]
+      responses:
+        "200": { $ref: "#/components/responses/Backtest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "410": { $ref: "#/components/responses/Interrupted" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+    delete:
+      tags: [Sweeps]
+      operationId: cancelBacktest
+      summary: Cancel a backtest
+      security: [{ server: [] }]
+      responses:
+        "200": { $ref: "#/components/responses/Backtest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -3762,6 +3876,24 @@ components:
                 description: |
                   The report in the format of `skew search --format json`; null before the first run.
                 anyOf: [{ $ref: "#/components/schemas/SearchReport" }, { type: "null" }]
+    Backtest:
+      description: Job status.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [id, order, over, problem, result]
+            properties:
+              id: { type: string }
+              order: { $ref: "#/components/schemas/BacktestOrder" }
+              notes: { $ref: "#/components/schemas/Notes" }
+              activity: { type: string, description: "What the job was last doing, until there is a `result`." }
+              over: { type: boolean, description: Whether the job has ended. }
+              problem: { type: [string, "null"], description: Reason the job ended without a result. }
+              result:
+                description: The report in the format of `skew backtest --format json`; null until the job has finished.
+                anyOf: [{ $ref: "#/components/schemas/BacktestReport" }, { type: "null" }]
+
     Tuning:
       description: Job status.
       content:
@@ -3798,6 +3930,7 @@ components:
                 description: |
                   The report in the format of `skew tune --format json`; null until all seeds have finished.
                 anyOf: [{ $ref: "#/components/schemas/TuningReport" }, { type: "null" }]
+              formatted: { type: string, description: The report in the request's `format`. }
               better:
                 type: [string, "null"]
                 description: The rule file with all recommendations applied; null if there are none, or several files.
@@ -4454,6 +4587,10 @@ components:
         properties:
           check: { type: string }
           problem: { type: string }
+          line: { type: integer, description: "A rule check also gives the parts of `problem`: line, column, field and reason." }
+          column: { type: integer }
+          field: { type: string }
+          reason: { type: string }
           better: { type: string, description: The whole corrected expression or advice in words. }
           page: { type: string, description: "The page that explains the check, as a path on this server and in the archive." }
           effect: { enum: [cannot-fire, misses, always-fires, noisy, none], description: Omitted for notes. }
@@ -4513,6 +4650,9 @@ components:
       type: object
       required: [findings, notes, alerts, skipped]
       properties:
+        file: { type: string, description: "The name of the rule file, or `rules` for several." }
+        problems: { type: array, items: { type: string }, description: "Always empty, because an invalid file gets status 400." }
+        system: { type: string, description: The name of the request's `system`. }
         findings: { $ref: "#/components/schemas/LintFindings" }
         lintNotes: { $ref: "#/components/schemas/LintFindings" }
         notes: { $ref: "#/components/schemas/Notes" }
@@ -4528,6 +4668,7 @@ components:
               severity: { type: string }
               testable: { type: boolean }
               reason: { type: string }
+              missingName: { type: string, description: A name that it selects and the `system` lacks. }
               basis: { type: string, enum: [known, declared, assumed], description: Of a testable alert. }
               group: { type: string, description: The namespace or application that it selects; empty for none. }
               names: { type: array, items: { type: string }, description: The labels that were taken from the rule. }
@@ -4582,9 +4723,140 @@ components:
             yaml: { type: string }
             testable: { type: integer }
             alerts: { type: integer }
+    TuningPlan:
+      type: array
+      description: The generated scenarios; omitted if the request named one.
+      items:
+        type: object
+        required: [name, durationSeconds, faultSeconds, text, faults]
+        properties:
+          name: { type: string }
+          durationSeconds: { type: number }
+          faultSeconds: { type: number }
+          text: { type: string }
+          faults:
+            type: array
+            description: Injected one at a time.
+            items:
+              type: object
+              required: [name, description]
+              properties:
+                name: { type: string }
+                description: { type: string }
+
+    RecordedHistory:
+      description: |
+        Recorded metrics, from either `source` or `upload`. A string is the name of a source. A URL or a path is refused.
+      type: [string, object]
+      properties:
+        source: { type: string, description: A name from `GET /api/history-sources`. }
+        upload:
+          type: object
+          description: An OpenMetrics file with timestamps.
+          required: [name]
+          properties:
+            name: { type: string, description: Shown in messages; never used as a path. }
+            text: { type: string, description: Required in a request. It is not stored with the job. }
+        from: { type: [string, integer], description: "RFC 3339, a date, a Unix timestamp, or relative, such as `7d` (default: one day before `to`, or the start of the upload)." }
+        to: { type: [string, integer], description: "The default is now; for an upload, now is its last sample." }
+        exclude: { type: array, items: { type: string }, description: "Known incidents as `FROM..TO`, whose alerts are not false positives." }
+        useRecorded: { type: boolean, description: Reads the stored output of recording rules instead of recomputing it. }
+
+    BacktestOrder:
+      type: object
+      required: [rules, history]
+      properties:
+        rules: { $ref: "#/components/schemas/Rules" }
+        history: { $ref: "#/components/schemas/RecordedHistory" }
+        routing: { $ref: "#/components/schemas/Routing" }
+        profile: { $ref: "#/components/schemas/Profile" }
+        interval: { type: string, description: "Evaluation interval of groups that set none (default: the profile's, the source's, or 1m)." }
+
+    BacktestPeriods:
+      type: array
+      items:
+        type: object
+        required: [from, to]
+        properties:
+          from: { type: string }
+          to: { type: string }
+
+    BacktestReport:
+      type: object
+      description: Times are in RFC 3339 format.
+      required: [source, from, to, promqlMode, gaps, incomplete, excluded, warnings, storedRecordingRules, skippedRules, rules]
+      properties:
+        source: { type: string, description: The name of the source or the upload. }
+        from: { type: string }
+        to: { type: string }
+        promqlMode: { enum: [2, 3] }
+        gaps: { $ref: "#/components/schemas/BacktestPeriods" }
+        incomplete: { $ref: "#/components/schemas/BacktestPeriods" }
+        excluded: { $ref: "#/components/schemas/BacktestPeriods" }
+        warnings: { type: array, items: { type: string } }
+        storedRecordingRules: { type: array, items: { type: string }, description: "Read from the history, which lacks their inputs." }
+        skippedRules: { $ref: "#/components/schemas/SkippedRules" }
+        rules:
+          type: array
+          items:
+            type: object
+            required: [name, file, group, expr, status, reasons, intervalSeconds, testedSeconds, firingSeconds, firings]
+            properties:
+              name: { type: string }
+              file: { type: string }
+              group: { type: string }
+              expr: { type: string }
+              status: { enum: [fired, did-not-fire, partly-tested, not-tested] }
+              reasons: { type: array, items: { type: string } }
+              intervalSeconds: { type: number }
+              testedSeconds: { type: number }
+              firingSeconds: { type: number }
+              firings:
+                type: array
+                items:
+                  type: object
+                  required: [labels, from, to, alreadyFiring, end, excluded, value, annotations]
+                  properties:
+                    labels: { type: object, additionalProperties: { type: string } }
+                    from: { type: string }
+                    to: { type: string }
+                    alreadyFiring: { type: boolean }
+                    end: { enum: [resolved, gap, still-firing] }
+                    excluded: { type: boolean, description: Whether it belongs to a known incident. }
+                    value: { type: string }
+                    annotations: { type: object, additionalProperties: { type: string } }
+        notifications:
+          type: array
+          description: With `routing`, what Alertmanager would have sent.
+          items:
+            type: object
+            required: [at, receiver, status, alerts]
+            properties:
+              at: { type: string }
+              receiver: { type: string }
+              status: { enum: [firing, resolved] }
+              alerts:
+                type: array
+                items:
+                  type: object
+                  required: [labels, status]
+                  properties:
+                    labels: { type: object, additionalProperties: { type: string } }
+                    status: { enum: [firing, resolved] }
+        undelivered:
+          type: array
+          description: With `routing`, how often an alert reached no receiver.
+          items:
+            type: object
+            required: [alert, reason, count]
+            properties:
+              alert: { type: string }
+              reason: { type: string }
+              count: { type: integer }
+
     TuningOrder:
       type: object
-      description: "`rules` is required, unless the `system` or `scenario` is that of a project with rules."
+      description: "`rules` is required, unless the `scenario` is that of a project with rules. A `system` defaults to the rules of its project, or the built-in ones."
       properties:
         model: { type: integer, description: "Overrides the model version of the scenario." }
         rules: { $ref: "#/components/schemas/Rules" }
@@ -4598,7 +4870,7 @@ components:
           type: string
           description: |
             Requirements for the rule set as a whole. With `routing`, they apply to notifications instead of
-            firing alerts. Those on the coverage map need `system`, and `new-gaps` also needs `against`.
+            firing alerts. Those on the coverage map need `system`, and `new-gaps` also needs `against` or `againstSystem`.
         allowUntested: { type: boolean, description: Untested rules do not fail the requirements. The default is `false`. }
         allowUndelivered: { type: boolean, description: Alerts that reach no receiver do not fail the requirements. The default is `false`. }
         allowAssumed: { type: boolean, description: Rules with assumed bindings count for the requirements. The default is `false`. }
@@ -4617,9 +4889,24 @@ components:
         scenario:
           description: |
             The scenario with the faults to detect: a name, the contents of a file, or the equivalent JSON
-            object. If omitted, clusters and faults are chosen from the metrics that the rules read.
+            object; or a list of up to 20 of them. If omitted, clusters and faults are chosen from the metrics that the rules read.
+          type: [string, object, array]
+          items: { type: [string, object], additionalProperties: true }
+          additionalProperties: true
+        againstSystem:
+          description: An earlier version of the `system`, whose coverage map is compared with the current one.
           type: [string, object]
           additionalProperties: true
+        perEntry: { type: boolean, description: "Treats each timeline entry of a `scenario` as a fault of its own, and runs all of them with every seed (4 by default)." }
+        adopt: { type: boolean, description: Whether the names that the rules select are adopted. The default is `true`. }
+        history: { $ref: "#/components/schemas/RecordedHistory" }
+        firstQuietSeed: { type: integer, description: "With `lastQuietSeed`, up to 1,000 additional seeds that run with no fault." }
+        lastQuietSeed: { type: integer }
+        dryRun: { type: boolean, description: Responds with the automatic plan instead of running it. }
+        cache: { type: boolean, description: Whether the server's cache of runs is used. The default is `true`. }
+        jobs: { type: integer, minimum: 1, description: "The most runs at a time (default: as many as the server allows). It does not affect the result." }
+        format: { enum: [text, json, html, junit, markdown], description: Adds the report in this format as `formatted`. }
+        details: { type: boolean, description: "Includes the plan, all statistics, and every verdict in `formatted`." }
         firstSeed: { type: integer, description: The default is `1`. }
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
     SearchOrder:
@@ -4644,6 +4931,7 @@ components:
           description: Maximum duration of an SLO violation without a page. The default is `2m`.
           type: string
         runs: { type: integer, minimum: 1, maximum: 10000, description: The default is `200`. }
+        jobs: { type: integer, minimum: 1, description: "The most runs at a time (default: as many as the server allows). It does not affect the result." }
         seed: { type: integer, description: The default is `1`. }
     Interval:
       type: object
@@ -5003,26 +5291,7 @@ components:
               rule: { type: string }
               cause: { enum: [no-series, partial, too-long, assumed-load, skipped] }
               reason: { type: string }
-        plan:
-          type: array
-          description: The generated scenarios; omitted if the request named one.
-          items:
-            type: object
-            required: [name, durationSeconds, faultSeconds, text, faults]
-            properties:
-              name: { type: string }
-              durationSeconds: { type: number }
-              faultSeconds: { type: number }
-              text: { type: string }
-              faults:
-                type: array
-                description: Injected one at a time.
-                items:
-                  type: object
-                  required: [name, description]
-                  properties:
-                    name: { type: string }
-                    description: { type: string }
+        plan: { $ref: "#/components/schemas/TuningPlan" }
         receivers: { type: object, additionalProperties: { $ref: "#/components/schemas/AlertScore" } }
         against:
           type: object

@@ -9,7 +9,9 @@ import dev.skew.serve.http.content.OperationsEndpoints;
 import dev.skew.serve.http.content.WebUi;
 import dev.skew.serve.http.draft.DraftEndpoints;
 import dev.skew.serve.http.jaeger.JaegerEndpoints;
+import dev.skew.serve.http.job.BacktestEndpoints;
 import dev.skew.serve.http.job.DebtEndpoints;
+import dev.skew.serve.http.job.RuleFileEndpoints;
 import dev.skew.serve.http.job.SearchEndpoints;
 import dev.skew.serve.http.job.SweepEndpoints;
 import dev.skew.serve.http.job.TuningEndpoints;
@@ -37,7 +39,6 @@ import dev.skew.serve.http.sandbox.SandboxEndpoints;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.sandbox.ShellEndpoints;
 import dev.skew.serve.http.scenario.ProjectScenario;
-import dev.skew.serve.http.scenario.RuleFileEndpoints;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.http.scenario.ScenarioEndpoints;
 import dev.skew.serve.http.telemetry.AlertmanagerEndpoints;
@@ -48,6 +49,7 @@ import dev.skew.serve.http.telemetry.SceneEndpoints;
 import dev.skew.serve.http.telemetry.SqlQueue;
 import dev.skew.serve.http.telemetry.TimelineEndpoints;
 import dev.skew.serve.http.telemetry.TraceEndpoints;
+import dev.skew.serve.job.JobResources;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.job.Sweeps;
 import dev.skew.serve.journal.Database;
@@ -127,17 +129,16 @@ public final class HttpServer {
     this.endpoints =
         Stream.of(
                 serverEndpoints(sandboxes, peers, metrics, budget, jobs).all(version),
-                documents(blocking),
+                documents(),
                 new PeopleEndpoints(personal.people(), personal).all(),
                 new ScenarioEndpoints(scenarios).all(),
                 new SandboxEndpoints(sandboxes, archiver, scenarios, factory, rate()).all(pacer),
                 new ApplicableFaultEndpoints(sandboxes, blocking).all(),
                 new CourseEndpoints(archiver, factory, course).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
-                new SearchEndpoints(jobs, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
                 new DraftEndpoints(scenarios, factory, blocking).all(),
-                new TuningEndpoints(jobs, scenarios, factory, blocking).all(),
+                alertValidation(jobs, budget, scenarios, factory),
                 new EventEndpoints(sandboxes, system.executionContext(), streams).all(),
                 telemetry(sandboxes, limits.queryTime(), sql),
                 new SceneEndpoints(sandboxes, runner, blocking).all(),
@@ -166,11 +167,21 @@ public final class HttpServer {
         .toList();
   }
 
-  private static List<Endpoint> documents(Executor blocking) {
+  private List<Endpoint> alertValidation(
+      Jobs jobs, MemoryBudget budget, ScenarioDirectory scenarios, SandboxFactory factory) {
+    Executor blocking = system.dispatchers().lookup(LONG_WORK);
+    JobResources resources = new JobResources(system, budget);
     return Stream.of(
-            DocsPage.endpoints(),
-            new OperationsEndpoints(Handbook.read()).all(),
-            new RuleFileEndpoints(blocking).all())
+            new RuleFileEndpoints(scenarios, factory, blocking).all(),
+            new TuningEndpoints(jobs, resources, scenarios, factory, blocking).all(),
+            new BacktestEndpoints(jobs, resources, settings.historySources(), blocking).all(),
+            new SearchEndpoints(jobs, resources, scenarios, factory).all())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Endpoint> documents() {
+    return Stream.of(DocsPage.endpoints(), new OperationsEndpoints(Handbook.read()).all())
         .flatMap(List::stream)
         .toList();
   }

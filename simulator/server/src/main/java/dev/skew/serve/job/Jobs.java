@@ -58,7 +58,7 @@ public final class Jobs {
     this.actors = new JobActors(system);
     this.store = new JobStore(database, Clock.systemUTC());
     this.owners = new JobOwners(system);
-    // Not skew.blocking-dispatcher: tunings can occupy all of its threads.
+    // Not skew.blocking-dispatcher: reports can occupy all of its threads.
     this.blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
   }
 

@@ -1,8 +1,7 @@
 package dev.skew.serve.job;
 
+import dev.skew.alerts.DebtReport;
 import dev.skew.alerts.ledger.ConflictCounts;
-import dev.skew.alerts.ledger.Ledger;
-import dev.skew.alerts.ledger.LedgerJson;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.job.JobCommand.Cancel;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -179,15 +179,9 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
         .put("done", runs.size())
         .put("over", isOver)
         .put("stoppedSeed", stopped);
-    // The ledger needs two seeds that have finished in both workloads, and omits stopped runs.
-    TradeOff tradeOff = spec.tradeOff();
-    if (tradeOff == null || with.size() < 2) {
-      json.put("ledger", null);
-    } else {
-      LedgerJson.write(
-          json.putObject("ledger"),
-          Ledger.of(tradeOff.decision(), tradeOff.duration(), without, with));
-    }
+    Optional<DebtReport> report =
+        Optional.ofNullable(spec.debt()).flatMap(request -> DebtReport.of(request, without, with));
+    json.putObject("ledger", report, (fields, each) -> each.writeTo(fields));
   }
 
   private Stream<Row> rows(Resource resource) {

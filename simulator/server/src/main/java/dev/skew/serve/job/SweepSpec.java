@@ -1,5 +1,6 @@
 package dev.skew.serve.job;
 
+import dev.skew.alerts.DebtRequest;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -10,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param workloads each is run with every seed
  * @param lastSeed inclusive
- * @param tradeOff the decision to price; null for a plain sweep
+ * @param debt the decision to price; null for a plain sweep
  */
 public record SweepSpec(
     String id,
     List<Workload> workloads,
     long firstSeed,
     long lastSeed,
-    @Nullable TradeOff tradeOff,
+    @Nullable DebtRequest debt,
     MonitoringNotes notes) {
 
   public SweepSpec {

@@ -1,73 +1,75 @@
 package dev.skew.serve.job;
 
-import dev.skew.alerts.advice.Tuner;
+import dev.skew.alerts.TuneJob;
+import dev.skew.alerts.TuneListener;
+import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.context.JobContext;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.Harm;
 import dev.skew.alerts.report.MapText;
 import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.alerts.report.TuneReport;
-import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.reproduce.Reproductions;
+import dev.skew.alerts.text.Printer;
+import dev.skew.alerts.text.TuneFormat;
+import dev.skew.alerts.trial.RunCache;
 import dev.skew.alerts.trial.TuningTrial;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.alert.RuleSource;
-import dev.skew.rehearse.simulation.Simulation;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Optional;
 
-/** A tuning, with one run per step. A canceled one ends at once, without a report. */
-public final class TuningTask extends StatusTask {
-
-  private final String id;
-  private final TuningOrder order;
-  private final Tuner tuner;
-  private final Deque<TuningTrial> waiting = new ArrayDeque<>();
-
-  private volatile Progress progress;
+/** A tuning on a server, and its status document. */
+public final class TuningTask extends AlertTask implements TuneListener {
 
   /**
-   * What a status shows of the steps so far.
+   * What a request asks of the server besides the report.
    *
-   * @param runs can grow on a team's own system
-   * @param seedsDone in proportion to the number of seeds; never falls
+   * @param ruleFiles to which the recommendations are applied; empty for the built-in rules
+   * @param format of an additional copy of the report
+   */
+  public record Options(
+      List<RuleSource> ruleFiles,
+      boolean usesCache,
+      Optional<TuneFormat> format,
+      boolean isDetailed) {}
+
+  /**
+   * What a status shows of the runs so far.
+   *
+   * @param seedsDone in proportion to the number of seeds; never falls, although {@code runs} can
+   *     grow
    * @param gaps those that are final, the most harmful first
    */
-  private record Progress(int runs, int runsDone, long seedsDone, List<Gap> gaps) {}
+  private record Counts(int runs, int runsDone, long seedsDone, List<Gap> gaps) {}
 
   private record Gap(String name, double share, String harm) {
-
     static Gap of(Failure failure) {
       Harm harm = failure.harm();
       return new Gap(failure.name(), Math.round(harm.share() * 1e4) / 1e4, MapText.harm(harm));
     }
   }
 
-  /**
-   * The result of a tuning job.
-   *
-   * @param report in the format of {@code skew tune --format json}
-   * @param improvedRules the rule files with the recommendations applied; empty if none could be
-   *     applied
-   */
-  private record Outcome(
-      String report, List<RuleSource> improvedRules, List<Reproduction> reproductions) {}
+  private final TuneJob job;
+  private final Options options;
+  private final Map<String, String> scenarioTexts;
+  private final long seeds;
+  private volatile Counts counts;
 
-  /**
-   * Validates the order.
-   *
-   * @throws IllegalArgumentException if there is nothing to tune or a limit is exceeded
-   */
-  public TuningTask(String id, TuningOrder order) {
-    super(name(id), "skew.blocking-dispatcher");
-    this.id = id;
-    this.order = order;
-    this.tuner = new Tuner(new Simulation(), order.setup());
-    this.waiting.addAll(tuner.next());
-    this.progress = new Progress(tuner.runs(), 0, 0, List.of());
+  /** Throws a {@link BadInputException} if there is nothing to tune. */
+  public TuningTask(
+      String id, JobOrder order, JobResources resources, TuneJob job, Options options) {
+    super(name(id), "skew.job-dispatcher", id, order, resources);
+    this.job = job;
+    this.options = options;
+    this.scenarioTexts = job.scenarioTexts();
+    this.seeds = job.request().seeds().last() - job.request().seeds().first() + 1;
+    this.counts = new Counts(job.initialRuns(), 0, 0, List.of());
   }
 
   public static String name(String id) {
@@ -75,89 +77,82 @@ public final class TuningTask extends StatusTask {
   }
 
   @Override
-  protected void step() {
-    if (waiting.isEmpty()) {
-      finish(document(null, outcome(tuner.tuning())));
-      return;
-    }
-    TrialOutcome outcome = tuner.run(waiting.remove());
-    tuner.add(outcome);
-    waiting.addAll(tuner.next());
-    progress =
-        new Progress(
-            tuner.runs(),
-            tuner.done(),
-            Math.max(progress.seedsDone(), order.seeds() * tuner.done() / tuner.runs()),
-            tuner.gaps().stream()
-                .map(Gap::of)
-                .sorted(Comparator.comparingDouble(Gap::share).reversed().thenComparing(Gap::name))
-                .toList());
-  }
-
-  private Outcome outcome(Tuning tuning) {
+  JsonObject.Fields run(JobContext context) {
     TuneReport report =
-        TuneReport.of(
-            order.monitoring().rules(),
-            tuning,
-            order.gate(),
-            order.plan(),
-            order.profile(),
-            order.monitoring().alerting().routingFor(order.model()));
-    return new Outcome(
-        JsonText.object(report::writeTo),
-        improvedRules(tuning),
-        Reproduction.of(order, tuning, tuner.examples()));
+        job.run(context, options.usesCache() ? resources.openCache() : RunCache.NONE, this);
+    List<RuleSource> improved = improvedRules(report.tuning());
+    return json -> {
+      writeCounts(json, counts);
+      report.writeTo(json.put("done", seeds).putObject("result"));
+      json.put("better", improved.size() == 1 ? improved.get(0).text() : null)
+          .put("betterFiles", improved)
+          .put("reproductions", Reproductions.of(report, scenarioTexts))
+          .putIfPresent("formatted", options.format().map(format -> formatted(report, format)));
+    };
   }
 
+  /** The runs of an earlier system add to the counts, but its gaps are not shown. */
+  @Override
+  public void onRun(TuningTrial finished, TuneListener.Progress progress) {
+    Counts before = counts;
+    int done = before.runsDone() + 1;
+    int runs = done + progress.runs() - progress.done();
+    List<Gap> gaps =
+        progress.version() == TuneListener.Version.CURRENT
+            ? mostHarmfulFirst(progress.gaps())
+            : before.gaps();
+    counts = new Counts(runs, done, Math.max(before.seedsDone(), seeds * done / runs), gaps);
+  }
+
+  private static List<Gap> mostHarmfulFirst(List<Failure> gaps) {
+    return gaps.stream()
+        .map(Gap::of)
+        .sorted(Comparator.comparingDouble(Gap::share).reversed().thenComparing(Gap::name))
+        .toList();
+  }
+
+  @Override
+  void writeProgress(JsonObject json) {
+    Counts now = counts;
+    writeCounts(json, now);
+    if (job.request().target() instanceof TuneTarget.OwnSystem) {
+      json.put("gaps", now.gaps());
+    }
+    json.put("done", now.seedsDone())
+        .put("result", null)
+        .put("better", null)
+        .put("betterFiles", List.of())
+        .put("reproductions", List.of());
+  }
+
+  private void writeCounts(JsonObject json, Counts now) {
+    json.put("model", job.request().target().model().number())
+        .put("scenario", String.join(", ", scenarioTexts.keySet()))
+        .put("seeds", seeds)
+        .put("runs", now.runs())
+        .put("runsDone", now.runsDone());
+  }
+
+  /** The rule files with the recommendations applied; empty if none could be applied. */
   private List<RuleSource> improvedRules(Tuning tuning) {
-    List<RuleSource> sources = order.monitoring().files().sources();
+    List<RuleSource> files = options.ruleFiles();
     try {
-      List<RuleSource> improvedRules = RuleFileUpdater.of(sources, tuning);
-      return improvedRules.equals(sources) ? List.of() : improvedRules;
+      List<RuleSource> improved = files.isEmpty() ? files : RuleFileUpdater.of(files, tuning);
+      return improved.equals(files) ? List.of() : improved;
     } catch (BadFileException e) {
       return List.of(); // the report still lists the recommendations
     }
   }
 
+  private String formatted(TuneReport report, TuneFormat format) {
+    TuneSections content = new TuneSections(report, options.isDetailed(), false);
+    return Printer.plainText(printer -> format.write(report, content, printer));
+  }
+
   @Override
   protected String internalError() {
-    int run = Math.min(progress.runsDone() + 1, progress.runs());
-    return document(
-        "run %d of %d failed; see the server log".formatted(run, progress.runs()), null);
-  }
-
-  @Override
-  String status() {
-    return document(null, null);
-  }
-
-  @Override
-  void cancel() {
-    finish(document("the job was canceled", null));
-  }
-
-  private String document(@Nullable String problem, @Nullable Outcome outcome) {
-    Progress now = progress;
-    List<RuleSource> improved = outcome == null ? List.of() : outcome.improvedRules();
-    return JsonText.object(
-        json -> {
-          json.put("id", id)
-              .put("model", order.model().number())
-              .putRaw("order", order.requestJson());
-          order.monitoring().notes().writeTo(json);
-          json.put("scenario", order.scenarioNames()).put("seeds", order.seeds());
-          if (outcome == null && order.hasSystem()) {
-            json.put("gaps", now.gaps());
-          }
-          json.put("done", outcome == null ? now.seedsDone() : order.seeds())
-              .put("runs", now.runs())
-              .put("runsDone", now.runsDone())
-              .put("over", problem != null || outcome != null)
-              .put("problem", problem)
-              .putRaw("result", outcome == null ? null : outcome.report())
-              .put("better", improved.size() == 1 ? improved.get(0).text() : null)
-              .put("betterFiles", improved)
-              .put("reproductions", outcome == null ? List.of() : outcome.reproductions());
-        });
+    Counts now = counts;
+    int run = Math.min(now.runsDone() + 1, now.runs());
+    return failure("run %d of %d failed; see the server log".formatted(run, now.runs()));
   }
 }

@@ -145,10 +145,7 @@ class ContractTest {
             .get("id")
             .asText();
     String sweep =
-        server
-            .post("/api/sweeps", "{\"scenario\": \"calibration/loss-none\", \"lastSeed\": 1}")
-            .get("id")
-            .asText();
+        idOf("/api/sweeps", "{\"scenario\": \"calibration/loss-none\", \"lastSeed\": 1}");
     String debt =
         server
             .post("/api/debts", "{\"decision\": \"carts-last-write-wins\", \"lastSeed\": 2}")
@@ -173,6 +170,8 @@ class ContractTest {
     waitFor("/api/searches/" + search);
     waitFor("/api/tunings/" + tuning);
     return Map.of(
+        "backtest",
+        finishedBacktest(),
         "incident",
         newIncident(),
         "id",
@@ -200,6 +199,21 @@ class ContractTest {
       case "/{trace}" -> withTrace(call);
       default -> call.method().equals("DELETE") ? withOwnResource(call) : call;
     };
+  }
+
+  private String idOf(String collection, String body) {
+    return server.post(collection, body).get("id").asText();
+  }
+
+  private String finishedBacktest() {
+    String body =
+        """
+        {"rules": "groups: [{name: g, rules: [{alert: Down, expr: up == 0}]}]",
+         "history": {"upload": {"name": "up.om", "text": "up 1 0\\nup 0 60\\nup 1 120\\n# EOF\\n"}}}
+        """;
+    String id = idOf("/api/backtests", body);
+    waitFor("/api/backtests/" + id);
+    return id;
   }
 
   private String newIncident() {

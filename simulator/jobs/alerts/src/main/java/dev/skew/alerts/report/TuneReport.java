@@ -169,6 +169,11 @@ public record TuneReport(
     return TunePage.of(this);
   }
 
+  /** Writes only the field {@code plan}, for a tuning that has not run. */
+  public static void writePlan(JsonObject json, TuningPlan plan) {
+    json.putObjects("plan", plan.scenarios(), TuneReportJson::scenario);
+  }
+
   /** Writes the fields of one object. */
   public void writeTo(JsonObject json) {
     TuneReportJson.write(json, this);

@@ -67,7 +67,7 @@ final class TuneReportJson {
     json.put("rule", rule.rule()).put("cause", rule.cause().label()).put("reason", rule.reason());
   }
 
-  private static void scenario(JsonObject json, PlannedScenario scenario) {
+  static void scenario(JsonObject json, PlannedScenario scenario) {
     json.put("name", scenario.name())
         .put("durationSeconds", scenario.timing().durationMillis() / 1000)
         .put("faultSeconds", scenario.timing().faultMillis() / 1000)

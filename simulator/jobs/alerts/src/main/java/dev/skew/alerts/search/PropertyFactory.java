@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Builds the properties of a search request for a scenario. */
-record PropertyFactory(SearchRequest request, Scenario scenario, ScenarioTemplate template) {
+record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate template) {
 
   /** The time to detect that earns gold in a drill. */
   private static final Duration GOLD = Duration.ofMinutes(2);

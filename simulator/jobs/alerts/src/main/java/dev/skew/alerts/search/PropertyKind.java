@@ -3,7 +3,7 @@ package dev.skew.alerts.search;
 import dev.skew.kernel.text.Keyword;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -19,15 +19,29 @@ public enum PropertyKind implements Keyword {
   ALERT;
 
   /** All labels, for messages. */
-  public static final String LABELS =
+  private static final String LABELS =
       Arrays.stream(values()).map(PropertyKind::label).collect(Collectors.joining(", "));
 
-  public static Optional<PropertyKind> of(String label) {
-    return Arrays.stream(values()).filter(each -> each.label().equals(label)).findFirst();
+  /** Throws an {@link IllegalArgumentException} if no kind has this label. */
+  public static PropertyKind parse(String label) {
+    return Arrays.stream(values())
+        .filter(each -> each.label().equals(label))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "unknown property '" + label + "'; expected one of " + LABELS));
   }
 
-  /** The kinds checked when none is given. */
-  public static Set<PropertyKind> defaults(boolean hasRules) {
+  /**
+   * The given kinds or, if there are none, the default ones.
+   *
+   * @param hasRules whether the user gave rules or a routing
+   */
+  public static Set<PropertyKind> orDefaults(List<PropertyKind> given, boolean hasRules) {
+    if (!given.isEmpty()) {
+      return EnumSet.copyOf(given);
+    }
     return hasRules ? EnumSet.of(ALERT) : EnumSet.of(INVARIANT, SERVICE_LEVEL);
   }
 

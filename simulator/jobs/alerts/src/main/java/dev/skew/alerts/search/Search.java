@@ -37,7 +37,7 @@ public final class Search {
   /** The time within which a new cluster elects its first leader. */
   private static final Duration STARTUP = Duration.ofSeconds(5);
 
-  private final SearchRequest request;
+  private final SearchSpec request;
   private final Scenario scenario;
   private final PropertyFactory factory;
   private final ScenarioTemplate template;
@@ -58,7 +58,7 @@ public final class Search {
   private int failedRuns;
 
   private Search(
-      SearchRequest request, Scenario scenario, SimulationRunner simulation, BatchExecutor executor)
+      SearchSpec request, Scenario scenario, SimulationRunner simulation, BatchExecutor executor)
       throws NothingToSearchException, BadFileException {
     this.request = request;
     this.scenario = scenario;
@@ -94,7 +94,7 @@ public final class Search {
    *     without faults
    */
   public static SearchResult run(
-      SearchRequest request,
+      SearchSpec request,
       Scenario scenario,
       SimulationRunner runner,
       BatchExecutor executor,

@@ -61,8 +61,8 @@ class PlantedBlindSpotsTest {
       throws IOException, BadFileException, ScenarioException, NothingToSearchException {
     String rules = Files.readString(RULES.resolve(name + ".yml"));
     String text = Files.readString(SCENARIOS.resolve("plain-cluster.yaml"));
-    SearchRequest request =
-        new SearchRequest(
+    SearchSpec request =
+        new SearchSpec(
             "plain-cluster.yaml",
             text,
             Set.of(PropertyKind.ALERT),

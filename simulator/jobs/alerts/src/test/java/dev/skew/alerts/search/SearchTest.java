@@ -101,8 +101,8 @@ class SearchTest {
 
   private static SearchResult search(String text, BatchExecutor executor)
       throws ScenarioException, BadFileException, NothingToSearchException {
-    SearchRequest request =
-        new SearchRequest(
+    SearchSpec request =
+        new SearchSpec(
             "small.yaml",
             text,
             Set.of(PropertyKind.SERVICE_LEVEL),

@@ -1,12 +1,11 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.alerts.backtest.Backtest;
-import dev.skew.alerts.backtest.EvaluationSettings;
-import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.BacktestJob;
+import dev.skew.alerts.BacktestReport;
+import dev.skew.alerts.BacktestRequest;
 import dev.skew.alerts.history.HistoryTime;
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.alert.RuleGroup;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.runs.input.BadInputException;
@@ -14,13 +13,11 @@ import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
-import dev.skew.serve.cli.input.ProfileOption;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,57 +74,34 @@ public final class BacktestCommand extends CliCommand {
   @Mixin private TextOrJson format = new TextOrJson();
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
+    BacktestRequest request = request();
+    BacktestReport report;
+    try (LocalJob local = new LocalJob(services, console, 1)) {
+      report = BacktestJob.run(request, local.context());
+    }
+    if (format.isJson()) {
+      JsonObject.Fields document = report::writeTo;
+      JsonText.write(console.out(), document, true);
+      console.println();
+    } else {
+      report.print(LocalJob.printer(console), showsAll);
+    }
+    return report.hasTestedRule() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private BacktestRequest request() {
     if (!source.isGiven()) {
       throw new BadInputException(
           "no history to test on; add --prometheus URL or --openmetrics FILE");
     }
-    Optional<Routing> routing =
-        routingFile == null ? Optional.empty() : Optional.of(RuleFiles.routing(routingFile));
+    Optional<Routing> routing = Optional.ofNullable(routingFile).map(RuleFiles::routing);
     routing.ifPresent(each -> each.notes().forEach(console::warn));
-    EvaluationSettings settings = settings();
-    RuleFiles files =
-        RuleFiles.read(
-            rules, Model.DEFAULT, new RuleFile.Dialect(settings.mode(), settings.intervalMillis()));
-    files.printNotes(console);
-    List<RuleGroup> groups = files.groups();
-    if (groups.stream()
-        .flatMap(group -> group.rules().stream())
-        .noneMatch(Rule.Alerting.class::isInstance)) {
-      throw new BadInputException(
-          files.merged().name() + ": no alerting rules to evaluate; add at least one");
-    }
-    Backtest backtest = evaluate(source.read(groups, settings, console), groups);
-    Optional<BacktestDelivery> delivery = routing.map(each -> BacktestDelivery.of(backtest, each));
-    console.clearLive();
-    if (format.isJson()) {
-      BacktestJson.write(backtest, files.merged().skipped(), delivery, console.out());
-    } else {
-      new BacktestText(console, backtest, showsAll).write(files.merged().skipped(), delivery);
-    }
-    return backtest.results().stream().allMatch(each -> each.tested().isEmpty())
-        ? ExitCode.FAILED
-        : ExitCode.MET;
-  }
-
-  private EvaluationSettings settings() {
-    Long intervalMillis = interval == null ? null : HistoryTime.duration("--interval", interval);
-    if (profile == null) {
-      return source.settings(null, intervalMillis, console);
-    }
-    RuleFile.Dialect dialect = InputFiles.profile(profile).dialect();
-    return source.settings(
-        dialect.mode(),
-        Objects.requireNonNullElse(intervalMillis, dialect.intervalMillis()),
-        console);
-  }
-
-  private Backtest evaluate(History history, List<RuleGroup> groups) {
-    console.live("evaluating rules");
-    return Backtest.run(
-        history,
-        groups,
-        rule -> List.of(),
-        rule -> console.live(console.fit("evaluating rules: " + rule.name())));
+    return new BacktestRequest(
+        dialect -> RuleFiles.read(rules, Model.DEFAULT, dialect).merged(),
+        source.request(console).orElseThrow(),
+        routing,
+        Optional.ofNullable(profile).map(InputFiles::profile),
+        Optional.ofNullable(interval).map(text -> HistoryTime.duration("--interval", text)));
   }
 }

@@ -1,28 +1,30 @@
 package dev.skew.serve.cli.alert;
 
-import dev.skew.alerts.advice.Tuner;
+import dev.skew.alerts.TuneJob;
+import dev.skew.alerts.TuneRequest;
+import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.advice.Tuning;
 import dev.skew.alerts.advice.Tuning.Seeds;
-import dev.skew.alerts.advice.TuningPlan;
-import dev.skew.alerts.backtest.History;
-import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.report.Gate;
 import dev.skew.alerts.report.MapCommands;
 import dev.skew.alerts.report.Requirement;
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.text.Printer;
+import dev.skew.alerts.text.TuneFormat;
+import dev.skew.alerts.text.TuneText;
 import dev.skew.alerts.trial.RoutineRates;
 import dev.skew.alerts.trial.RunCache;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
-import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.result.DisplayText;
+import dev.skew.serve.cache.DiskCache;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.Sweep;
 import dev.skew.serve.cli.console.Threads;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -163,8 +166,6 @@ public final class TuneCommand extends CliCommand {
   @Option(names = "--no-cache", description = "Simulate every run, and keep none.")
   private boolean skipsCache;
 
-  private RunCache cache = RunCache.NONE;
-
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
@@ -192,61 +193,71 @@ public final class TuneCommand extends CliCommand {
   public Integer call() throws Exception {
     boolean isProject = rules.isEmpty() && useProject();
     validateOptions();
-    Map<String, Double> rates = rates();
-    TuneScenarios.Selection selection = scenarios.read(console);
-    RuleFiles files = read(rules, selection);
-    Routing routes = routing == null ? selection.model().routing() : RuleFiles.routing(routing);
-    routes.notes().forEach(console::note);
-    RuleSet ruleSet = RuleSet.of(files.merged(), routes);
     TuneBaseline baseline = TuneBaseline.of(against, scenarios.hasSystem());
-    Optional<RuleSet> old =
-        baseline.rules().isEmpty()
-            ? Optional.empty()
-            : Optional.of(RuleSet.of(read(baseline.rules(), selection).merged(), routes));
-    Optional<TuningPlan> oldPlan =
-        baseline
-            .system()
-            .map(
-                path ->
-                    scenarios.earlierPlan(
-                        scenarios.readSystem(path, console), old.orElse(ruleSet)));
-    Optional<TuningPlan> plan = scenarios.plan(selection, ruleSet, old, console);
+    TuneTarget target = scenarios.read(baseline.system(), console);
+    RuleFiles files = read(rules, target);
+    TuneRequest request = request(files, baseline.rules(), target);
+    request.notes().forEach(console::note);
+
+    TuneJob job = new TuneJob(request);
+    job.plan().ifPresent(plan -> scenarios.saveIfRequested(plan, console));
+    Printer printer = LocalJob.printer(console);
     if (scenarios.isDryRun()) {
-      new TuneText(console).write(TuneSections.plan(plan.orElseThrow()));
+      new TuneText(printer).write(TuneSections.plan(job.plan().orElseThrow()));
       return ExitCode.MET;
     }
     RuleOutput output = outputPath == null ? null : RuleOutput.of(files, outputPath);
-    TuneExport target = export == null ? null : TuneExport.into(export);
-    cache = openCache();
-    Seeds halves = Seeds.of(seeds().first(), seeds().last());
-    Tuner.Setup setup =
-        plan.map(each -> each.setup(ruleSet, halves))
-            .orElseGet(() -> Tuner.Setup.of(ruleSet, selection.experiments(), halves))
-            .rates(rates);
-    Tuner tuner = tuner(old.map(setup::against).orElse(setup), selection.profile());
-    Tuning tuning = run(tuner, true);
-    if (oldPlan.isPresent()) {
-      TuningPlan earlier = oldPlan.get().asBaselineOf(plan.orElseThrow());
-      tuning = tuning.comparedWith(mapOf(earlier.setup(old.orElse(ruleSet), halves)));
-    }
-    Gate gate =
-        new Gate(requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
-    TuneReport report =
-        TuneReport.of(files.merged(), tuning, gate, plan, selection.profile(), routes)
-            .with(
-                new MapCommands(
-                    services.program(), isProject ? "" : systemArguments(), seeds().first()));
-    format.write(report, new TuneSections(report, isDetailed, output != null), console);
+    TuneExport exported = export == null ? null : TuneExport.into(export);
+    MapCommands commands =
+        new MapCommands(
+            services.program(), isProject ? "" : systemArguments(), request.seeds().first());
+    TuneReport report = run(job).with(commands);
+
+    format.write(report, new TuneSections(report, isDetailed, output != null), printer);
     if (reportFile != null) {
       OutputFile.replace(reportFile, report.html());
     }
     if (output != null) {
-      printValidationHint(output.write(tuning), tuning);
+      printValidationHint(output.write(report.tuning()), report.tuning());
     }
-    if (target != null) {
-      target.write(tuning, plan, services.runner(), files, console);
+    if (exported != null) {
+      exported.write(report.tuning(), report.plan(), services.runner(), files, console);
     }
     return report.isMet() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  private TuneRequest request(RuleFiles files, List<Path> earlierRules, TuneTarget target) {
+    Optional<Routing> routes = Optional.ofNullable(routing).map(RuleFiles::routing);
+    routes.ifPresent(each -> each.notes().forEach(console::note));
+    return new TuneRequest(
+        files.merged(),
+        earlierRules.isEmpty()
+            ? Optional.empty()
+            : Optional.of(read(earlierRules, target).merged()),
+        routes,
+        target,
+        seeds == null
+            ? Seeds.of(1, target.defaultSeedCount())
+            : Seeds.of(seeds.first(), seeds.last()),
+        new TuneRequest.NoiseSources(
+            rates(),
+            Optional.ofNullable(quietSeeds).map(each -> Seeds.of(each.first(), each.last())),
+            scenarios.isDryRun() ? Optional.empty() : history.request(console)),
+        gate(),
+        OptionStyle.FLAGS);
+  }
+
+  private Gate gate() {
+    return new Gate(
+        requirements, routing != null, allowsUntested, allowsUndelivered, allowsAssumed);
+  }
+
+  private TuneReport run(TuneJob job) throws Sweep.RunFailedException {
+    try (LocalJob local = new LocalJob(services, console, Threads.count(jobs))) {
+      return job.run(local.context(), openCache(), new TuneProgress(console, services.wallNanos()));
+    } catch (TuneJob.FailedRunException e) {
+      throw new Sweep.RunFailedException(e.seed(), Objects.requireNonNullElse(e.getCause(), e));
+    }
   }
 
   /** Takes the missing inputs from the project. Returns whether it gave all of them. */
@@ -282,31 +293,8 @@ public final class TuneCommand extends CliCommand {
     return Optional.ofNullable(cacheDirectory)
         .or(services::cacheDirectory)
         .filter(each -> !skipsCache)
-        .map(DiskCache::in)
+        .map(each -> DiskCache.in(each, DiskCache.DEFAULT_MAX_BYTES).get())
         .orElse(RunCache.NONE);
-  }
-
-  private Tuning run(Tuner tuner, boolean showsGaps)
-      throws Sweep.RunFailedException, InterruptedException {
-    return new TuneRunner(tuner, console, services.wallNanos(), showsGaps).run(Threads.count(jobs));
-  }
-
-  /** A baseline needs no routine events. */
-  private CoverageMap mapOf(Tuner.Setup earlier)
-      throws Sweep.RunFailedException, InterruptedException {
-    console.err().println("running the baseline system");
-    try {
-      return run(
-              new Tuner(services.runner(), earlier.rates(RoutineRates.parse("off")), cache), false)
-          .map()
-          .orElseThrow();
-    } catch (IllegalArgumentException e) {
-      throw new BadInputException("--against: " + e.getMessage());
-    }
-  }
-
-  private SeedRange seeds() {
-    return seeds == null ? scenarios.defaultSeeds() : seeds;
   }
 
   private Map<String, Double> rates() {
@@ -314,25 +302,6 @@ public final class TuneCommand extends CliCommand {
       return routine == null ? Map.of() : RoutineRates.parse(routine);
     } catch (IllegalArgumentException e) {
       throw new BadInputException("--routine: " + e.getMessage());
-    }
-  }
-
-  /** Adds the evidence for false positives: quiet seeds and history. */
-  private Tuner tuner(Tuner.Setup base, MonitoringProfile profile) {
-    Tuner.Setup setup =
-        quietSeeds == null ? base : base.quietSeeds(quietSeeds.first(), quietSeeds.last());
-    List<RuleGroup> groups = new ArrayList<>(setup.ruleSet().groups());
-    setup.old().ifPresent(old -> groups.addAll(old.groups()));
-    setup.experiments().stream()
-        .limit(1)
-        .forEach(each -> groups.addAll(each.scenario().builtInRules()));
-    Optional<History> evidence =
-        history.load(
-            groups, profile.equals(MonitoringProfile.DEFAULT) ? null : profile.mode(), console);
-    try {
-      return new Tuner(services.runner(), evidence.map(setup::history).orElse(setup), cache);
-    } catch (IllegalArgumentException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -346,6 +315,7 @@ public final class TuneCommand extends CliCommand {
       console.printf("%nRules written to %s, unchanged.%n", target);
       return;
     }
+    SeedRange used = new SeedRange(tuning.seeds().first(), tuning.seeds().last());
     StringBuilder options = new StringBuilder();
     if (!rules.contains(outputPath)) {
       rules.forEach(
@@ -360,8 +330,8 @@ public final class TuneCommand extends CliCommand {
         services.program(),
         DisplayText.quoted(target),
         options,
-        seeds().last() + 1,
-        seeds().last() + seeds().count());
+        used.last() + 1,
+        used.last() + used.count());
     if (history.isGiven()) {
       console.println("Repeat the history options to include its false positives.");
     }
@@ -399,29 +369,14 @@ public final class TuneCommand extends CliCommand {
       throw new BadInputException(
           "--dry-run has no results; remove --require, --format, --write, --report and --export");
     }
-    for (Requirement each : requirements) {
-      Optional<String> missing = each.missingInput(scenarios.hasSystem(), !against.isEmpty(), "--");
-      if (missing.isPresent()) {
-        throw new BadInputException("--require: " + missing.get());
-      }
-    }
-    if (format == TuneFormat.JUNIT && requirements.isEmpty()) {
-      throw new BadInputException("--format junit requires --require");
-    }
-    if (seeds().count() < 2) {
-      throw new BadInputException(
-          "--seeds: at least two seeds are required, one half to select settings and "
-              + "one to validate them; use a range such as 1..100");
-    }
+    format.requireContent(gate(), OptionStyle.FLAGS);
   }
 
-  private RuleFiles read(List<Path> paths, TuneScenarios.Selection selection) {
+  private RuleFiles read(List<Path> paths, TuneTarget target) {
     RuleFiles files =
-        selection
-            .system()
-            .map(own -> RuleFiles.onSystem(paths, own.scenario()))
-            .orElseGet(
-                () -> RuleFiles.read(paths, selection.model(), selection.profile().dialect()));
+        target instanceof TuneTarget.OwnSystem own
+            ? RuleFiles.onSystem(paths, own.system().scenario())
+            : RuleFiles.read(paths, target.model(), target.profile().dialect());
     files.printNotes(console);
     return files;
   }

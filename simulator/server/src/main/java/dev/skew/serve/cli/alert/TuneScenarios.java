@@ -1,22 +1,15 @@
 package dev.skew.serve.cli.alert;
 
+import dev.skew.alerts.TuneTarget;
 import dev.skew.alerts.advice.TuningPlan;
-import dev.skew.alerts.trial.Experiment;
-import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.Model;
-import dev.skew.rehearse.scenario.MonitoringProfile;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.Workload;
-import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
-import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.input.AdoptOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.ProfileOption;
-import dev.skew.serve.cli.input.SystemPlan;
 import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,9 +23,6 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code tune} that choose what is simulated. */
 final class TuneScenarios {
-  /** Simulated requests per second from which a map takes many minutes. */
-  private static final double HIGH_RATE = 50;
-
   @Option(
       names = "--system",
       paramLabel = "FILE",
@@ -74,17 +64,6 @@ final class TuneScenarios {
   @Mixin private AdoptOption adoption = new AdoptOption();
   @Mixin private ModelOption model = new ModelOption();
 
-  /**
-   * The user's scenarios, which may be none, and the settings that all runs share.
-   *
-   * @param system the user's own, with its profile applied
-   */
-  record Selection(
-      List<Experiment> experiments,
-      MonitoringProfile profile,
-      Model model,
-      Optional<ScenarioFile> system) {}
-
   boolean hasSystem() {
     return system != null;
   }
@@ -100,7 +79,7 @@ final class TuneScenarios {
   }
 
   /** Reads a system, and applies the profile to it. */
-  ScenarioFile readSystem(Path path, Console console) {
+  private ScenarioFile readSystem(Path path, Console console) {
     ScenarioFile file = ScenarioFile.read(path, model.value());
     return new ScenarioFile(file.file(), file.text(), profile.apply(file.asSystem(), console));
   }
@@ -109,107 +88,47 @@ final class TuneScenarios {
     return isDryRun;
   }
 
-  SeedRange defaultSeeds() {
-    if (system != null) {
-      return new SeedRange(1, TuningPlan.SYSTEM_SEEDS);
-    }
-    return new SeedRange(1, files.isEmpty() || isPerEntry ? TuningPlan.DEFAULT_SEEDS : 100);
-  }
-
-  Selection read(Console console) {
+  /**
+   * Reads the files that the options name.
+   *
+   * @param earlierSystem from {@code --against}
+   */
+  TuneTarget read(Optional<Path> earlierSystem, Console console) {
     if (system != null) {
       if (!files.isEmpty() || isPerEntry) {
         throw new BadInputException(
             "--system runs the faults of the catalogs, and --scenario those of a timeline; use one of them");
       }
-      ScenarioFile own = readSystem(system, console);
-      noteHighLoad(own.scenario(), console);
-      return new Selection(
-          List.of(), own.scenario().monitoring(), own.scenario().model(), Optional.of(own));
+      return new TuneTarget.OwnSystem(
+          readSystem(system, console),
+          faults,
+          adoption.adopts(),
+          earlierSystem.map(path -> readSystem(path, console)));
     }
     if (files.isEmpty()) {
-      return new Selection(
-          List.of(),
+      return new TuneTarget.Automatic(
           profile.value(),
           Objects.requireNonNullElse(model.value(), Model.DEFAULT),
-          Optional.empty());
+          faults,
+          adoption.adopts());
     }
     if (!faults.isEmpty() || directory != null || isDryRun) {
       throw new BadInputException(
           "--faults, --save-plan and --dry-run apply to the automatic plan; remove --scenario");
     }
-    List<Experiment> experiments = new ArrayList<>();
-    for (Path file : files) {
-      Scenario scenario = profile.apply(ScenarioFile.read(file, model.value()).scenario(), console);
-      Experiment experiment =
-          isPerEntry ? Experiment.byEntry(scenario) : Experiment.byClass(scenario);
-      if (experiment.faults().isEmpty()) {
-        throw new BadInputException(file + ": " + experiment.whyNoFaults());
-      }
-      for (Experiment earlier : experiments) {
-        requireCompatible(file, scenario, earlier.scenario());
-      }
-      experiments.add(experiment);
-    }
-    Scenario first = experiments.get(0).scenario();
-    return new Selection(experiments, first.monitoring(), first.model(), Optional.empty());
+    return new TuneTarget.Timelines(
+        files.stream().map(path -> readScenario(path, console)).toList(), isPerEntry);
   }
 
-  private static void noteHighLoad(Scenario system, Console console) {
-    for (Workload each : system.workloads()) {
-      if (each.arrival() instanceof Workload.Arrival.Open open
-          && open.perSecond() / open.weight() > HIGH_RATE) {
-        console.note(
-            "every run simulates all %s of the workload %s; add sample: 10/s to it for a faster map"
-                .formatted(Units.rate(open.perSecond() / open.weight()), each.name()));
-      }
-    }
+  private ScenarioFile readScenario(Path path, Console console) {
+    ScenarioFile file = ScenarioFile.read(path, model.value());
+    return new ScenarioFile(path, file.text(), profile.apply(file.scenario(), console));
   }
 
-  private static void requireCompatible(Path file, Scenario scenario, Scenario earlier) {
-    if (scenario.name().equals(earlier.name())) {
-      throw new BadInputException(
-          file + ": another scenario is also named " + scenario.name() + "; rename one");
-    }
-    if (!scenario.model().equals(earlier.model())
-        || !scenario.monitoring().equals(earlier.monitoring())) {
-      throw new BadInputException(
-          "%s: its model or monitoring profile differs from that of %s; set one for all with --model or --profile"
-              .formatted(file, earlier.name()));
-    }
-  }
-
-  /** The automatic plan, saved if requested; empty if the user gave scenarios. */
-  Optional<TuningPlan> plan(
-      Selection selection, RuleSet ruleSet, Optional<RuleSet> against, Console console) {
-    if (!files.isEmpty()) {
-      return Optional.empty();
-    }
-    TuningPlan plan =
-        selection
-            .system()
-            .map(own -> SystemPlan.of(own, own.scenario(), ruleSet, against, adoption.adopts()))
-            .orElseGet(
-                () ->
-                    TuningPlan.of(
-                        ruleSet,
-                        against,
-                        selection.profile(),
-                        selection.model(),
-                        adoption.adopts()));
-    try {
-      plan = plan.only(faults);
-    } catch (IllegalArgumentException e) {
-      throw new BadInputException("--faults: " + e.getMessage());
-    }
+  void saveIfRequested(TuningPlan plan, Console console) {
     if (directory != null) {
       TuneExport.into(directory).write(plan, profile.argument(), console);
     }
-    return Optional.of(plan);
-  }
-
-  TuningPlan earlierPlan(ScenarioFile earlier, RuleSet ruleSet) {
-    return SystemPlan.of(earlier, earlier.scenario(), ruleSet, Optional.empty(), adoption.adopts());
   }
 
   /** Whether an option chooses the system, its scenarios or their monitoring. */

@@ -1,28 +1,24 @@
 package dev.skew.serve.cli.assess;
 
-import dev.skew.alerts.ledger.ConflictCounter;
-import dev.skew.alerts.ledger.ConflictCounts;
+import dev.skew.alerts.DebtJob;
+import dev.skew.alerts.DebtReport;
+import dev.skew.alerts.DebtRequest;
+import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.ledger.Decision;
-import dev.skew.alerts.ledger.Ledger;
-import dev.skew.alerts.ledger.LedgerJson;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.catalog.EntryKind;
-import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.Report;
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.ScenarioFile;
-import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.SeedRange;
 import dev.skew.serve.cli.console.TextOrJson;
+import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.input.ModelOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,9 +43,9 @@ public final class DebtCommand extends CliCommand {
   @Option(
       names = "--seeds",
       paramLabel = "A..B",
-      defaultValue = "1..10",
+      defaultValue = "1.." + DebtRequest.DEFAULT_SEED_COUNT,
       description = "Seed range, at least two seeds (default: ${DEFAULT-VALUE}).")
-  private SeedRange seeds = new SeedRange(1, 10);
+  private SeedRange seeds = new SeedRange(1, DebtRequest.DEFAULT_SEED_COUNT);
 
   @Mixin private ModelOption model = new ModelOption();
 
@@ -57,39 +53,24 @@ public final class DebtCommand extends CliCommand {
 
   @Override
   public Integer call() throws BadFileException {
-    if (seeds.count() < 2) {
-      throw new BadInputException(
-          "--seeds: a confidence interval requires at least two seeds, such as 1..10");
+    DebtRequest request = request();
+    DebtReport report;
+    try (LocalJob local = new LocalJob(services, console, Threads.count(null))) {
+      report = DebtJob.run(request, local.context());
     }
-    Ledger ledger = ledger();
     if (format.isJson()) {
-      console.printJson(json -> LedgerJson.write(json, ledger));
+      console.printJson(report::writeTo);
     } else {
-      new DebtText(console).write(ledger);
+      report.print(LocalJob.printer(console));
     }
     return ExitCode.MET;
   }
 
-  private Ledger ledger() throws BadFileException {
-    try {
-      Decision decision =
-          Decision.read(file.toString(), InputFiles.text(file, EntryKind.DECISION, "a decision"));
-      Path workload = workload(decision);
-      String text = InputFiles.scenarioText(workload);
-      Scenario without = ScenarioFile.parse(workload.toString(), text, model.value());
-      Scenario with =
-          ScenarioFile.parse(
-              workload + " with the decision",
-              decision.applyTo(workload.toString(), text),
-              without.model());
-      return Ledger.of(
-          decision,
-          without.duration(),
-          measureCosts("without", without),
-          measureCosts("with", with));
-    } finally {
-      console.clearLive();
-    }
+  private DebtRequest request() throws BadFileException {
+    Decision decision =
+        Decision.read(file.toString(), InputFiles.text(file, EntryKind.DECISION, "a decision"));
+    ScenarioFile workload = ScenarioFile.read(workload(decision), model.value());
+    return DebtRequest.of(decision, workload, seeds.first(), seeds.last(), OptionStyle.FLAGS);
   }
 
   /** A copy of a built-in decision still finds its scenario, as it does on a server. */
@@ -101,22 +82,5 @@ public final class DebtCommand extends CliCommand {
     }
     String builtIn = name.replaceFirst("^(.+)\\.yaml$", "debt/$1");
     return BuiltIns.find(builtIn, List.of(EntryKind.SCENARIO)).orElse(sibling);
-  }
-
-  private List<ConflictCounts> measureCosts(String side, Scenario scenario) {
-    List<ConflictCounts> costs = new ArrayList<>();
-    for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
-      console.live("%s the decision, seed %d of %s".formatted(side, seed, seeds.last()));
-      ConflictCounter tally = new ConflictCounter();
-      Report report = services.runner().run(RunRequest.of(scenario, seed), tally);
-      if (report.virtualNanos() < scenario.duration().toNanos()) {
-        throw new BadInputException(
-            ("%s the decision, seed %d stopped on an invariant violation at %s; list the "
-                    + "violation under expect in the scenario")
-                .formatted(side, seed, DisplayText.clock(report.virtualNanos())));
-      }
-      costs.add(tally.counts(report));
-    }
-    return costs;
   }
 }

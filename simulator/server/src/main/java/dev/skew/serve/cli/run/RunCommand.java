@@ -27,9 +27,9 @@ import dev.skew.serve.cli.console.TextResults;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
 import dev.skew.serve.cli.input.AlertAndExportOptions;
+import dev.skew.serve.cli.input.FaultOption;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
-import dev.skew.serve.cli.input.SystemPlan;
 import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -180,7 +180,7 @@ public final class RunCommand extends CliCommand {
     file =
         fault == null
             ? options.apply(file, console)
-            : SystemPlan.withFault(file, fault, options, console);
+            : FaultOption.withFault(file, fault, options, console);
     if (until != null) {
       until.requireWithin(file.scenario().duration(), "--until");
     }

@@ -1,32 +1,30 @@
 package dev.skew.serve.cli.run;
 
+import dev.skew.alerts.SearchJob;
+import dev.skew.alerts.SearchReport;
+import dev.skew.alerts.SearchRequest;
+import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.search.Finding;
-import dev.skew.alerts.search.NothingToSearchException;
 import dev.skew.alerts.search.PropertyKind;
-import dev.skew.alerts.search.Search;
-import dev.skew.alerts.search.SearchJson;
-import dev.skew.alerts.search.SearchRequest;
-import dev.skew.alerts.search.SearchResult;
-import dev.skew.kernel.text.BadFileException;
+import dev.skew.alerts.text.SearchText;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.input.RuleFiles;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
+import dev.skew.serve.cli.console.LocalJob;
 import dev.skew.serve.cli.console.TextOrJson;
 import dev.skew.serve.cli.console.Threads;
 import dev.skew.serve.cli.console.Until;
+import dev.skew.serve.cli.input.AlertAndExportOptions;
 import dev.skew.serve.cli.input.ModelOption;
 import dev.skew.serve.cli.input.MonitoringOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -46,8 +44,6 @@ import picocli.CommandLine.TypeConversionException;
           + "spots: SLO violations that last longer than --grace without a page."
     })
 public final class SearchCommand extends CliCommand {
-
-  private static final int MAX_RUNS = 1_000_000;
 
   @Parameters(
       paramLabel = "SCENARIO",
@@ -73,7 +69,7 @@ public final class SearchCommand extends CliCommand {
       names = "--grace",
       paramLabel = "DURATION",
       description = "Longest acceptable SLO violation without a page (default: ${DEFAULT-VALUE}).")
-  private Until grace = new Until(Duration.ofMinutes(2));
+  private Until grace = new Until(SearchRequest.DEFAULT_GRACE);
 
   @Option(
       names = "--runs",
@@ -91,7 +87,7 @@ public final class SearchCommand extends CliCommand {
       names = "--seed",
       paramLabel = "N",
       description = "Seed for generating fault schedules (default: ${DEFAULT-VALUE}).")
-  private long seed = 1;
+  private long seed = SearchRequest.DEFAULT_SEED;
 
   @Option(
       names = "--out",
@@ -104,84 +100,62 @@ public final class SearchCommand extends CliCommand {
   @Mixin private TextOrJson format = new TextOrJson();
 
   @Override
-  public Integer call() throws BadFileException, IOException {
-    if (runs < 1 || runs > MAX_RUNS) {
-      throw new BadInputException(
-          "--runs must be between 1 and %,d, got %d".formatted(MAX_RUNS, runs));
-    }
+  public Integer call() {
     int threads = Threads.count(jobs);
-    ScenarioFile file = monitoring.apply(ScenarioFile.read(scenario, model.value()), console);
-    SearchRequest request = request(file);
+    SearchRequest request =
+        request(monitoring.apply(ScenarioFile.read(scenario, model.value()), console));
     if (out != null) {
       createDirectory(out);
     }
-    SearchResult result = search(request, file, threads);
-    return result.passed() ? ExitCode.MET : ExitCode.FAILED;
-  }
-
-  private void write(SearchRequest request, SearchResult result) {
-    if (out != null) {
-      for (Finding each : result.findings()) {
-        OutputFile.replace(out.resolve(each.name() + ".yaml"), each.scenario());
-      }
-    }
-    if (format.isJson()) {
-      console.printJson(json -> SearchJson.write(json, result));
-    } else {
-      String options = (request.rules().isEmpty() ? "" : " --alerts") + monitoring.arguments();
-      new SearchText(console, request, out, services.program(), options).write(result);
+    try (LocalJob local = new LocalJob(services, console, threads);
+        SearchProgress progress =
+            new SearchProgress(
+                console, runs, services.wallNanos(), report -> write(request, report))) {
+      SearchReport report = SearchJob.run(request, local.context(), progress::show);
+      progress.end(report);
+      return report.result().passed() ? ExitCode.MET : ExitCode.FAILED;
     }
   }
 
   private SearchRequest request(ScenarioFile file) {
     List<Path> rules = monitoring.rulePaths();
-    Path routing = monitoring.routingPath();
-    Set<PropertyKind> selected = EnumSet.noneOf(PropertyKind.class);
-    selected.addAll(properties);
-    if (selected.isEmpty()) {
-      selected.addAll(PropertyKind.defaults(!rules.isEmpty() || routing != null));
-    }
-    boolean needsAlerts = selected.stream().anyMatch(PropertyKind::needsPager);
-    if (!needsAlerts && (!rules.isEmpty() || routing != null)) {
+    boolean hasAlerting = !rules.isEmpty() || monitoring.routingPath() != null;
+    Set<PropertyKind> selected = PropertyKind.orDefaults(properties, hasAlerting);
+    boolean needsAlerts = SearchRequest.concernsPaging(selected);
+    if (hasAlerting && !needsAlerts) {
       throw new BadInputException(
           (rules.isEmpty() ? "--routing" : "--rules")
               + " requires --promise alert or --promise medal");
     }
-    if (needsAlerts) {
-      grace.requireWithin(file.scenario().duration(), "--grace");
-    }
-    RuleFiles files = needsAlerts ? monitoring.rules(file.scenario(), console) : RuleFiles.NONE;
-
-    return new SearchRequest(
-        file.file().toString(),
-        file.text(),
-        selected,
-        files.groups(),
-        rules.isEmpty()
-            ? "the built-in rules"
-            : rules.stream()
+    SearchRequest.Alerting alerting =
+        new SearchRequest.Alerting(
+            needsAlerts ? monitoring.rules(file.scenario(), console).groups() : List.of(),
+            rules.stream()
                 .map(each -> String.valueOf(each.getFileName()))
-                .collect(Collectors.joining(" and ")),
-        grace.sinceStart(),
-        runs,
-        seed,
-        monitoring.routing(console));
+                .reduce((names, name) -> names + " and " + name),
+            monitoring.routing(console),
+            grace.sinceStart());
+    return new SearchRequest(file, selected, alerting, runs, seed, OptionStyle.FLAGS);
   }
 
-  private SearchResult search(SearchRequest request, ScenarioFile file, int threads)
-      throws BadFileException {
-
-    try (Threads workers = new Threads(threads);
-        SearchProgress progress =
-            new SearchProgress(
-                console, runs, services.wallNanos(), result -> write(request, result))) {
-      SearchResult result =
-          Search.run(request, file.scenario(), services.runner(), workers, progress::show);
-      progress.end(result);
-      return result;
-    } catch (NothingToSearchException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
+  private void write(SearchRequest request, SearchReport report) {
+    if (out != null) {
+      for (Finding each : report.result().findings()) {
+        OutputFile.replace(out.resolve(each.name() + ".yaml"), each.scenario());
+      }
     }
+    if (format.isJson()) {
+      console.printJson(report::writeTo);
+      return;
+    }
+    // Alerts that fire with no fault do not count as pages in the replay either.
+    String options =
+        (request.alerting().rules().isEmpty() ? "" : " --alerts")
+            + monitoring.arguments()
+            + AlertAndExportOptions.ignoreArguments(report.result().noise());
+    report.print(
+        LocalJob.printer(console),
+        new SearchText.Replay(services.program(), Optional.ofNullable(out), options));
   }
 
   private static void createDirectory(Path directory) {
@@ -201,8 +175,11 @@ public final class SearchCommand extends CliCommand {
 
     @Override
     public PropertyKind convert(String text) {
-      String problem = "unknown property '" + text + "'; expected one of " + PropertyKind.LABELS;
-      return PropertyKind.of(text).orElseThrow(() -> new TypeConversionException(problem));
+      try {
+        return PropertyKind.parse(text);
+      } catch (IllegalArgumentException e) {
+        throw new TypeConversionException(e.getMessage());
+      }
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.run;
 
-import dev.skew.alerts.search.SearchResult;
+import dev.skew.alerts.SearchReport;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
@@ -25,9 +25,9 @@ final class SearchProgress implements AutoCloseable {
   private final int totalRuns;
   private final LongSupplier wallNanos;
   private final long startNanos;
-  private final Consumer<SearchResult> printer;
+  private final Consumer<SearchReport> printer;
   private final Thread shutdownHook = new Thread(this::writeLatest, "interrupted");
-  private @Nullable SearchResult latest;
+  private @Nullable SearchReport latest;
   private boolean isWritten;
   private long lastLogNanos;
 
@@ -36,7 +36,7 @@ final class SearchProgress implements AutoCloseable {
    * @param printer prints the result
    */
   SearchProgress(
-      Console console, int totalRuns, LongSupplier wallNanos, Consumer<SearchResult> printer) {
+      Console console, int totalRuns, LongSupplier wallNanos, Consumer<SearchReport> printer) {
     this.console = console;
     this.totalRuns = totalRuns;
     this.wallNanos = wallNanos;
@@ -47,7 +47,7 @@ final class SearchProgress implements AutoCloseable {
   }
 
   /** Records a partial result and returns whether the search should continue. */
-  synchronized boolean show(SearchResult partial) {
+  synchronized boolean show(SearchReport partial) {
     latest = partial;
     long nowNanos = wallNanos.getAsLong();
     if (isWritten) {
@@ -62,28 +62,28 @@ final class SearchProgress implements AutoCloseable {
     return true;
   }
 
-  String text(SearchResult partial) {
+  String text(SearchReport partial) {
     double seconds = (wallNanos.getAsLong() - startNanos) / NANOS_PER_SECOND;
-    double rate = partial.runs() / Math.max(seconds, 1e-9);
+    double rate = partial.result().runs() / Math.max(seconds, 1e-9);
     String estimate =
-        partial.runs() == 0
+        partial.result().runs() == 0
             ? ""
             : String.format(
                 Locale.ROOT,
                 ", %.1f runs/s, %s left",
                 rate,
-                DisplayText.roughDuration((totalRuns - partial.runs()) / rate));
+                DisplayText.roughDuration((totalRuns - partial.result().runs()) / rate));
     return String.format(
         Locale.ROOT,
         "%,d of %,d runs, %s%s",
-        partial.runs(),
+        partial.result().runs(),
         totalRuns,
-        Sentences.count(partial.findings().size(), "finding"),
+        Sentences.count(partial.result().findings().size(), "finding"),
         estimate);
   }
 
   /** Prints the final result, unless an interrupt has already printed a partial one. */
-  synchronized void end(SearchResult result) {
+  synchronized void end(SearchReport result) {
     latest = result;
     writeLatest();
   }

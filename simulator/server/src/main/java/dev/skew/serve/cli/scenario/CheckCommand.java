@@ -2,21 +2,19 @@ package dev.skew.serve.cli.scenario;
 
 import static dev.skew.kernel.Checks.check;
 
+import dev.skew.alerts.CheckJob;
+import dev.skew.alerts.CheckReport;
+import dev.skew.alerts.CheckRequest;
+import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.report.CheckedRules;
 import dev.skew.alerts.report.Explanations;
-import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding;
-import dev.skew.observe.lint.LintContext;
-import dev.skew.observe.lint.RuleLint;
-import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.ReferenceSeries;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.FileKind;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.Console;
@@ -28,6 +26,7 @@ import dev.skew.serve.cli.input.ProfileOption;
 import dev.skew.setup.project.Project;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,9 +103,10 @@ public final class CheckCommand extends CliCommand {
     List<Path> paths = inputPaths();
     CheckInputs inputs = new CheckInputs(paths, routing);
     MonitoringProfile profile = profile(inputs);
+    Optional<Long> scrapeMillis = CheckRequest.parseScrape(scrape, OptionStyle.FLAGS);
     DrillChecks drills = new DrillChecks(paths, model.value(), console);
-    List<CheckedFile> linted = drills.addProblems(check(inputs, profile));
-    int problems = linted.stream().mapToInt(each -> each.problems().size()).sum();
+    List<CheckedFile> parsed = drills.addProblems(check(inputs, profile));
+    int problems = parsed.stream().mapToInt(each -> each.problems().size()).sum();
     drills.skipNested(inputs.all(), model.value());
     if (!drills.isEmpty() && namesMonitoring(paths, inputs)) {
       console.note(
@@ -115,12 +115,16 @@ public final class CheckCommand extends CliCommand {
     drills.play(
         skipsPlays ? "--no-play is set" : problems > 0 ? "of the errors" : "",
         services.wallNanos());
-    CheckedRules set = system.rules(linted, inputs, profile, adoption.adopts(), model.value());
-    List<CheckedFile> checked = system.addMissingNames(linted, set);
+    CheckReport report =
+        CheckJob.run(
+            system.request(
+                parsed, inputs, profile, adoption.adopts(), model.value(), scrapeMillis));
+    CheckedRules set = report.coverage();
+    List<CheckedFile> checked = parsed.stream().map(each -> each.withFindingsOf(report)).toList();
     inputs.notes(drills::hasRead).forEach(console::note);
     if (format.isJson()) {
       checked.forEach(
-          each -> console.printJson(json -> write(json, each, set, drills.of(each.file()))));
+          each -> console.printJson(json -> write(json, each, report, drills.of(each.file()))));
     } else {
       checked.forEach(each -> write(each, drills.of(each.file())));
       Explanations.line(
@@ -149,17 +153,8 @@ public final class CheckCommand extends CliCommand {
   }
 
   private List<CheckedFile> check(CheckInputs inputs, MonitoringProfile profile) {
-    long scrapeMillis = scrapeMillis(profile);
-    List<CheckedFile> checked =
-        inputs.all().stream().map(each -> CheckedFile.check(each, model.value(), profile)).toList();
-    List<RuleGroup> groups =
-        checked.stream()
-            .flatMap(each -> each.rules().stream())
-            .flatMap(file -> file.groups().stream())
-            .toList();
-    LintContext context = ReferenceSeries.lintContext(groups, profile, scrapeMillis);
-    return checked.stream()
-        .map(each -> each.withFindings(file -> RuleLint.findings(file, context)))
+    return inputs.all().stream()
+        .map(each -> CheckedFile.check(each, model.value(), profile))
         .toList();
   }
 
@@ -198,17 +193,6 @@ public final class CheckCommand extends CliCommand {
     return isKind ? all.subList(1, all.size()) : all;
   }
 
-  private long scrapeMillis(MonitoringProfile profile) {
-    if (scrape == null) {
-      return profile.scrapeSettings().intervalNanos() / SimTime.MILLISECOND;
-    }
-    try {
-      return Durations.parse(scrape);
-    } catch (IllegalArgumentException e) {
-      throw new BadInputException("--scrape must be a duration such as 15s, got " + scrape);
-    }
-  }
-
   private void write(CheckedFile checked, Optional<DrillChecks.Result> drill) {
     checked.problems().forEach(console.err()::println);
     checked.notes().forEach(note -> console.println("note: " + note));
@@ -224,25 +208,13 @@ public final class CheckCommand extends CliCommand {
   }
 
   private static void write(
-      JsonObject json, CheckedFile checked, CheckedRules set, Optional<DrillChecks.Result> drill) {
+      JsonObject json,
+      CheckedFile checked,
+      CheckReport report,
+      Optional<DrillChecks.Result> drill) {
     json.put("file", checked.file().toString()).put("problems", checked.problems());
-    CheckedRules.writeFindings(
-        json,
-        checked.findings(),
-        (out, finding) ->
-            out.put("check", finding.check())
-                .put("line", finding.problem().line())
-                .put("column", finding.problem().column())
-                .put("field", finding.problem().path())
-                .put("reason", finding.problem().message())
-                .put("better", finding.suggestion()));
-    json.putUnlessEmpty("notes", checked.notes());
+    report.writeTo(json, checked.rules(), checked.routing(), Instant.now());
+    json.put("notes", checked.notes());
     drill.ifPresent(each -> each.writeTo(json.putObject("drill")));
-    if (checked.rules().isPresent()) {
-      set.writeCoverage(json, checked.rules().get());
-    }
-    if (checked.routing().isPresent()) {
-      set.writeDelivery(json, checked.routing().get(), System.currentTimeMillis());
-    }
   }
 }

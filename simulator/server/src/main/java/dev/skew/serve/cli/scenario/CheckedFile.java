@@ -1,5 +1,6 @@
 package dev.skew.serve.cli.scenario;
 
+import dev.skew.alerts.CheckReport;
 import dev.skew.alerts.ledger.Decision;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
@@ -17,10 +18,8 @@ import dev.skew.runs.input.ScenarioFile;
 import dev.skew.setup.project.Project;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,13 +92,9 @@ record CheckedFile(
     return new CheckedFile(file, all, findings, notes, rules, routing);
   }
 
-  /** Adds findings about its rules. */
-  CheckedFile withFindings(Function<RuleFile, List<Finding>> lint) {
-    List<Finding> all =
-        Stream.concat(findings.stream(), rules.map(lint).orElse(List.of()).stream())
-            .sorted(Comparator.comparing(Finding::problem))
-            .toList();
-    return new CheckedFile(file, problems, all, notes, rules, routing);
+  CheckedFile withFindingsOf(CheckReport report) {
+    return new CheckedFile(
+        file, problems, rules.map(report::findingsOf).orElse(List.of()), notes, rules, routing);
   }
 
   boolean hasFindings() {

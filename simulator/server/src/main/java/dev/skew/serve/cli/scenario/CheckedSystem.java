@@ -1,6 +1,6 @@
 package dev.skew.serve.cli.scenario;
 
-import dev.skew.alerts.report.CheckedRules;
+import dev.skew.alerts.CheckRequest;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
@@ -36,17 +36,14 @@ final class CheckedSystem {
     return Optional.ofNullable(given);
   }
 
-  /**
-   * The valid rule files as one set.
-   *
-   * @param profile replaces that of the system, unless it is the default
-   */
-  CheckedRules rules(
+  /** The request to check the valid rule files as one set. */
+  CheckRequest request(
       List<CheckedFile> checked,
       CheckInputs inputs,
       MonitoringProfile profile,
       boolean adopts,
-      @Nullable Model model) {
+      @Nullable Model model,
+      Optional<Long> scrapeMillis) {
     List<RuleFile> files = checked.stream().flatMap(each -> each.rules().stream()).toList();
     List<CheckInputs.Input> scenarios =
         inputs.all().stream()
@@ -54,19 +51,20 @@ final class CheckedSystem {
             .toList();
     Optional<Scenario> system =
         files.isEmpty() ? Optional.empty() : given(model).or(() -> only(scenarios, checked, model));
-    return system
-        .map(
-            each -> profile.equals(MonitoringProfile.DEFAULT) ? each : each.withMonitoring(profile))
-        .map(each -> new CheckedRules(files, each, adopts))
-        .orElseGet(
-            () ->
-                new CheckedRules(
-                    files,
-                    profile,
-                    adopts && scenarios.isEmpty(),
-                    Objects.requireNonNullElse(model, Model.DEFAULT)));
+    // Rules beside several scenarios are meant to run in them, where no names are adopted.
+    boolean isForScenarios = system.isEmpty() && !scenarios.isEmpty();
+    // Rules that merely lie beside a scenario may be for other systems too.
+    boolean isExclusive = file != null;
+    return new CheckRequest(
+        files,
+        profile,
+        Objects.requireNonNullElse(model, Model.DEFAULT),
+        system.map(each -> new CheckRequest.OwnSystem(each, isExclusive)),
+        adopts && !isForScenarios,
+        scrapeMillis);
   }
 
+  /** The system among the files, if they have exactly one scenario and it is valid. */
   private static Optional<Scenario> only(
       List<CheckInputs.Input> scenarios, List<CheckedFile> checked, @Nullable Model model) {
     if (scenarios.size() != 1) {
@@ -79,12 +77,5 @@ final class CheckedSystem {
         .findFirst()
         .map(each -> new ScenarioFile(path, text, ScenarioFile.parse(path.toString(), text, model)))
         .map(ScenarioFile::asSystem);
-  }
-
-  /** Rules that are merely checked beside a scenario may be for other systems too. */
-  List<CheckedFile> addMissingNames(List<CheckedFile> checked, CheckedRules set) {
-    return checked.stream()
-        .map(each -> each.withFindings(rules -> set.missingNames(rules, file == null)))
-        .toList();
   }
 }

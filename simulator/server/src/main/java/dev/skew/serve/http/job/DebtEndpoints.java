@@ -5,13 +5,16 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.skew.alerts.DebtRequest;
+import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.ledger.Decision;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
-import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -21,7 +24,6 @@ import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.job.SweepSpec;
 import dev.skew.serve.job.Sweeps;
-import dev.skew.serve.job.TradeOff;
 import dev.skew.serve.job.Workload;
 import dev.skew.serve.sandbox.MonitoringNotes;
 import java.nio.file.Path;
@@ -40,7 +42,7 @@ public record DebtEndpoints(
   public List<Endpoint> all() {
     return List.of(
         Access.SERVER.get("/api/debts", this::list),
-        Access.SERVER.post("/api/debts", DebtRequest.class, this::start),
+        Access.SERVER.post("/api/debts", DebtBody.class, this::start),
         JobResponses.route(GET, "/api/debts/{debt}", sweeps::price),
         JobResponses.route(DELETE, "/api/debts/{debt}", this::cancel));
   }
@@ -67,53 +69,56 @@ public record DebtEndpoints(
    * @param lastSeed inclusive; by default, ten seeds run
    * @param model overrides the scenario's model version
    */
-  record DebtRequest(
+  record DebtBody(
       @Nullable String decision,
       @Nullable JsonNode scenario,
       @Nullable Long firstSeed,
       @Nullable Long lastSeed,
       @Nullable Integer model) {}
 
-  private CompletionStage<HttpResponse> start(Call call, DebtRequest request) {
-    TradeOff tradeOff = tradeOff(request);
-    long first = request.firstSeed() == null ? 1 : request.firstSeed();
-    long last = request.lastSeed() == null ? first + 9 : request.lastSeed();
-    SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
-    List<Workload> both = List.of(tradeOff.without(), tradeOff.with());
+  private CompletionStage<HttpResponse> start(Call call, DebtBody body) {
+    DebtRequest request = request(body);
+    List<Workload> both = List.of(workload(request.without()), workload(request.with()));
     return Responses.startJob(
         call,
         "/api/debts",
         MonitoringNotes.NONE,
-        id -> sweeps.start(new SweepSpec(id, both, first, last, tradeOff, MonitoringNotes.NONE)));
+        id ->
+            sweeps.start(
+                new SweepSpec(
+                    id,
+                    both,
+                    request.firstSeed(),
+                    request.lastSeed(),
+                    request,
+                    MonitoringNotes.NONE)));
   }
 
-  private TradeOff tradeOff(DebtRequest request) {
+  private DebtRequest request(DebtBody body) {
     String given =
         HttpProblem.required(
-            request.decision(), "decision", "a name or the contents of a decision file");
+            body.decision(), "decision", "a name or the contents of a decision file");
     boolean isName = given.indexOf('\n') < 0;
-    String file = isName ? given : "decision";
-    Decision decision = read(file, isName ? decisionText(given) : given);
-    ScenarioDirectory.ScenarioSource source =
-        scenarios.resolve(
-            request.scenario() == null
-                ? TextNode.valueOf(scenarioName(decision.scenario()))
-                : request.scenario());
-    Scenario scenario = factory.read(source.withModel(request.model()));
-    int model = scenario.model().number();
-    Workload without = new Workload(source.file(), source.text(), model);
-    Workload with;
-    try {
-      with =
-          new Workload(
-              source.file() + " with the decision",
-              decision.applyTo(source.file(), source.text()),
-              model);
-    } catch (BadFileException e) {
-      throw HttpProblem.invalid("decision", e.problems());
-    }
-    factory.read(new ScenarioDirectory.ScenarioSource(with.file(), with.text(), scenario.model()));
-    return new TradeOff(decision, scenario.duration(), without, with);
+    Decision decision = isName ? read(given, decisionText(given)) : read("decision", given);
+    JsonNode scenario =
+        body.scenario() == null
+            ? TextNode.valueOf(scenarioName(decision.scenario()))
+            : body.scenario();
+    ScenarioDirectory.ScenarioSource source = scenarios.resolve(scenario).withModel(body.model());
+    ScenarioFile workload = source.asFile(factory.read(source));
+    long first = body.firstSeed() == null ? 1 : body.firstSeed();
+    long last =
+        body.lastSeed() == null ? first + DebtRequest.DEFAULT_SEED_COUNT - 1 : body.lastSeed();
+    SweepEndpoints.requireSeeds(first, last, 2, MAX_SEEDS);
+    return DebtRequest.of(decision, workload, first, last, OptionStyle.FIELDS);
+  }
+
+  /** Checks the limits of the server, since a decision can enlarge the scenario. */
+  private Workload workload(ScenarioFile file) {
+    String name = file.file().toString();
+    Model model = file.scenario().model();
+    factory.read(new ScenarioDirectory.ScenarioSource(name, file.text(), model));
+    return new Workload(name, file.text(), model.number());
   }
 
   private String decisionText(String name) {

@@ -4,14 +4,16 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.job.JobInterruptedException;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpMethod;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.jspecify.annotations.Nullable;
 
-/** Responses of the routes of sweeps, tunings, searches and debt jobs. */
+/** What the routes of sweeps, tunings, searches, backtests and debt jobs share. */
 final class JobResponses {
 
   private JobResponses() {}
@@ -25,6 +27,14 @@ final class JobResponses {
         path,
         Endpoint.Access.SERVER,
         call -> of("application/json", document.apply(call.variable(variable))));
+  }
+
+  /** Reads the field {@code jobs}. */
+  static OptionalInt parallelRuns(@Nullable Integer jobs) {
+    if (jobs != null && jobs < 1) {
+      throw HttpProblem.badRequest("jobs must be at least 1, got " + jobs);
+    }
+    return jobs == null ? OptionalInt.empty() : OptionalInt.of(jobs);
   }
 
   static CompletionStage<HttpResponse> of(String contentType, CompletionStage<String> body) {

@@ -5,11 +5,13 @@ import static org.apache.pekko.http.javadsl.model.HttpMethods.GET;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.SearchRequest;
+import dev.skew.alerts.context.OptionStyle;
 import dev.skew.alerts.search.PropertyKind;
-import dev.skew.alerts.search.SearchRequest;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -19,21 +21,25 @@ import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.job.JobOrder;
+import dev.skew.serve.job.JobResources;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.job.SearchTask;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that search for fault schedules that violate a property. */
-public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFactory factory) {
+public record SearchEndpoints(
+    Jobs jobs, JobResources resources, ScenarioDirectory scenarios, SandboxFactory factory) {
 
   private static final int MAX_RUNS = 10_000;
   private static final int DEFAULT_RUNS = 200;
@@ -57,6 +63,7 @@ public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFac
    * @param runs 200 by default
    * @param seed 1 by default
    * @param model overrides the scenario's model version
+   * @param jobs the most runs at a time
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record SearchBody(
@@ -68,7 +75,8 @@ public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFac
       @Nullable String grace,
       @Nullable Integer runs,
       @Nullable Long seed,
-      @Nullable Integer model) {
+      @Nullable Integer model,
+      @Nullable Integer jobs) {
 
     /** The request as it is stored, without credentials. */
     SearchBody stored(MonitoringFiles files, Model effective) {
@@ -81,7 +89,8 @@ public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFac
           grace,
           runs,
           seed,
-          model);
+          model,
+          jobs);
     }
   }
 
@@ -93,65 +102,45 @@ public record SearchEndpoints(Jobs jobs, ScenarioDirectory scenarios, SandboxFac
             source, new MonitoringRequest(body.rules(), body.routing(), body.profile()));
     Scenario scenario = factory.read(source, given);
     MonitoringSetup setup = factory.monitoring(given, scenario);
-    SearchRequest request = request(body, source, scenario.duration(), setup);
+    SearchRequest request = request(body, source.asFile(scenario), setup);
     String stored = JsonText.of(body.stored(setup.files(), scenario.model()));
+    JobOrder order = new JobOrder(stored, setup.notes(), JobResponses.parallelRuns(body.jobs()));
     return Responses.startJob(
         call,
         "/api/searches",
         setup.notes(),
-        id -> jobs.start(new SearchTask(id, stored, request, scenario, setup.notes())));
+        id -> jobs.start(new SearchTask(id, order, resources, request)));
   }
 
   private static SearchRequest request(
-      SearchBody body,
-      ScenarioDirectory.ScenarioSource scenario,
-      Duration duration,
-      MonitoringSetup setup) {
+      SearchBody body, ScenarioFile scenario, MonitoringSetup setup) {
     int runs = body.runs() == null ? DEFAULT_RUNS : body.runs();
     if (runs < 1 || runs > MAX_RUNS) {
       throw HttpProblem.badRequest(
               "runs must be between 1 and %d, got %d".formatted(MAX_RUNS, runs))
           .with("limit", MAX_RUNS);
     }
-    Set<PropertyKind> properties = promises(body);
-    boolean needsAlerts = properties.stream().anyMatch(PropertyKind::needsPager);
-    return new SearchRequest(
-        scenario.file(),
-        scenario.text(),
-        properties,
-        needsAlerts ? setup.rules().groups() : List.of(),
-        RuleField.isAbsent(body.rules()) ? "the built-in rules" : "the rules",
-        needsAlerts ? grace(body.grace(), duration) : duration,
-        runs,
-        body.seed() == null ? 1 : body.seed(),
-        setup.routing());
+    boolean hasRules = !RuleField.isAbsent(body.rules());
+    Set<PropertyKind> properties =
+        PropertyKind.orDefaults(promises(body), hasRules || body.routing() != null);
+    SearchRequest.Alerting alerting =
+        new SearchRequest.Alerting(
+            setup.rules().groups(),
+            hasRules ? Optional.of("the rules") : Optional.empty(),
+            setup.routing(),
+            grace(SearchRequest.concernsPaging(properties) ? body.grace() : null));
+    long seed = Objects.requireNonNullElse(body.seed(), SearchRequest.DEFAULT_SEED);
+    return new SearchRequest(scenario, properties, alerting, runs, seed, OptionStyle.FIELDS);
   }
 
-  private static Set<PropertyKind> promises(SearchBody body) {
-    if (body.promises() == null || body.promises().isEmpty()) {
-      return PropertyKind.defaults(!RuleField.isAbsent(body.rules()) || body.routing() != null);
-    }
-    Set<PropertyKind> properties = EnumSet.noneOf(PropertyKind.class);
-    for (String label : body.promises()) {
-      properties.add(
-          PropertyKind.of(label)
-              .orElseThrow(
-                  () ->
-                      HttpProblem.badRequest(
-                          "promises: unknown property '%s'; expected one of %s"
-                              .formatted(label, PropertyKind.LABELS))));
-    }
-    return properties;
+  private static List<PropertyKind> promises(SearchBody body) {
+    List<String> labels = Objects.requireNonNullElse(body.promises(), List.of());
+    return HttpProblem.parse("promises", () -> labels.stream().map(PropertyKind::parse).toList());
   }
 
-  private static Duration grace(@Nullable String text, Duration duration) {
-    Duration grace =
-        HttpProblem.parse("grace", () -> Quantities.duration(text == null ? "2m" : text));
-    if (grace.toSeconds() < 1 || grace.compareTo(duration) > 0) {
-      throw HttpProblem.badRequest(
-          "grace must be between 1s and the scenario's duration (%s), got %s"
-              .formatted(Quantities.duration(duration), Quantities.duration(grace)));
-    }
-    return grace;
+  private static Duration grace(@Nullable String text) {
+    return text == null
+        ? SearchRequest.DEFAULT_GRACE
+        : HttpProblem.parse("grace", () -> Quantities.duration(text));
   }
 }

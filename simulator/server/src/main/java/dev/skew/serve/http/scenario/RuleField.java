@@ -33,7 +33,7 @@ public final class RuleField {
   }
 
   /** The files of a text, a built-in name, or a list of named files and built-in names. */
-  static List<SandboxDefinition.RuleText> files(
+  public static List<SandboxDefinition.RuleText> files(
       String field, @Nullable JsonNode value, Model model) {
     if (value == null || value.isNull()) {
       return List.of();

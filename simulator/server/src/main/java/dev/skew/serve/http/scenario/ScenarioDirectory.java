@@ -6,7 +6,9 @@ import dev.skew.rehearse.catalog.Catalog;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.http.routing.HttpProblem;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -48,6 +50,11 @@ public record ScenarioDirectory(Catalog catalog, @Nullable ProjectScenario proje
     /** The file name, or the scenario's own name if it is inline. */
     public String displayName(Scenario parsed) {
       return file.equals(INLINE) ? parsed.name() : file;
+    }
+
+    /** The form in which a job takes it. Its path is only displayed. */
+    public ScenarioFile asFile(Scenario parsed) {
+      return new ScenarioFile(Path.of(file), text, parsed);
     }
 
     /** The same scenario under the model that a request's field {@code model} selects. */

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.alerts.backtest.MemoryLimit;
+import dev.skew.alerts.history.OpenMetricsDump;
 import dev.skew.alerts.history.ScriptedServer;
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.input.OpenMetricsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,7 +161,7 @@ class BacktestCommandTest {
 
   @Test
   void readingAFileStopsAtTheMemoryLimit() {
-    assertThatThrownBy(() -> new OpenMetricsFile(Path.of(dump)).read(new MemoryLimit(100, 0)))
+    assertThatThrownBy(() -> OpenMetricsDump.ofFile(Path.of(dump)).read(new MemoryLimit(100, 0)))
         .hasMessageContaining("memory limit");
   }
 

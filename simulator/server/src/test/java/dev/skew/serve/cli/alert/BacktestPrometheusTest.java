@@ -12,6 +12,7 @@ import dev.skew.alerts.backtest.TimeRanges;
 import dev.skew.alerts.history.ScriptedServer;
 import dev.skew.oracle.RealTools;
 import dev.skew.serve.cli.Terminal;
+import dev.skew.serve.http.RunningServer;
 import dev.skew.testkit.Poll;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -83,7 +84,7 @@ class BacktestPrometheusTest {
 
   /** The history is imported, so the result does not depend on the machine's timing. */
   @Test
-  void storedHistoryGivesExactIntervalsDespiteTheSampleLimit() throws Exception {
+  void storedHistoryGivesExactIntervalsToTheCommandAndToAServer() throws Exception {
     RealTools.require("promtool");
     long start = Instant.parse("2024-01-01T00:00:00Z").getEpochSecond();
     StringBuilder dump = new StringBuilder();
@@ -112,6 +113,57 @@ class BacktestPrometheusTest {
     assertThat(firings.at("/0/labels/queue").asText()).isEqualTo("1");
     assertThat(millis(firings.at("/0/from"))).isEqualTo(1000 * (start + 13 * 60));
     assertThat(millis(firings.at("/0/to"))).isEqualTo(1000 * (start + 21 * 60));
+    assertAConfiguredSourceGives((ObjectNode) JSON.readTree(answer.out()));
+  }
+
+  private void assertAConfiguredSourceGives(ObjectNode expected) throws Exception {
+    String settings =
+        """
+        history-sources.prod { url = "http://%1$s/prom", user = ann, password = s3cret }
+        history-sources.stale { url = "http://ann:wr0ng@%1$s/prom" }
+        """
+            .formatted(address);
+    Path data = directory.resolve("skew-data");
+    Path rules = directory.resolve("rules.yml");
+    ObjectNode body = JSON.createObjectNode();
+    body.putArray("rules")
+        .addObject()
+        .put("name", rules.toString())
+        .put("text", Files.readString(rules));
+    ObjectNode history = body.putObject("history").setAll(expected.deepCopy().retain("from", "to"));
+
+    try (RunningServer server = new RunningServer(data, settings)) {
+      history.put("source", "stale");
+      JsonNode refused = job(server, "/api/backtests", body);
+      history.put("source", "prod");
+      JsonNode backtest = job(server, "/api/backtests", body);
+      JsonNode tuning = job(server, "/api/tunings", body);
+
+      assertThat(server.get("/api/history-sources"))
+          .hasToString("{\"sources\":[\"prod\",\"stale\"]}");
+      assertThat(backtest.get("result")).isEqualTo(expected.put("source", "prod"));
+      assertThat(tuning.at("/result/rules/0/score/noise").findValuesAsText("event"))
+          .as("%s", tuning)
+          .containsExactly("history");
+      assertThat(refused.get("problem").asText()).startsWith("stale: HTTP 401");
+    }
+    // A finished job is served from the journal, so this also covers the responses.
+    StringBuilder journal = new StringBuilder();
+    try (Stream<Path> files = Files.list(data)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        journal.append(new String(Files.readAllBytes(file), UTF_8));
+      }
+    }
+    String basic =
+        Base64.getEncoder().withoutPadding().encodeToString("ann:s3cret".getBytes(UTF_8));
+    assertThat(journal)
+        .contains("stale: HTTP 401")
+        .doesNotContain("s3cret", "wr0ng", basic, address);
+  }
+
+  private static JsonNode job(RunningServer server, String collection, JsonNode body) {
+    return server.awaitJob(
+        collection + "/" + server.post(collection, body.toString()).get("id").asText());
   }
 
   @Test

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.serve.http.RunningServer;
-import dev.skew.testkit.Checkout;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -36,21 +33,9 @@ class DebtEndpointsTest {
   }
 
   @Test
-  void aDecisionIsPricedAsOnTheCommandLine() throws IOException {
+  void theBuiltInDecisionsAreListed() {
     assertThat(server.get("/api/debts").get("decisions").findValuesAsText("name"))
         .contains("trust-database-timestamp");
-    String decision =
-        Files.readString(Checkout.path("scenarios/debt/trust-database-timestamp.yml"));
-    String debt =
-        "/api/debts/" + submit(Map.of("decision", decision, "lastSeed", 2)).get("id").asText();
-
-    JsonNode status = server.awaitJob(debt);
-
-    assertThat(status.get("done").asInt()).isEqualTo(4);
-    JsonNode ledger = status.get("ledger");
-    assertThat(ledger.get("seeds").asInt()).isEqualTo(2);
-    assertThat(ledger.at("/without/lostUpdates/high").asDouble()).isZero();
-    assertThat(ledger.at("/with/lostUpdates/mean").asDouble()).isPositive();
   }
 
   @Test

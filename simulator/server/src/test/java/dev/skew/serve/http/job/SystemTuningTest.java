@@ -155,7 +155,7 @@ class SystemTuningTest {
   void contradictionsAndExcessiveWorkAreRefused() {
     assertThat(refusal(submit(Map.of("scenario", "time-jump")))).contains("send one of them");
     assertThat(refusal(submit(Map.of("faults", List.of("nothing"))))).contains("no fault or");
-    assertThat(refusal(submit(Map.of("system", SYSTEM)))).contains("rules is required");
+    assertThat(refusal(post("/api/tunings", Map.of()))).contains("rules is required");
     assertThat(refusal(submit(Map.of("lastSeed", 1000)))).contains("at most 10,000");
     String large = SYSTEM.replace("service: payments }", "service: payments, count: 9 }");
     assertThat(refusal(submit(Map.of("system", large)))).contains("skew.limits.nodes");

@@ -142,6 +142,33 @@ class TuningEndpointsTest {
   }
 
   @Test
+  void optionsThatDoNotFitAreRefused() {
+    Map.<Map<String, ?>, String>of(
+            Map.of("jobs", 0), "jobs must be at least 1",
+            Map.of("format", "pdf"), "format must be text",
+            Map.of("format", "junit"), "add require",
+            Map.of("firstQuietSeed", 5), "lastQuietSeed is required",
+            Map.of("dryRun", true), "remove it or the scenario",
+            Map.of("againstSystem", SCENARIO), "add system",
+            Map.of("scenario", List.of(SCENARIO, SCENARIO)), "rename one",
+            Map.of("history", Map.of()), "history needs either source",
+            Map.of("history", "prod"), "unknown source 'prod'")
+        .forEach(
+            (change, remedy) ->
+                assertThat(submit(change).path("detail").asText()).contains(remedy));
+  }
+
+  @Test
+  void invalidHistoryEndsTheJobWithItsPosition() {
+    Map<String, ?> history = Map.of("upload", Map.of("name", "week.om", "text", "up one 60\n"));
+
+    JsonNode status =
+        server.awaitJob("/api/tunings/" + submit(Map.of("history", history)).get("id").asText());
+
+    assertThat(status.get("problem").asText()).startsWith("week.om:1");
+  }
+
+  @Test
   void invalidRequestsAreExplained() {
     assertThat(submit(Map.of("rules", "groups: []")).get("problems").toString())
         .contains("no alerting rules");
@@ -152,16 +179,16 @@ class TuningEndpointsTest {
             submit(Map.of("scenario", SCENARIO.replaceAll("(?s)timeline:.*", "")))
                 .get("detail")
                 .asText())
-        .contains("has no faults to detect");
+        .contains("scenario: no faults to detect");
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void assumedBindingsCountOnlyIfTheRequestAllowsIt(boolean allows) throws IOException {
     String body = "{\"rules\": \"groups: []\", \"allowAssumed\": %s}".formatted(allows);
-    TuningRequest request = new ObjectMapper().readValue(body, TuningRequest.class);
+    TuningBody request = new ObjectMapper().readValue(body, TuningBody.class);
 
-    assertThat(request.stored(request.monitoring(), Model.DEFAULT).gate())
+    assertThat(request.stored(request.monitoring(), Model.DEFAULT).gate(false))
         .isEqualTo(new Gate(List.of(), false, false, false, allows));
   }
 }

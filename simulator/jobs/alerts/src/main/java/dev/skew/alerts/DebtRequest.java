@@ -1,0 +1,59 @@
+package dev.skew.alerts;
+
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.ledger.Decision;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.ScenarioFile;
+import java.nio.file.Path;
+
+/**
+ * Asks what a design decision costs. The constructor throws a {@link BadInputException} for fewer
+ * than two seeds.
+ *
+ * @param without the workload before the decision
+ * @param with the same after it
+ * @param lastSeed inclusive
+ */
+public record DebtRequest(
+    Decision decision,
+    ScenarioFile without,
+    ScenarioFile with,
+    long firstSeed,
+    long lastSeed,
+    OptionStyle style) {
+
+  public static final int DEFAULT_SEED_COUNT = 10;
+
+  public DebtRequest {
+    if (lastSeed <= firstSeed) {
+      throw style.invalid(
+          "seeds", "a confidence interval requires at least two seeds, such as 1..10");
+    }
+  }
+
+  /**
+   * Applies a decision to its workload.
+   *
+   * @throws BadInputException if the workload lacks a setting that it changes, or becomes invalid
+   */
+  public static DebtRequest of(
+      Decision decision, ScenarioFile workload, long firstSeed, long lastSeed, OptionStyle style) {
+    String text;
+    try {
+      text = decision.applyTo(workload.file().toString(), workload.text());
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems());
+    }
+    String name = workload.file() + " with the decision";
+    Scenario changed = ScenarioFile.parse(name, text, workload.scenario().model());
+    return new DebtRequest(
+        decision,
+        workload,
+        new ScenarioFile(Path.of(name), text, changed),
+        firstSeed,
+        lastSeed,
+        style);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.skew.alerts;
+
+import dev.skew.alerts.search.SearchJson;
+import dev.skew.alerts.search.SearchResult;
+import dev.skew.alerts.text.Printer;
+import dev.skew.alerts.text.SearchText;
+import dev.skew.kernel.text.JsonObject;
+
+/**
+ * The findings and the coverage of a search.
+ *
+ * @param requestedRuns more than those of the result if the search has not finished
+ */
+public record SearchReport(SearchResult result, int requestedRuns) {
+
+  /** Writes the fields of one object. */
+  public void writeTo(JsonObject json) {
+    SearchJson.write(json, result);
+  }
+
+  public void print(Printer printer, SearchText.Replay replay) {
+    new SearchText(printer, requestedRuns, replay).write(result);
+  }
+}

@@ -1,0 +1,269 @@
+package dev.skew.alerts;
+
+import dev.skew.alerts.TuneListener.Progress;
+import dev.skew.alerts.TuneListener.Version;
+import dev.skew.alerts.advice.Tuner;
+import dev.skew.alerts.advice.Tuning;
+import dev.skew.alerts.advice.TuningPlan;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.context.JobContext;
+import dev.skew.alerts.context.JobObserver;
+import dev.skew.alerts.history.HistoryReader;
+import dev.skew.alerts.history.HistoryRequest;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.trial.RoutineRates;
+import dev.skew.alerts.trial.RunCache;
+import dev.skew.alerts.trial.TrialOutcome;
+import dev.skew.alerts.trial.TuningTrial;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.pager.Routing;
+import dev.skew.observe.promql.Mode;
+import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.rehearse.tune.PlannedScenario;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.ScenarioFile;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Evaluates alert rules against simulated faults. Planning is a step of its own, so that a caller
+ * can list the plan, or refuse one that is too large, before anything runs.
+ */
+public final class TuneJob {
+
+  /** A simulation ended with an internal error, which is the cause. */
+  public static final class FailedRunException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final long seed;
+
+    FailedRunException(long seed, Throwable cause) {
+      super("seed " + seed + " failed", cause);
+      this.seed = seed;
+    }
+
+    public long seed() {
+      return seed;
+    }
+  }
+
+  private final TuneRequest request;
+  private final RuleSet rules;
+  private final Optional<RuleSet> against;
+  private final Tuner.Setup setup;
+  private final Optional<Tuner.Setup> earlierSetup;
+
+  /**
+   * Plans the runs.
+   *
+   * @throws BadInputException if the rules, a scenario or the name of a fault is invalid
+   */
+  public TuneJob(TuneRequest request) {
+    this.request = request;
+    this.rules = ruleSet(request.rules(), request.effectiveRouting());
+    this.against = request.against().map(old -> ruleSet(old, request.effectiveRouting()));
+    this.setup = withComparisonAndNoise(faultSetup());
+    this.earlierSetup =
+        request.target() instanceof TuneTarget.OwnSystem own
+            ? own.earlier().map(system -> earlierSetup(system, own.adopts()))
+            : Optional.empty();
+  }
+
+  /**
+   * Loads the history, simulates the plan and judges the rules.
+   *
+   * @throws BadInputException if there is nothing to tune
+   * @throws HistoryException if the history cannot be loaded
+   * @throws CancellationException if the observer cancels the job
+   */
+  public TuneReport run(JobContext context, RunCache cache, TuneListener listener) {
+    Tuner.Setup complete =
+        request.noise().history().map(each -> setup.history(load(each, context))).orElse(setup);
+    Tuner tuner =
+        context.workers().run(() -> tuner(complete, Version.CURRENT, context.runner(), cache));
+    Tuning tuning = simulate(tuner, Version.CURRENT, context, listener);
+    if (earlierSetup.isPresent()) {
+      Tuner earlier = tuner(earlierSetup.get(), Version.EARLIER, context.runner(), cache);
+      tuning =
+          tuning.comparedWith(
+              simulate(earlier, Version.EARLIER, context, listener).map().orElseThrow());
+    }
+    return TuneReport.of(
+            request.rules(),
+            tuning,
+            request.gate(),
+            plan(),
+            request.target().profile(),
+            request.effectiveRouting())
+        .withExamples(tuner.examples());
+  }
+
+  public TuneRequest request() {
+    return request;
+  }
+
+  /** Empty if the faults are those of the user's timelines. */
+  public Optional<TuningPlan> plan() {
+    return setup.plan();
+  }
+
+  /** The file from which the runs of each scenario derive, by name and in the order of the runs. */
+  public Map<String, String> scenarioTexts() {
+    Map<String, String> texts = new LinkedHashMap<>();
+    if (request.target() instanceof TuneTarget.Timelines timelines) {
+      timelines.scenarios().forEach(each -> texts.put(each.scenario().name(), each.text()));
+      return texts;
+    }
+    TuningPlan plan = plan().orElseThrow();
+    for (PlannedScenario each : plan.scenarios()) {
+      // A file with every fault of a large system would exceed the limit of a timeline.
+      texts.put(each.name(), plan.hasSystem() ? each.only(List.of()).text() : each.text());
+    }
+    return texts;
+  }
+
+  /**
+   * The number of runs that are certain before the first outcome.
+   *
+   * @throws BadInputException if there is nothing to tune
+   */
+  public int initialRuns() {
+    return tuner(setup, Version.CURRENT, new Simulation(), RunCache.NONE).runs();
+  }
+
+  /**
+   * An estimate of the runs if every fault that could run does, for a limit on the size of a job.
+   */
+  public long mostRuns() {
+    return mostRuns(setup) + earlierSetup.map(TuneJob::mostRuns).orElse(0L);
+  }
+
+  private static long mostRuns(Tuner.Setup setup) {
+    long idleRuns = setup.experiments().size();
+    long faultRuns =
+        setup.experiments().stream()
+            .mapToLong(each -> each.rotates() ? 1 : each.faults().size())
+            .sum();
+    long routineRuns = setup.plan().map(plan -> plan.events().size()).orElse(0);
+    long quietSeeds = setup.quiet().map(TuneJob::count).orElse(0L);
+    return (faultRuns + routineRuns + idleRuns) * count(setup.seeds()) + idleRuns * quietSeeds;
+  }
+
+  private static long count(Tuning.Seeds seeds) {
+    return seeds.last() - seeds.first() + 1;
+  }
+
+  private static RuleSet ruleSet(RuleFile file, Routing routing) {
+    try {
+      return RuleSet.of(file, routing);
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems());
+    }
+  }
+
+  private Tuner.Setup faultSetup() {
+    if (request.target() instanceof TuneTarget.Timelines timelines) {
+      return Tuner.Setup.of(rules, timelines.experiments(request.style()), request.seeds());
+    }
+    if (request.target() instanceof TuneTarget.OwnSystem own) {
+      return setupOf(SystemPlan.of(own.system(), rules, against, own.adopts()), own.faults());
+    }
+    TuneTarget.Automatic automatic = (TuneTarget.Automatic) request.target();
+    return setupOf(
+        TuningPlan.of(rules, against, automatic.profile(), automatic.model(), automatic.adopts()),
+        automatic.faults());
+  }
+
+  private Tuner.Setup setupOf(TuningPlan plan, List<String> faults) {
+    TuningPlan selected;
+    try {
+      selected = plan.only(faults);
+    } catch (IllegalArgumentException e) {
+      throw request.style().invalid("faults", e.getMessage());
+    }
+    return selected.setup(rules, request.seeds());
+  }
+
+  private Tuner.Setup withComparisonAndNoise(Tuner.Setup faults) {
+    Tuner.Setup compared =
+        against.map(faults::against).orElse(faults).rates(request.noise().weeklyRates());
+    return request
+        .noise()
+        .quietSeeds()
+        .map(quiet -> compared.quietSeeds(quiet.first(), quiet.last()))
+        .orElse(compared);
+  }
+
+  /** Only the map of an earlier system is compared, so it needs no routine events. */
+  private Tuner.Setup earlierSetup(ScenarioFile system, boolean adopts) {
+    RuleSet earlierRules = against.orElse(rules);
+    return SystemPlan.of(system, earlierRules, Optional.empty(), adopts)
+        .asBaselineOf(plan().orElseThrow())
+        .setup(earlierRules, request.seeds())
+        .rates(RoutineRates.parse("off"));
+  }
+
+  /** Built-in rules are included, because one is suggested only if it is quiet on the history. */
+  private History load(HistoryRequest history, JobContext context) {
+    List<RuleGroup> groups = new ArrayList<>(rules.groups());
+    against.ifPresent(old -> groups.addAll(old.groups()));
+    setup.experiments().stream()
+        .findFirst()
+        .ifPresent(first -> groups.addAll(first.scenario().builtInRules()));
+    MonitoringProfile profile = request.target().profile();
+    Optional<Mode> mode =
+        profile.equals(MonitoringProfile.DEFAULT) ? Optional.empty() : Optional.of(profile.mode());
+    return HistoryReader.open(history, mode, Optional.empty(), context).read(groups);
+  }
+
+  private Tuner tuner(
+      Tuner.Setup inputs, Version version, SimulationRunner runner, RunCache cache) {
+    try {
+      return new Tuner(runner, inputs, cache);
+    } catch (IllegalArgumentException e) {
+      throw version == Version.EARLIER
+          ? request.style().invalid("against", e.getMessage())
+          : new BadInputException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The runs of a batch are independent, and their outcomes decide the next batch. */
+  private static Tuning simulate(
+      Tuner tuner, Version version, JobContext context, TuneListener listener) {
+    listener.onStart(progress(tuner, version));
+    for (List<TuningTrial> batch = tuner.next(); !batch.isEmpty(); batch = tuner.next()) {
+      context
+          .workers()
+          .forEach(
+              batch,
+              trial -> outcome(tuner, trial, context.observer()),
+              (trial, outcome) -> {
+                tuner.add(outcome);
+                listener.onRun(trial, progress(tuner, version));
+              });
+    }
+    context.observer().onActivity("comparing candidate settings");
+    return context.workers().run(tuner::tuning);
+  }
+
+  private static TrialOutcome outcome(Tuner tuner, TuningTrial trial, JobObserver observer) {
+    observer.stopIfCanceled();
+    try {
+      return tuner.run(trial);
+    } catch (RuntimeException | AssertionError e) {
+      throw new FailedRunException(trial.seed(), e);
+    }
+  }
+
+  private static Progress progress(Tuner tuner, Version version) {
+    return new Progress(version, tuner.runs(), tuner.done(), List.copyOf(tuner.gaps()));
+  }
+}

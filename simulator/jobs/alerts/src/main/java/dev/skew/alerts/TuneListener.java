@@ -1,0 +1,29 @@
+package dev.skew.alerts;
+
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.trial.TuningTrial;
+import java.util.List;
+
+/** Follows the runs of a tuning. It is called on the thread that runs the job. */
+public interface TuneListener {
+
+  TuneListener NONE = new TuneListener() {};
+
+  /** The version of the system that is being simulated. An earlier one runs last. */
+  enum Version {
+    CURRENT,
+    EARLIER
+  }
+
+  /**
+   * The state of one version's runs.
+   *
+   * @param runs their number, which outcomes can raise on a team's own system
+   * @param gaps the failures that are known to page nobody, in the order in which they were found
+   */
+  record Progress(Version version, int runs, int done, List<Failure> gaps) {}
+
+  default void onStart(Progress progress) {}
+
+  default void onRun(TuningTrial finished, Progress progress) {}
+}

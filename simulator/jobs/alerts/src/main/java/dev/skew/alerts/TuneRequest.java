@@ -1,0 +1,72 @@
+package dev.skew.alerts;
+
+import dev.skew.alerts.advice.Tuning.Seeds;
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.history.HistoryRequest;
+import dev.skew.alerts.report.Gate;
+import dev.skew.alerts.report.Requirement;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Asks how well alert rules detect faults, and how to improve them. The constructor throws a {@link
+ * BadInputException} if the inputs do not fit together.
+ *
+ * @param against earlier rules to compare with on the same runs
+ * @param routing empty to route by severity
+ */
+public record TuneRequest(
+    RuleFile rules,
+    Optional<RuleFile> against,
+    Optional<Routing> routing,
+    TuneTarget target,
+    Seeds seeds,
+    NoiseSources noise,
+    Gate gate,
+    OptionStyle style) {
+
+  /**
+   * Where a tuning looks for false positives.
+   *
+   * @param weeklyRates replace the default rates of these routine events
+   * @param quietSeeds additional seeds that run without a fault
+   */
+  public record NoiseSources(
+      Map<String, Double> weeklyRates,
+      Optional<Seeds> quietSeeds,
+      Optional<HistoryRequest> history) {}
+
+  public TuneRequest {
+    if (gate.isRouted() != routing.isPresent()) {
+      throw new IllegalArgumentException(
+          "a gate must count notifications exactly if there is a routing");
+    }
+    if (seeds.last() <= seeds.first()) {
+      throw style.invalid(
+          "seeds",
+          "at least two seeds are required, one half to select settings and one to validate them; use a range such as 1..100");
+    }
+    boolean hasSystem = target instanceof TuneTarget.OwnSystem;
+    boolean hasBaseline =
+        against.isPresent()
+            || (target instanceof TuneTarget.OwnSystem own && own.earlier().isPresent());
+    for (Requirement each : gate.requirements()) {
+      Optional<String> missing = each.missingInput(hasSystem, hasBaseline, style.prefix());
+      if (missing.isPresent()) {
+        throw style.invalid("require", missing.get());
+      }
+    }
+  }
+
+  /** Advice on the inputs, to be shown before the runs start. */
+  public List<String> notes() {
+    return target instanceof TuneTarget.OwnSystem own ? own.loadNotes() : List.of();
+  }
+
+  Routing effectiveRouting() {
+    return routing.orElseGet(() -> target.model().routing());
+  }
+}

@@ -1,0 +1,22 @@
+package dev.skew.alerts.context;
+
+import dev.skew.runs.input.InputMessages;
+import java.util.concurrent.CancellationException;
+
+/** Receives the messages of a running job, and can stop it. It may be called from any thread. */
+public interface JobObserver extends InputMessages {
+
+  /** What the job is doing now. Each call replaces the previous text. */
+  default void onActivity(String text) {}
+
+  default boolean isCanceled() {
+    return false;
+  }
+
+  /** Ends a canceled job with a {@link CancellationException}. */
+  default void stopIfCanceled() {
+    if (isCanceled()) {
+      throw new CancellationException();
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.skew.alerts.history;
+
+import dev.skew.alerts.backtest.EvaluationSettings;
+import dev.skew.alerts.backtest.History;
+import dev.skew.alerts.backtest.TimeRange;
+import dev.skew.alerts.backtest.TimeRanges;
+import dev.skew.alerts.context.JobContext;
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.promql.Mode;
+import dev.skew.observe.telemetry.TimeSeriesStore;
+import dev.skew.runs.input.BadInputException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reads the history of a request in two steps. The settings of the source come first, because they
+ * decide how rules are parsed, and the rules then decide which series are loaded.
+ */
+public record HistoryReader(
+    HistoryRequest request, EvaluationSettings settings, JobContext context) {
+
+  /** A timestamp this many times the present one was written in milliseconds, not seconds. */
+  private static final int IMPLAUSIBLE_TIME_FACTOR = 100;
+
+  /** Connects to the source, and takes from it the settings that the user has not chosen. */
+  public static HistoryReader open(
+      HistoryRequest request,
+      Optional<Mode> mode,
+      Optional<Long> intervalMillis,
+      JobContext context) {
+    request.requireValidTimes(context.now());
+    ServerSettings reported = ServerSettings.UNKNOWN;
+    if (request.source() instanceof HistorySource.Server server) {
+      context.observer().onActivity("connecting");
+      reported = ServerSettings.read(server.client());
+      if (mode.or(reported::mode).isEmpty()) {
+        context
+            .observer()
+            .note(
+                "the server reports no Prometheus version; assuming 3 (set it with %s)"
+                    .formatted(request.style().name("profile")));
+      }
+    }
+    EvaluationSettings defaults = EvaluationSettings.DEFAULT;
+    EvaluationSettings settings =
+        new EvaluationSettings(
+            mode.or(reported::mode).orElse(defaults.mode()),
+            intervalMillis.or(reported::intervalMillis).orElse(defaults.intervalMillis()),
+            reported.lookbackMillis().orElse(defaults.lookbackMillis()),
+            reported.externalLabels(),
+            !request.usesRecorded());
+    return new HistoryReader(request, settings, context);
+  }
+
+  /** Loads what the rules read, and passes the warnings about it to the observer. */
+  public History read(List<RuleGroup> groups) {
+    History history =
+        request.source() instanceof HistorySource.Server server
+            ? download(server.client(), groups)
+            : readDump((OpenMetricsDump) request.source());
+    history.warnings().forEach(context.observer()::warn);
+    for (TimeRange each : history.excluded().list()) {
+      if (TimeRanges.of(each).intersect(history.range()).isEmpty()) {
+        context.observer().note("the excluded window " + each + " is outside the range");
+      }
+    }
+    return history;
+  }
+
+  private History download(PrometheusClient client, List<RuleGroup> groups) {
+    Consumer<String> progress =
+        text -> {
+          context.observer().stopIfCanceled();
+          context.observer().onActivity(text);
+        };
+    return new HistoryLoader(client, settings, context.memory(), progress)
+        .load(groups, request.serverRange(context.now()))
+        .excluding(request.excluded(HistoryRequest.wholeSecondMillis(context.now())));
+  }
+
+  private History readDump(OpenMetricsDump dump) {
+    String name = dump.name();
+    context.observer().onActivity("reading " + name);
+    TimeSeriesStore store = dump.read(context.memory());
+    TimeRange sampled =
+        new TimeRange(store.oldestMillis().orElse(0), store.newestMillis().orElse(0));
+    if (sampled.millis() == 0) {
+      throw new BadInputException(
+          name + ": no history; expected samples with at least two different timestamps");
+    }
+    if (sampled.toMillis() > IMPLAUSIBLE_TIME_FACTOR * context.now().toEpochMilli()) {
+      throw new BadInputException(
+          name + ": the timestamps look like milliseconds; OpenMetrics timestamps are in seconds");
+    }
+    TimeRange range = request.dumpRange(sampled);
+    if (TimeRanges.of(sampled).intersect(range).isEmpty()) {
+      OptionStyle style = request.style();
+      throw new BadInputException(
+          "%s: no samples from %s; choose %s and %s within %s"
+              .formatted(name, range, style.name("from"), style.name("to"), sampled));
+    }
+    return History.ofDump(name, store, range, settings, context.memory())
+        .excluding(request.excluded(sampled.toMillis()));
+  }
+}

@@ -1,0 +1,80 @@
+package dev.skew.alerts.text;
+
+import dev.skew.alerts.ledger.Account;
+import dev.skew.alerts.ledger.ConflictCounts;
+import dev.skew.alerts.ledger.Decision;
+import dev.skew.alerts.ledger.Estimate;
+import dev.skew.alerts.ledger.Ledger;
+import dev.skew.alerts.text.Printer.Paint;
+import dev.skew.world.fault.Quantities;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/** Prints a cost estimate as a table, with and without the decision. */
+public record DebtText(Printer printer) {
+
+  public void write(Ledger ledger) {
+    Decision decision = ledger.decision();
+    printer.println(printer.paint(Paint.STRONG, decision.name()));
+    if (!decision.principal().isEmpty()) {
+      printer.println("Benefit: " + decision.principal());
+    }
+    printer.println();
+    row("", "baseline", "with the decision");
+    daily(ledger, "conflicts", ConflictCounts::conflicts);
+    daily(ledger, "manual fixes", ConflictCounts::manualFixes);
+    daily(ledger, "lost updates", ConflictCounts::lostUpdates);
+    daily(ledger, "lost writes", ConflictCounts::lostWrites);
+    compare(ledger, "cost per day", account -> amount(account.dailyCost()));
+    compare(
+        ledger,
+        "debt after " + Quantities.duration(decision.after()),
+        each -> amount(each.totalDebt()));
+    compare(ledger, "budget exhausted on", DebtText::exhaustionDate);
+    printer.println();
+    printer.printf(
+        "The decision costs %s per day. Brackets show 95 %% confidence intervals over"
+            + " %d seeds.%n",
+        printer.paint(Paint.STRONG, amount(ledger.interest())), ledger.with().days().size());
+  }
+
+  private void daily(Ledger ledger, String label, ToDoubleFunction<ConflictCounts> count) {
+    compare(ledger, label + " per day", account -> amount(account.daily(count)));
+  }
+
+  private void compare(Ledger ledger, String label, Function<Account, String> figure) {
+    row(label, figure.apply(ledger.without()), figure.apply(ledger.with()));
+  }
+
+  private void row(String label, String without, String with) {
+    printer.println(String.format("%-20s  %-32s  %s", label, without, with).stripTrailing());
+  }
+
+  private static String amount(Estimate estimate) {
+    return "%s [%s, %s]"
+        .formatted(number(estimate.mean()), number(estimate.low()), number(estimate.high()));
+  }
+
+  /** Rounds to whole numbers from 100 on, to avoid false precision. */
+  private static String number(double value) {
+    return value == 0 || Math.abs(value) >= 100
+        ? String.format(Locale.ROOT, "%,.0f", value)
+        : String.format(Locale.ROOT, "%.2f", value);
+  }
+
+  private static String exhaustionDate(Account account) {
+    Estimate cost = account.dailyCost();
+    return "%s [%s, %s]"
+        .formatted(
+            date(account.budgetExhaustedOn(cost.mean())),
+            date(account.budgetExhaustedOn(cost.high())),
+            date(account.budgetExhaustedOn(cost.low())));
+  }
+
+  private static String date(Optional<LocalDate> date) {
+    return date.map(LocalDate::toString).orElse("never");
+  }
+}

@@ -1,0 +1,69 @@
+package dev.skew.alerts.text;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.errorprone.annotations.FormatMethod;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/**
+ * Where a report is printed.
+ *
+ * @param columns the width of the terminal; 0 for a file, a pipe or a response
+ */
+public record Printer(PrintStream out, int columns, Painter painter) {
+
+  /** What a piece of text means to the reader. */
+  public enum Paint {
+    GOOD,
+    BAD,
+    WORST,
+    FAINT,
+    STRONG
+  }
+
+  /** Highlights text, for example with the colors of a terminal. */
+  public interface Painter {
+    String paint(Paint paint, String text);
+  }
+
+  /** What a report prints, without colors and line wrapping. */
+  public static String plainText(Consumer<Printer> report) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    report.accept(new Printer(new PrintStream(bytes, true, UTF_8), 0, (paint, text) -> text));
+    return bytes.toString(UTF_8);
+  }
+
+  /** Replaces control characters, with which a file could send commands to the terminal. */
+  static String printable(String text) {
+    return text.replaceAll("\\p{Cc}", " ");
+  }
+
+  boolean isTerminal() {
+    return columns > 0;
+  }
+
+  String paint(Paint paint, String text) {
+    return painter.paint(paint, text);
+  }
+
+  void println() {
+    out.println();
+  }
+
+  void println(String line) {
+    out.println(line);
+  }
+
+  /** Prints a line after an empty one. */
+  void paragraph(String line) {
+    printf("%n%s%n", line);
+  }
+
+  @FormatMethod
+  void printf(String format, Object... arguments) {
+    out.printf(Locale.ROOT, format, arguments);
+  }
+}

@@ -1,0 +1,135 @@
+package dev.skew.alerts.text;
+
+import dev.skew.alerts.search.Finding;
+import dev.skew.alerts.search.SearchResult;
+import dev.skew.alerts.search.SilentAlert;
+import dev.skew.alerts.text.Printer.Paint;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.runs.result.DisplayText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Prints each finding of a search with its faults, timeline and scenario. */
+public record SearchText(Printer printer, int requestedRuns, Replay replay) {
+
+  /**
+   * How the reader runs a finding again.
+   *
+   * @param directory holds the scenario files; empty to print the scenarios
+   * @param options select the same alert rules, each with a leading space
+   */
+  public record Replay(String program, Optional<Path> directory, String options) {
+
+    private String command(Path file, long seed) {
+      return "%s run %s --seed %d%s"
+          .formatted(program, DisplayText.quoted(file.toString()), seed, options);
+    }
+  }
+
+  private static final int MAX_LINES = 24;
+
+  /** Prints coverage first, so that the findings stay on the screen. */
+  public void write(SearchResult result) {
+    new SearchCoverageText(printer).write(result);
+    printer.println();
+    if (!result.noise().isEmpty()) {
+      printer.println("Alerts that fire with no fault (not counted as pages):");
+      printer.println("     " + String.join(", ", result.noise()));
+      printer.println();
+    }
+    if (!result.blind().isEmpty()) {
+      printer.println("Alerts not tested in this scenario:");
+      printSilentAlerts(result.blind());
+      printer.println();
+    }
+    for (int i = 0; i < result.findings().size(); i++) {
+      finding(i + 1, result.findings().get(i), result);
+    }
+    result.warnings().forEach(warning -> printer.println("warning: " + warning));
+    summary(result);
+    if (!result.failure().isEmpty()) {
+      printer.println(printer.paint(Paint.WORST, "FAILED") + ": " + result.failure());
+    }
+  }
+
+  private void summary(SearchResult result) {
+    List<Finding> findings = result.findings();
+    printer.printf(
+        "%s of %s: %s%n",
+        result.runs() < requestedRuns
+            ? String.format(Locale.ROOT, "%,d of %,d runs", result.runs(), requestedRuns)
+            : Sentences.count(result.runs(), "run"),
+        result.scenario(),
+        findings.isEmpty()
+            ? printer.paint(
+                result.passed() ? Paint.GOOD : Paint.FAINT,
+                "no violations found" + (result.runs() < requestedRuns ? " so far" : ""))
+            : printer.paint(Paint.BAD, Sentences.count(findings.size(), "finding"))
+                + " from "
+                + Sentences.count(result.failedRuns(), "failing run"));
+  }
+
+  private void finding(int number, Finding finding, SearchResult result) {
+    printer.printf(
+        "%s  (%s%s)%n",
+        printer.paint(Paint.STRONG, number + ". " + String.join(" and ", finding.kinds())),
+        Sentences.count(finding.runs(), "run"),
+        finding.isMinimal() ? "" : ", not fully shrunk");
+    printer.println("   " + finding.violation().description());
+    printer.println();
+    finding.timeline().stream().limit(MAX_LINES).forEach(this::line);
+    if (finding.timeline().size() > MAX_LINES) {
+      printer.printf("   ... and %d more%n", finding.timeline().size() - MAX_LINES);
+    }
+    printer.println();
+    if (!finding.silent().isEmpty()) {
+      Set<String> untested =
+          result.blind().stream().map(SilentAlert::name).collect(Collectors.toUnmodifiableSet());
+      List<SilentAlert> tested =
+          finding.silent().stream().filter(each -> !untested.contains(each.name())).toList();
+      boolean anyFired =
+          tested.stream().anyMatch(each -> each.cause() == SilentAlert.Cause.UNDELIVERED);
+      printer.println("   Paging alerts that did not " + (anyFired ? "reach anyone:" : "fire:"));
+      printSilentAlerts(tested.isEmpty() ? finding.silent() : tested);
+      printer.println();
+    }
+    scenario(finding);
+  }
+
+  /** Prints commands that can be pasted into a shell. */
+  private void scenario(Finding finding) {
+    Path file = Path.of(finding.name() + ".yaml");
+    if (replay.directory().isEmpty()) {
+      printer.println("cat > " + file + " <<'END'");
+      finding.scenario().lines().forEach(line -> printer.println(printer.paint(Paint.FAINT, line)));
+      printer.println("END");
+      printer.println(replay.command(file, finding.seed()));
+    } else {
+      printer.println(
+          "   " + replay.command(replay.directory().get().resolve(file), finding.seed()));
+    }
+    printer.println();
+  }
+
+  private String marked(TimelineEntry entry) {
+    return switch (entry.level()) {
+      case NOTE -> "  " + entry.text();
+      case FAULT -> printer.paint(Paint.BAD, "! " + entry.text());
+      case HEAL -> printer.paint(Paint.GOOD, "+ " + entry.text());
+      case VIOLATION -> printer.paint(Paint.WORST, "X " + entry.text());
+    };
+  }
+
+  private void line(TimelineEntry entry) {
+    printer.printf("   %9s  %s%n", DisplayText.clock(entry.atNanos()), marked(entry));
+  }
+
+  private void printSilentAlerts(List<SilentAlert> alerts) {
+    alerts.forEach(each -> printer.printf("     %s: %s%n", each.name(), each.reason()));
+  }
+}

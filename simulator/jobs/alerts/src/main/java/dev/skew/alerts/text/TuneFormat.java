@@ -1,0 +1,75 @@
+package dev.skew.alerts.text;
+
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.coverage.CoverageMap;
+import dev.skew.alerts.coverage.FaultResult;
+import dev.skew.alerts.coverage.FaultResult.Outcome;
+import dev.skew.alerts.report.Gate;
+import dev.skew.alerts.report.MapText;
+import dev.skew.alerts.report.TuneReport;
+import dev.skew.alerts.report.TuneSections;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.result.JunitResults;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The output formats of {@code tune}. */
+public enum TuneFormat {
+  TEXT,
+  JSON,
+  HTML,
+  JUNIT,
+  MARKDOWN;
+
+  /** Rejects a format that would be empty for this gate. */
+  public void requireContent(Gate gate, OptionStyle style) {
+    if (this == JUNIT && gate.requirements().isEmpty()) {
+      throw new BadInputException(
+          "%s junit reports only requirements; add %s"
+              .formatted(style.name("format"), style.name("require")));
+    }
+  }
+
+  public void write(TuneReport report, TuneSections content, Printer printer) {
+    switch (this) {
+      case TEXT -> new TuneText(printer).write(report, content);
+      case JSON -> printer.println(JsonText.object(report::writeTo));
+      case HTML -> printer.out().print(report.html());
+      case MARKDOWN -> printer.out().print(report.markdown(content));
+      case JUNIT -> junit(report, content, printer);
+    }
+  }
+
+  /**
+   * Checks are test cases, rules and faults without a result are skipped cases, and the text report
+   * is the output.
+   */
+  private static void junit(TuneReport report, TuneSections content, Printer printer) {
+    Map<String, String> failures = new LinkedHashMap<>();
+    report.gateResults().forEach(each -> failures.put(each.subject(), each.failure()));
+    Map<String, String> skipped = new LinkedHashMap<>();
+    for (var each : report.untested()) {
+      skipped.merge("rule " + each.rule(), "not tested: " + each.reason(), (a, b) -> a + "; " + b);
+    }
+    for (var each : report.tuning().rules()) {
+      if (each.verdict().kind() == Verdict.Kind.NOT_REACHED) {
+        skipped.putIfAbsent("rule " + each.name(), "not reached: " + each.verdict().reason());
+      }
+    }
+    for (FaultResult each : report.tuning().map().map(CoverageMap::results).orElse(List.of())) {
+      if (each.outcome() == Outcome.NOT_TESTED || each.outcome() == Outcome.SKIPPED) {
+        skipped.put(
+            "fault " + each.name(), MapText.outcome(each.outcome()) + ": " + MapText.reason(each));
+      }
+    }
+    new JunitResults(printer.out())
+        .checks(
+            report.file().isEmpty() ? report.title() : report.file(),
+            failures,
+            skipped,
+            Printer.plainText(plain -> TEXT.write(report, content, plain)));
+  }
+}

@@ -1,0 +1,72 @@
+package dev.skew.serve.cli.alert;
+
+import dev.skew.alerts.TuneListener;
+import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.report.MapText;
+import dev.skew.alerts.trial.TuningTrial;
+import dev.skew.serve.cli.console.BatchProgress;
+import dev.skew.serve.cli.console.Console;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/** Shows the progress of a tuning on standard error. */
+final class TuneProgress implements TuneListener {
+
+  /** Between progress lines in a log, where they cannot be overwritten. */
+  private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
+
+  private final Console console;
+  private final LongSupplier wallNanos;
+  private BatchProgress line;
+  private long startNanos;
+  private long loggedNanos;
+  private int shownGaps;
+
+  TuneProgress(Console console, LongSupplier wallNanos) {
+    this.console = console;
+    this.wallNanos = wallNanos;
+    this.line = new BatchProgress(console, 0, "run", wallNanos);
+  }
+
+  @Override
+  public void onStart(TuneListener.Progress progress) {
+    if (progress.version() == TuneListener.Version.EARLIER) {
+      console.clearLive();
+      console.err().println("running the baseline system");
+    }
+    line = new BatchProgress(console, progress.runs(), "run", wallNanos);
+    startNanos = wallNanos.getAsLong();
+    loggedNanos = startNanos - LOG_INTERVAL_NANOS;
+    line.show();
+    log();
+  }
+
+  @Override
+  public void onRun(TuningTrial finished, TuneListener.Progress progress) {
+    if (progress.version() == TuneListener.Version.CURRENT && progress.done() < progress.runs()) {
+      preview(progress.gaps());
+    }
+    line.expect(progress.runs());
+    line.onDone(finished.label());
+    log();
+  }
+
+  /** Prints the new gaps, unless the tuning is so short that its report will come quickly. */
+  private void preview(List<Failure> gaps) {
+    if (shownGaps < gaps.size() && wallNanos.getAsLong() - startNanos >= LOG_INTERVAL_NANOS) {
+      for (Failure gap : gaps.subList(shownGaps, gaps.size())) {
+        console.clearLive();
+        console.err().println(MapText.progress(gap));
+      }
+      shownGaps = gaps.size();
+    }
+  }
+
+  private void log() {
+    long now = wallNanos.getAsLong();
+    if (!console.isLive() && now - loggedNanos >= LOG_INTERVAL_NANOS) {
+      loggedNanos = now;
+      console.err().println(line.text());
+    }
+  }
+}

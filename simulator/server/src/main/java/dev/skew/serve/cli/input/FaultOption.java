@@ -1,0 +1,28 @@
+package dev.skew.serve.cli.input;
+
+import dev.skew.alerts.SystemPlan;
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
+import dev.skew.runs.input.RuleFiles;
+import dev.skew.runs.input.ScenarioFile;
+import dev.skew.serve.cli.console.Console;
+
+/** Applies {@code --fault}. */
+public final class FaultOption {
+
+  private FaultOption() {}
+
+  /** The same file with one fault of the catalogs instead of its timeline, as on a coverage map. */
+  public static ScenarioFile withFault(
+      ScenarioFile file, String fault, MonitoringOptions options, Console console) {
+    ScenarioFile system =
+        options.apply(new ScenarioFile(file.file(), file.text(), file.asSystem()), console);
+    RuleFile rules = RuleFiles.onSystem(options.rulePaths(), system.scenario()).merged();
+    Routing routing =
+        options.routingPath() == null
+            ? system.scenario().model().routing()
+            : RuleFiles.routing(options.routingPath());
+    return SystemPlan.withFault(system, rules, routing, fault, OptionStyle.FLAGS);
+  }
+}

@@ -1,0 +1,153 @@
+package dev.skew.serve.http.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.alerts.TuneRequest;
+import dev.skew.alerts.TuneTarget;
+import dev.skew.alerts.context.OptionStyle;
+import dev.skew.alerts.history.HistoryRequest;
+import dev.skew.alerts.text.TuneFormat;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.runs.input.RuleFiles;
+import dev.skew.runs.input.ScenarioFile;
+import dev.skew.serve.history.HistorySources;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.http.sandbox.SandboxFactory;
+import dev.skew.serve.http.scenario.MonitoringRequest;
+import dev.skew.serve.http.scenario.RuleField;
+import dev.skew.serve.http.scenario.ScenarioDirectory;
+import dev.skew.serve.http.scenario.ScenarioDirectory.ScenarioSource;
+import dev.skew.serve.job.JobOrder;
+import dev.skew.serve.job.TuningTask;
+import dev.skew.serve.sandbox.MonitoringSetup;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the body of a request into a {@link TuneRequest}, with the server's scenarios and sources.
+ */
+record TuningReader(ScenarioDirectory scenarios, SandboxFactory factory, HistorySources sources) {
+
+  private static final int MAX_SCENARIOS = 20;
+
+  /** The request for the job, and what the server itself needs. */
+  record Parsed(TuneRequest request, JobOrder order, TuningTask.Options options) {}
+
+  /**
+   * What to simulate.
+   *
+   * @param files those of the request, and any that a project adds
+   * @param reference the scenario for whose profile the rules are parsed
+   */
+  private record Selection(TuneTarget target, MonitoringRequest files, Scenario reference) {}
+
+  Parsed read(TuningBody body) {
+    body.requireOneTarget();
+    Selection selection = select(body);
+    TuneTarget target = selection.target();
+    TuningBody stored = body.stored(selection.files(), target.model());
+    MonitoringSetup monitoring = stored.monitoring().read(selection.reference());
+    Optional<RuleFile> against =
+        Optional.ofNullable(stored.against())
+            .map(files -> new MonitoringRequest(files, null, null))
+            .map(files -> files.read("against", selection.reference()).rules());
+    Optional<HistoryRequest> history =
+        HistoryField.of(body.history()).map(field -> field.read(sources));
+    TuneRequest request =
+        new TuneRequest(
+            rules(selection, monitoring),
+            against,
+            monitoring.routing(),
+            target,
+            body.seeds(target),
+            new TuneRequest.NoiseSources(body.rates(), body.quietSeeds(), history),
+            body.gate(monitoring.routing().isPresent()),
+            OptionStyle.FIELDS);
+
+    Optional<TuneFormat> format = body.reportFormat();
+    format.ifPresent(each -> each.requireContent(request.gate(), OptionStyle.FIELDS));
+    return new Parsed(
+        request,
+        new JobOrder(
+            JsonText.of(stored),
+            monitoring.notes().with(request.notes()),
+            JobResponses.parallelRuns(body.jobs())),
+        new TuningTask.Options(
+            monitoring.files().sources(),
+            !Boolean.FALSE.equals(body.cache()),
+            format,
+            Boolean.TRUE.equals(body.details())));
+  }
+
+  /** Only a system has default rules: the built-in ones that apply to it. */
+  private static RuleFile rules(Selection selection, MonitoringSetup monitoring) {
+    if (selection.target() instanceof TuneTarget.OwnSystem own
+        && RuleField.isAbsent(selection.files().rules())) {
+      return RuleFiles.onSystem(List.of(), own.system().scenario()).merged();
+    }
+    selection.files().requireRules();
+    return monitoring.rules();
+  }
+
+  private Selection select(TuningBody body) {
+    if (body.scenario() != null) {
+      return timelines(body.scenario(), body);
+    }
+    List<String> faults = Objects.requireNonNullElse(body.faults(), List.of());
+    if (faults.stream().anyMatch(Objects::isNull)) {
+      throw HttpProblem.badRequest("faults must be a list of names, got null in it");
+    }
+    boolean adopts = !Boolean.FALSE.equals(body.adopt());
+    if (body.system() != null) {
+      return ownSystem(body, faults, adopts);
+    }
+    Model model =
+        Objects.requireNonNullElse(ScenarioDirectory.selectedModel(body.model()), Model.DEFAULT);
+    Scenario reference = body.monitoring().referenceScenario();
+    return new Selection(
+        new TuneTarget.Automatic(reference.monitoring(), model, faults, adopts),
+        body.monitoring(),
+        reference);
+  }
+
+  private Selection ownSystem(TuningBody body, List<String> faults, boolean adopts) {
+    ScenarioSource source = resolve(body.system(), body);
+    MonitoringRequest files = scenarios.monitoring(source, body.monitoring());
+    ScenarioFile system = system(source, files);
+    Optional<ScenarioFile> earlier =
+        Optional.ofNullable(body.againstSystem()).map(given -> system(resolve(given, body), files));
+    return new Selection(
+        new TuneTarget.OwnSystem(system, faults, adopts, earlier), files, system.scenario());
+  }
+
+  private ScenarioFile system(ScenarioSource source, MonitoringRequest files) {
+    Scenario own = source.asFile(factory.read(source)).asSystem();
+    Scenario system = files.readProfile().map(own::withMonitoring).orElse(own);
+    factory.monitoring(files, system); // checks the limits of the server
+    return source.asFile(system);
+  }
+
+  private Selection timelines(JsonNode given, TuningBody body) {
+    List<JsonNode> items = given.isArray() ? given.valueStream().toList() : List.of(given);
+    if (items.isEmpty() || items.size() > MAX_SCENARIOS) {
+      throw HttpProblem.badRequest(
+          "scenario must be one scenario, or a list of 1 to " + MAX_SCENARIOS);
+    }
+    List<ScenarioSource> all = items.stream().map(item -> resolve(item, body)).toList();
+    MonitoringRequest files = scenarios.monitoring(all.get(0), body.monitoring());
+    List<ScenarioFile> read =
+        all.stream().map(source -> source.asFile(factory.read(source, files))).toList();
+    return new Selection(
+        new TuneTarget.Timelines(read, Boolean.TRUE.equals(body.perEntry())),
+        files,
+        read.get(0).scenario());
+  }
+
+  private ScenarioSource resolve(@Nullable JsonNode given, TuningBody body) {
+    return scenarios.resolve(given).withModel(body.model());
+  }
+}

@@ -1,0 +1,74 @@
+package dev.skew.serve.job;
+
+import com.typesafe.config.Config;
+import dev.skew.alerts.context.JobContext;
+import dev.skew.alerts.context.JobObserver;
+import dev.skew.alerts.context.Workers;
+import dev.skew.alerts.trial.RunCache;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.serve.cache.DiskCache;
+import dev.skew.serve.sandbox.HistoryMemory;
+import dev.skew.serve.sandbox.MemoryBudget;
+import dev.skew.serve.sandbox.ParallelRunner;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+
+/** The threads, memory and run cache that a server shares among tunings, searches and backtests. */
+public final class JobResources {
+
+  /** A job queues this many runs per core. With more, a new job would wait longer for its turn. */
+  private static final int RUNS_PER_CORE = 2;
+
+  private final ActorSystem<?> system;
+  private final MemoryBudget budget;
+  private final Executor threads;
+  private final CompletableFuture<Supplier<RunCache>> caches;
+
+  public JobResources(ActorSystem<?> system, MemoryBudget budget) {
+    this.system = system;
+    this.budget = budget;
+    this.threads =
+        system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.compute-dispatcher"));
+    Config config = system.settings().config();
+    Path directory = Path.of(config.getString("skew.journal.folder"), "run-cache");
+    long maxBytes = config.getBytes("skew.limits.run-cache");
+    // The cache identifies the program by its files, so it reads them before an upgrade can replace
+    // them.
+    this.caches = CompletableFuture.supplyAsync(() -> DiskCache.in(directory, maxBytes), threads);
+  }
+
+  /** The cache for one tuning. */
+  RunCache openCache() {
+    return caches.join().get();
+  }
+
+  boolean hasStopped() {
+    return system.whenTerminated().isCompleted();
+  }
+
+  /**
+   * Runs a job, and releases its memory afterward.
+   *
+   * @param parallelRuns a limit of the request, which can only lower that of the server
+   */
+  <R> R lendTo(Function<JobContext, R> job, JobObserver observer, OptionalInt parallelRuns) {
+    int window = RUNS_PER_CORE * Runtime.getRuntime().availableProcessors();
+    Workers workers = new Workers(threads, Math.min(window, parallelRuns.orElse(window)));
+    try (HistoryMemory memory = new HistoryMemory(budget)) {
+      return job.apply(
+          new JobContext(
+              new ParallelRunner(new Simulation(), budget),
+              workers,
+              memory.limit(),
+              Instant.now(),
+              observer));
+    }
+  }
+}
