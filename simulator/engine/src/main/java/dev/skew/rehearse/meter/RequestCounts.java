@@ -9,8 +9,10 @@ import java.util.Arrays;
 public final class RequestCounts {
   private final long periodMillis;
 
-  /** For each period: all requests, those that failed, and those that were slow. */
-  private int[] counts = new int[0];
+  // The counts by the index of their period. The three arrays have the same length.
+  private int[] total = new int[0];
+  private int[] failed = new int[0];
+  private int[] slow = new int[0];
 
   /**
    * The requests of a time range.
@@ -18,6 +20,11 @@ public final class RequestCounts {
    * @param slow those that succeeded, but took more than a second
    */
   public record Count(long total, long failed, long slow) {
+    /** The fraction that failed; 0 if there were none. */
+    public double failedShare() {
+      return total == 0 ? 0 : (double) failed / total;
+    }
+
     /** The fraction that failed or was slow; 0 if there were none. */
     public double badShare() {
       return total == 0 ? 0 : (double) (failed + slow) / total;
@@ -42,22 +49,30 @@ public final class RequestCounts {
 
   /** Adds requests that were sent at this time. */
   public void add(long atMillis, Count count) {
-    int index = 3 * Math.toIntExact(atMillis / periodMillis);
-    if (index >= counts.length) {
-      counts = Arrays.copyOf(counts, 2 * index + 3);
+    int period = Math.toIntExact(atMillis / periodMillis);
+    if (period >= total.length) {
+      int length = 2 * period + 1;
+      total = Arrays.copyOf(total, length);
+      failed = Arrays.copyOf(failed, length);
+      slow = Arrays.copyOf(slow, length);
     }
-    counts[index] += (int) count.total;
-    counts[index + 1] += (int) count.failed;
-    counts[index + 2] += (int) count.slow;
+    total[period] += (int) count.total();
+    failed[period] += (int) count.failed();
+    slow[period] += (int) count.slow();
   }
 
   /** Both times are rounded down to a period, and the end is excluded. */
   public Count between(long fromMillis, long untilMillis) {
-    long[] sums = new long[3];
-    long end = Math.min(counts.length, 3 * (untilMillis / periodMillis));
-    for (int i = 3 * Math.toIntExact(Math.max(0, fromMillis) / periodMillis); i < end; i++) {
-      sums[i % 3] += counts[i];
+    int from = Math.toIntExact(Math.max(0, fromMillis) / periodMillis);
+    long until = Math.min(total.length, untilMillis / periodMillis);
+    return new Count(sum(total, from, until), sum(failed, from, until), sum(slow, from, until));
+  }
+
+  private static long sum(int[] counts, int from, long until) {
+    long sum = 0;
+    for (int period = from; period < until; period++) {
+      sum += counts[period];
     }
-    return new Count(sums[0], sums[1], sums[2]);
+    return sum;
   }
 }

@@ -46,6 +46,16 @@ public record CoverageMap(
     }
   }
 
+  /** Whether the system has requests, without which harm to users cannot be measured. */
+  public boolean hasRequests() {
+    return healthy.total() > 0;
+  }
+
+  /** Whether a failure pages although it is known to be harmless. */
+  public boolean pagesNeedlessly(Failure failure) {
+    return hasRequests() && failure.pagesWithoutHarm();
+  }
+
   public List<FaultResult> results(Outcome outcome) {
     return results.stream().filter(each -> each.outcome() == outcome).toList();
   }

@@ -1,38 +1,81 @@
 package dev.skew.alerts.coverage;
 
-import dev.skew.observe.alert.AlertTransition;
-import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.Routing;
-import dev.skew.observe.promql.PromqlEngine;
-import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.scenario.CallGraph;
 import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.world.application.Endpoint;
+import dev.skew.world.application.Server;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Chooses one representative among the same faults of equivalent components. Components are
- * equivalent if they are built and called alike, users and their callers depend on them about as
- * much, and the same rules, apart from their names, watch them and their callers.
+ * Chooses one fault to run in place of the same fault on equivalent components. For example, of ten
+ * services that are built, called and monitored alike, only one needs to go down.
+ *
+ * <p>Two faults are equivalent if their {@link Key keys} are equal.
  */
 public final class Equivalents {
+
+  /**
+   * Everything that is taken to decide the result of a fault.
+   *
+   * @param part the endpoint, dependency or job of the component that the fault hits
+   */
+  private record Key(String catalogFault, Traits component, Traits part) {}
+
+  /** What is compared of a component, or of a part of one. */
+  private sealed interface Traits {}
+
+  /** For what equals only itself, such as the entry service, a cluster or a scheduled job. */
+  private record Named(String name) implements Traits {}
+
+  /**
+   * For a component that services call.
+   *
+   * @param catalogFaults the faults that apply to the component as a whole
+   * @param calls per request of a user
+   * @param share of the requests of users that need the component
+   * @param callerRules the rules that watch its direct and indirect callers
+   */
+  private record ComponentTraits(
+      String kind,
+      Server server,
+      Set<String> catalogFaults,
+      Magnitude calls,
+      Magnitude share,
+      Set<IncomingCall> incoming,
+      Set<WatchingRules.Shape> rules,
+      Set<WatchingRules.Shape> callerRules)
+      implements Traits {}
+
+  private record EndpointTraits(String method, Magnitude share, List<Integer> alertIndexes)
+      implements Traits {}
+
+  /**
+   * An edge to a component.
+   *
+   * @param settings its timeout, retries and so on, without the names of its ends
+   * @param dependence how much the caller needs the component
+   */
+  private record IncomingCall(CallGraph.Call settings, Magnitude dependence) {}
+
+  /** A share, rounded to a power of two so that similar shares are equal. */
+  private record Magnitude(long exponent) {
+    static Magnitude of(double share) {
+      return new Magnitude(Math.round(Math.log(Math.min(1, share)) / Math.log(2)));
+    }
+  }
+
   private final Components components;
-  private final Map<String, Set<String>> rules = new HashMap<>(); // never iterated
-  private final Map<String, Set<String>> upstream = new HashMap<>(); // never iterated
-  private final Map<String, Set<String>> faultsOf = new HashMap<>(); // never iterated
-  private final Map<String, List<Object>> traits = new HashMap<>(); // never iterated
-  private final List<AdoptedAlert> alerts;
+  private final WatchingRules rules;
   private final List<ApplicableFault> faults;
+  private final Map<String, Traits> traitsByComponent = new HashMap<>(); // never iterated
 
   /** Takes the testable alerts of each version of the rules. */
   public Equivalents(
@@ -41,136 +84,79 @@ public final class Equivalents {
       Routing routing,
       List<ApplicableFault> faults) {
     this.components = components;
-    this.alerts = versions.stream().flatMap(List::stream).toList();
+    this.rules = new WatchingRules(components, versions, routing);
     this.faults = faults;
-    for (int version = 0; version < versions.size(); version++) {
-      for (AdoptedAlert alert : versions.get(version)) {
-        for (String name : components.readBy(alert)) {
-          rules
-              .computeIfAbsent(name, key -> new TreeSet<>())
-              .add(version + shape(alert, name) + receivers(alert, name, routing));
-        }
-      }
-    }
-    faults.stream()
-        .filter(each -> each.target().part().isEmpty())
-        .forEach(
-            each ->
-                faultsOf
-                    .computeIfAbsent(each.component(), key -> new TreeSet<>())
-                    .add(each.entry().fault().name()));
-  }
-
-  /** The rule with the name of a component masked. */
-  private static String shape(AdoptedAlert alert, String component) {
-    Rule.Alerting rule = alert.rule();
-    Labels labels = SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, "");
-    return (PromqlEngine.format(rule.expression()) + rule.forMillis() + labels)
-        .replaceAll("(?<![a-z0-9])" + Pattern.quote(component) + "(?![a-z0-9])", "*");
-  }
-
-  /** Where an alert goes if it keeps the labels of a component's series. */
-  private List<String> receivers(AdoptedAlert alert, String component, Routing routing) {
-    Map<String, String> labels = new TreeMap<>();
-    alert.readings().stream()
-        .flatMap(each -> each.series().stream())
-        .map(Labels::toMap)
-        .filter(
-            series ->
-                series.values().stream()
-                    .anyMatch(
-                        value ->
-                            value.startsWith(component)
-                                && components.namedIn(value).contains(component)))
-        .findFirst()
-        .ifPresent(labels::putAll);
-    labels.putAll(SelectorCoverage.staticLabels(alert.rule()).toMap());
-    return routing.receiversOf(Labels.of(labels));
   }
 
   /** By the name of each fault, the fault that runs in its place, which can be itself. */
   public Map<String, ApplicableFault> representatives() {
-    Map<List<Object>, ApplicableFault> chosen = new HashMap<>(); // never iterated
-    Map<String, List<Object>> keys = new LinkedHashMap<>();
-    for (ApplicableFault each : faults) {
-      List<Object> key =
-          List.of(each.entry().fault().name(), traitsOf(each.component()), partOf(each));
-      keys.put(each.name(), key);
-      chosen.merge(key, each, (one, next) -> weight(next) > weight(one) ? next : one);
+    Map<String, Key> keys = new LinkedHashMap<>();
+    Map<Key, ApplicableFault> chosen = new HashMap<>(); // never iterated
+    for (ApplicableFault fault : faults) {
+      Key key = new Key(catalogName(fault), traitsOf(fault.component()), traitsOfPart(fault));
+      keys.put(fault.name(), key);
+      chosen.merge(
+          key, fault, (first, next) -> importance(next) > importance(first) ? next : first);
     }
-    Map<String, ApplicableFault> all = new LinkedHashMap<>();
-    keys.forEach((name, key) -> all.put(name, Objects.requireNonNull(chosen.get(key))));
-    return all;
+    Map<String, ApplicableFault> representatives = new LinkedHashMap<>();
+    keys.forEach((name, key) -> representatives.put(name, Objects.requireNonNull(chosen.get(key))));
+    return representatives;
   }
 
-  private double weight(ApplicableFault fault) {
+  /** How much users depend on what a fault hits. The most important of equivalent faults runs. */
+  private double importance(ApplicableFault fault) {
     return components.share(fault.component()) + components.share(fault.target().part());
   }
 
-  /** A scheduled job is like no other. */
-  private Object partOf(ApplicableFault fault) {
+  private Traits traitsOfPart(ApplicableFault fault) {
     String part = fault.target().part();
     if (components.kinds().containsKey(part)) {
       return traitsOf(part);
     }
-    return components.application().endpointsOf(fault.component()).stream()
-        .filter(each -> each.name().equals(part))
-        .findFirst()
-        .<Object>map(
-            each -> List.of(each.method(), magnitude(each.share()), rulesOfPath(each.path())))
-        .orElse(part);
-  }
-
-  private List<Boolean> rulesOfPath(String path) {
-    return alerts.stream()
-        .map(
-            alert ->
-                alert.readings().stream()
-                    .flatMap(reading -> reading.series().stream())
-                    .anyMatch(series -> series.toMap().containsValue(path)))
-        .toList();
-  }
-
-  /** A component that no service calls, such as an entry or a cluster, is like no other. */
-  private List<Object> traitsOf(String name) {
-    return traits.computeIfAbsent(
-        name,
-        key ->
-            components.callsTo(name).isEmpty()
-                ? List.of(name)
-                : List.of(
-                    components.kinds().getOrDefault(name, name),
-                    components.application().serverOf(name),
-                    faultsOf.getOrDefault(name, Set.of()),
-                    magnitude(components.useOf(name).calls()),
-                    magnitude(components.share(name)),
-                    components.callsTo(name).stream()
-                        .map(
-                            call ->
-                                List.of(
-                                    call.between("", "").forShare(1),
-                                    magnitude(
-                                        components.share(name) / components.share(call.from()))))
-                        .collect(Collectors.toSet()),
-                    rules.getOrDefault(name, Set.of()),
-                    upstreamRules(name)));
-  }
-
-  private Set<String> upstreamRules(String name) {
-    Set<String> all = new TreeSet<>();
-    Set<String> known = upstream.putIfAbsent(name, all);
-    if (known != null) {
-      return known;
+    for (Endpoint endpoint : components.application().endpointsOf(fault.component())) {
+      if (endpoint.name().equals(part)) {
+        return new EndpointTraits(
+            endpoint.method(),
+            Magnitude.of(endpoint.share()),
+            rules.indexesOfAlertsOn(endpoint.path()));
+      }
     }
-    for (CallGraph.Call call : components.callsTo(name)) {
-      all.addAll(rules.getOrDefault(call.from(), Set.of()));
-      all.addAll(upstreamRules(call.from()));
-    }
-    return all;
+    return new Named(part);
   }
 
-  /** Shares that differ by less than a factor of two can have the same. */
-  private static long magnitude(double share) {
-    return Math.round(Math.log(Math.min(1, share)) / Math.log(2));
+  private Traits traitsOf(String component) {
+    return traitsByComponent.computeIfAbsent(component, this::describe);
+  }
+
+  private Traits describe(String component) {
+    List<CallGraph.Call> calls = components.callsTo(component);
+    if (calls.isEmpty()) {
+      return new Named(component);
+    }
+    return new ComponentTraits(
+        components.kinds().getOrDefault(component, component),
+        components.application().serverOf(component),
+        catalogFaultsOf(component),
+        Magnitude.of(components.callsPerRequest(component)),
+        Magnitude.of(components.share(component)),
+        calls.stream().map(this::incoming).collect(Collectors.toSet()),
+        rules.of(component),
+        rules.ofCallersOf(component));
+  }
+
+  private IncomingCall incoming(CallGraph.Call call) {
+    double dependence = components.share(call.to()) / components.share(call.from());
+    return new IncomingCall(call.between("", "").forShare(1), Magnitude.of(dependence));
+  }
+
+  private Set<String> catalogFaultsOf(String component) {
+    return faults.stream()
+        .filter(fault -> fault.component().equals(component) && fault.target().part().isEmpty())
+        .map(Equivalents::catalogName)
+        .collect(Collectors.toSet());
+  }
+
+  private static String catalogName(ApplicableFault fault) {
+    return fault.entry().fault().name();
   }
 }

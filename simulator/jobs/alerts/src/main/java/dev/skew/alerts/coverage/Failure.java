@@ -1,5 +1,6 @@
 package dev.skew.alerts.coverage;
 
+import dev.skew.kernel.Checks;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.tune.ApplicableFault;
 import java.util.List;
@@ -59,8 +60,17 @@ public record Failure(
       OptionalLong quietAfterMillis,
       boolean isAssumed) {
     public boolean isPaging() {
-      return level.compareTo(Response.SOMETIMES) <= 0;
+      return level == Response.PAGES || level == Response.SOMETIMES;
     }
+  }
+
+  public Failure {
+    Checks.check(
+        0 <= pagedRuns && pagedRuns <= runs,
+        "%s paged in %d of %d runs",
+        fault.name(),
+        pagedRuns,
+        runs);
   }
 
   public String name() {
@@ -70,6 +80,10 @@ public record Failure(
   /** The same result for the fault of an equivalent component. */
   Failure at(ApplicableFault other) {
     return new Failure(other, harm, millis, runs, pagedRuns, alerts, burst, List.of(), catcher);
+  }
+
+  Failure withCatcher(Optional<SymptomRule> rule) {
+    return new Failure(fault, harm, millis, runs, pagedRuns, alerts, burst, alike, rule);
   }
 
   public Response response() {
@@ -96,6 +110,11 @@ public record Failure(
   /** Whether it does other damage, and notifies nobody. */
   public boolean isUnnoticedRisk() {
     return !risk().isEmpty() && response() == Response.SILENT;
+  }
+
+  /** Whether the team should add a rule for it. */
+  public boolean needsRule() {
+    return isGap() || isUnnoticedRisk();
   }
 
   public boolean pagesWithoutHarm() {

@@ -5,14 +5,11 @@ import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.tune.ApplicableFault;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +30,18 @@ public record FailureReader(
     Set<String> assumed,
     List<SymptomRule> symptoms,
     PresumedPages presumed) {
+
+  /** The alerts that a fault caused in one run. */
+  private record CausedAlerts(FaultRun run, List<RaisedAlert> alerts) {
+    boolean pages() {
+      return alerts.stream().anyMatch(RaisedAlert::isPaging);
+    }
+
+    List<RaisedAlert> ofRule(int rule) {
+      return alerts.stream().filter(alert -> alert.rule() == rule).toList();
+    }
+  }
+
   /** The requests of a run without a fault. */
   public RequestCounts.Count healthy() {
     TrialOutcome idle = outcomes.stream().filter(TrialOutcome::isIdle).findFirst().orElseThrow();
@@ -64,82 +73,59 @@ public record FailureReader(
   }
 
   private Failure failure(ApplicableFault fault, List<FaultRun> runs, List<ApplicableFault> alike) {
-    List<List<RaisedAlert>> caused = caused(runs, ruleSet);
-    List<Failure.Alert> alerts =
-        caused.stream()
-            .flatMap(List::stream)
-            .map(RaisedAlert::rule)
-            .distinct()
-            .map(rule -> alert(rule, fault, runs, caused))
-            .sorted(
-                Comparator.comparingLong(Failure.Alert::millis).thenComparing(Failure.Alert::rule))
+    Map<TrialOutcome.Key, TrialOutcome> idle = TrialOutcome.idleRuns(outcomes);
+    List<CausedAlerts> caused =
+        runs.stream()
+            .map(run -> new CausedAlerts(run, run.caused(ruleSet, run.idleAmong(idle))))
             .toList();
     Harm harm = Harm.ofRuns(runs.stream().map(FaultRun::harm).toList());
-    Function<Optional<SymptomRule>, Failure> failure =
-        catcher ->
-            new Failure(
-                fault,
-                harm,
-                runs.stream().mapToLong(FaultRun::millis).max().orElseThrow(),
-                runs.size(),
-                (int)
-                    caused.stream()
-                        .filter(each -> each.stream().anyMatch(RaisedAlert::isPaging))
-                        .count(),
-                alerts,
-                caused.stream().mapToInt(FaultRun::burst).max().orElse(0),
-                alike,
-                catcher);
-    Failure plain = failure.apply(Optional.empty());
-    return plain.isGap() || plain.isUnnoticedRisk() ? failure.apply(catcher(runs)) : plain;
+    long millis = runs.stream().mapToLong(FaultRun::millis).max().orElseThrow();
+    int pagedRuns = (int) caused.stream().filter(CausedAlerts::pages).count();
+    int burst = caused.stream().mapToInt(each -> FaultRun.burst(each.alerts())).max().orElse(0);
+    Failure failure =
+        new Failure(
+            fault,
+            harm,
+            millis,
+            runs.size(),
+            pagedRuns,
+            responses(fault, caused),
+            burst,
+            alike,
+            Optional.empty());
+    return failure.needsRule() ? failure.withCatcher(catcher(runs)) : failure;
   }
 
-  private List<List<RaisedAlert>> caused(List<FaultRun> runs, int set) {
-    Map<TrialOutcome.Key, TrialOutcome> idle = TrialOutcome.idleRuns(outcomes);
-    return runs.stream().map(run -> run.caused(set, run.idleAmong(idle))).toList();
+  /** The response of each rule that fired in any run, the fastest first. */
+  private List<Failure.Alert> responses(ApplicableFault fault, List<CausedAlerts> caused) {
+    return caused.stream()
+        .flatMap(each -> each.alerts().stream())
+        .map(RaisedAlert::rule)
+        .distinct()
+        .map(rule -> response(rule, fault, caused))
+        .sorted(Comparator.comparingLong(Failure.Alert::millis).thenComparing(Failure.Alert::rule))
+        .toList();
   }
 
-  private Failure.Alert alert(
-      int rule, ApplicableFault fault, List<FaultRun> runs, List<List<RaisedAlert>> caused) {
-    List<Long> paged = new ArrayList<>();
-    List<Long> notified = new ArrayList<>();
-    List<Long> fired = new ArrayList<>();
-    List<Long> quiet = new ArrayList<>();
-    boolean isNamed = false;
-    for (int i = 0; i < runs.size(); i++) {
-      List<RaisedAlert> own = caused.get(i).stream().filter(each -> each.rule() == rule).toList();
-      long start = runs.get(i).startMillis();
-      addFirst(own.stream().map(RaisedAlert::pagedMillis), start, paged);
-      addFirst(own.stream().map(RaisedAlert::notifiedMillis), start, notified);
-      addFirst(own.stream().map(RaisedAlert::firedMillis), start, fired);
-      runs.get(i).quietAfterMillis(own).ifPresent(quiet::add);
-      isNamed |= own.stream().anyMatch(each -> names(each, fault.component()));
+  private Failure.Alert response(int rule, ApplicableFault fault, List<CausedAlerts> caused) {
+    ResponseTimes times = new ResponseTimes();
+    boolean namesComponent = false;
+    for (CausedAlerts each : caused) {
+      List<RaisedAlert> alerts = each.ofRule(rule);
+      times.addRun(each.run().startMillis(), alerts, each.run().quietAfterMillis(alerts));
+      namesComponent |= alerts.stream().anyMatch(alert -> mentions(alert, fault.component()));
     }
-    Failure.Response level =
-        paged.isEmpty()
-            ? notified.isEmpty() ? Failure.Response.SILENT : Failure.Response.WARNS
-            : paged.size() == runs.size() ? Failure.Response.PAGES : Failure.Response.SOMETIMES;
+    String name = names.get(rule);
     return new Failure.Alert(
-        names.get(rule),
-        level,
-        median(!paged.isEmpty() ? paged : !notified.isEmpty() ? notified : fired),
-        isNamed,
-        2 * quiet.size() > runs.size() ? OptionalLong.of(median(quiet)) : OptionalLong.empty(),
-        assumed.contains(names.get(rule)));
+        name,
+        times.response(),
+        times.medianDelayMillis(),
+        namesComponent,
+        times.quietAfterMillis(),
+        assumed.contains(name));
   }
 
-  private static void addFirst(Stream<Long> times, long startMillis, List<Long> delays) {
-    times
-        .filter(at -> at != RaisedAlert.NEVER)
-        .min(Comparator.naturalOrder())
-        .ifPresent(at -> delays.add(at - startMillis));
-  }
-
-  private static long median(List<Long> values) {
-    return values.stream().sorted().toList().get((values.size() - 1) / 2);
-  }
-
-  private boolean names(RaisedAlert alert, String component) {
+  private boolean mentions(RaisedAlert alert, String component) {
     return Stream.concat(
             alert.labels().toMap().values().stream(), alert.annotations().values().stream())
         .anyMatch(text -> components.namedIn(text).contains(component));

@@ -61,7 +61,10 @@ public final class FaultAccounting {
             fault, FaultResult.Reason.SMALLER, Optional.empty(), Optional.of(larger.fault()));
   }
 
-  /** Nothing else justifies that a fault did not run. */
+  /**
+   * The result of a larger size of a fault that did no harm. It must exist, because that is the
+   * only remaining reason not to run a planned fault.
+   */
   private FaultResult largerSizeWithoutHarm(ApplicableFault fault) {
     return ran.values().stream()
         .filter(FaultAccounting::showedNoHarm)

@@ -14,6 +14,13 @@ import java.util.stream.Collectors;
  * One run of a planned fault, which ends {@link PlanTiming#RECOVERY_MILLIS} before the run does.
  */
 public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
+
+  /** An alert that resolves later than this before the end of the fault did not go quiet. */
+  private static final long QUIET_MILLIS = 2 * 60_000;
+
+  /** Pages within this time of the first arrive at once. */
+  private static final long BURST_MILLIS = 5 * 60_000;
+
   /** The runs with a fault among some outcomes, by the name of the fault. */
   public static Map<String, List<FaultRun>> byName(
       List<TrialOutcome> outcomes, PresumedPages presumed) {
@@ -22,12 +29,6 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
         .map(each -> new FaultRun(each, presumed))
         .collect(Collectors.groupingBy(FaultRun::name, TreeMap::new, Collectors.toList()));
   }
-
-  /** An alert that resolves later than this before the end of the fault did not go quiet. */
-  private static final long QUIET_MILLIS = 2 * 60_000;
-
-  /** Pages within this time of the first arrive at once. */
-  private static final long BURST_MILLIS = 5 * 60_000;
 
   public String name() {
     return outcome.fault().orElseThrow().label();
@@ -77,18 +78,16 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
         .toList();
   }
 
-  /** The same without those that fire at that time in the run without a fault. */
+  /** The {@link #alerts} that were not firing at the same time in the run without a fault. */
   List<RaisedAlert> caused(int ruleSet, TrialOutcome idle) {
-    List<RaisedAlert> usual = idle.results().get(ruleSet).alerts();
-    return alerts(ruleSet).stream()
-        .filter(
-            alert ->
-                usual.stream()
-                    .noneMatch(
-                        each ->
-                            each.labels().equals(alert.labels())
-                                && each.isFiringAt(alert.firedMillis())))
-        .toList();
+    List<RaisedAlert> idleAlerts = idle.results().get(ruleSet).alerts();
+    return alerts(ruleSet).stream().filter(alert -> !firesAnyway(alert, idleAlerts)).toList();
+  }
+
+  private static boolean firesAnyway(RaisedAlert alert, List<RaisedAlert> idleAlerts) {
+    return idleAlerts.stream()
+        .anyMatch(
+            idle -> idle.labels().equals(alert.labels()) && idle.isFiringAt(alert.firedMillis()));
   }
 
   /** Whether it sends a page that the run without a fault does not. */
@@ -119,33 +118,39 @@ public record FaultRun(TrialOutcome outcome, PresumedPages presumed) {
         .anyMatch(each -> each.rule() == rule && each.isFiringAt(endMillis()));
   }
 
-  /** When the last of some alerts resolved, if users were still hurt as before; else empty. */
+  /**
+   * How long after the start of the fault some alerts had all resolved. Empty if they kept firing,
+   * or if the harm had fallen to less than half by the end of the fault.
+   */
   OptionalLong quietAfterMillis(List<RaisedAlert> alerts) {
-    long last = alerts.stream().mapToLong(RaisedAlert::resolvedMillis).max().orElse(endMillis());
-    if (last > endMillis() - QUIET_MILLIS) {
+    long resolvedMillis =
+        alerts.stream().mapToLong(RaisedAlert::resolvedMillis).max().orElse(endMillis());
+    long finalPeriodMillis = endMillis() - QUIET_MILLIS;
+    if (resolvedMillis > finalPeriodMillis) {
       return OptionalLong.empty();
     }
-    double later =
-        Harm.shareIn(outcome.requests(), startMillis(), endMillis() - QUIET_MILLIS, endMillis());
-    return later > 0 && later >= harm().share() / 2
-        ? OptionalLong.of(last - startMillis())
-        : OptionalLong.empty();
+    double finalHarm =
+        Harm.shareIn(outcome.requests(), startMillis(), finalPeriodMillis, endMillis());
+    boolean harmContinues = finalHarm > 0 && finalHarm >= harm().share() / 2;
+    return harmContinues ? OptionalLong.of(resolvedMillis - startMillis()) : OptionalLong.empty();
   }
 
   /** The most separate pages that some alerts send in a short time. */
   static int burst(List<RaisedAlert> alerts) {
     List<RaisedAlert> paging = alerts.stream().filter(RaisedAlert::isPaging).toList();
     return paging.stream()
-        .mapToInt(
-            first ->
-                (int)
-                    paging.stream()
-                        .filter(each -> each.pagedMillis() >= first.pagedMillis())
-                        .filter(each -> each.pagedMillis() - first.pagedMillis() <= BURST_MILLIS)
-                        .map(RaisedAlert::page)
-                        .distinct()
-                        .count())
+        .mapToInt(first -> pagesFrom(first.pagedMillis(), paging))
         .max()
         .orElse(0);
+  }
+
+  private static int pagesFrom(long fromMillis, List<RaisedAlert> paging) {
+    return (int)
+        paging.stream()
+            .filter(alert -> alert.pagedMillis() >= fromMillis)
+            .filter(alert -> alert.pagedMillis() <= fromMillis + BURST_MILLIS)
+            .map(RaisedAlert::page)
+            .distinct()
+            .count();
   }
 }

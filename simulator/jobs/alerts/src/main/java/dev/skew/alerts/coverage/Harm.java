@@ -2,6 +2,7 @@ package dev.skew.alerts.coverage;
 
 import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.meter.RequestCounts.Count;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -16,7 +17,7 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
   /** A smaller share of the requests does not count as harm. */
   private static final double MIN_SHARE = 0.01;
 
-  /** The same for the few requests at the start of a fault. */
+  /** Harm that ends soon after the start of a fault counts only from this share. */
   private static final double MIN_BRIEF_SHARE = 0.05;
 
   /** The longest harm that counts as brief, if it ends while the fault continues. */
@@ -24,6 +25,12 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
 
   /** Requests before this time may meet a system that is still starting. */
   private static final long STARTUP_MILLIS = 30_000;
+
+  /** A rise must exceed the usual share by this many standard errors. */
+  private static final double ERRORS_ABOVE_USUAL = 3;
+
+  /** A rise must also exceed {@link #MIN_SHARE} by this many standard errors. */
+  private static final double ERRORS_ABOVE_MINIMUM = 2;
 
   /** From the mildest to the worst. */
   public enum Level implements Keyword {
@@ -35,19 +42,24 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
 
   /** Compares the requests during a fault with those before it. */
   public static Harm of(RequestCounts requests, long fromMillis, long untilMillis) {
-    RequestCounts.Count before = before(requests, fromMillis);
-    RequestCounts.Count during = requests.between(fromMillis, untilMillis);
-    double share = excess(during, before);
-    double late = excess(requests.between(fromMillis + BRIEF_MILLIS, untilMillis), before);
-    double early = excess(requests.between(fromMillis, fromMillis + BRIEF_MILLIS), before);
-    Level level = late > 0 ? Level.LASTING : early >= MIN_BRIEF_SHARE ? Level.BRIEF : Level.NONE;
-    return new Harm(
-        level,
-        level == Level.LASTING ? Math.max(share, late) : level == Level.BRIEF ? early : 0,
-        during.slow() - during.failed()
-            > (before.slow() - before.failed())
-                * (double) during.total()
-                / Math.max(1, before.total()));
+    Count before = before(requests, fromMillis);
+    Count during = requests.between(fromMillis, untilMillis);
+    boolean isMostlySlow = addsMoreSlowThanFailed(during, before);
+
+    double lateShare = hurtShare(requests.between(fromMillis + BRIEF_MILLIS, untilMillis), before);
+    if (lateShare > 0) {
+      return new Harm(Level.LASTING, Math.max(hurtShare(during, before), lateShare), isMostlySlow);
+    }
+    double earlyShare = hurtShare(requests.between(fromMillis, fromMillis + BRIEF_MILLIS), before);
+    return earlyShare >= MIN_BRIEF_SHARE
+        ? new Harm(Level.BRIEF, earlyShare, isMostlySlow)
+        : new Harm(Level.NONE, 0, isMostlySlow);
+  }
+
+  private static boolean addsMoreSlowThanFailed(Count during, Count before) {
+    double usualDifference =
+        (before.slow() - before.failed()) * (double) during.total() / Math.max(1, before.total());
+    return during.slow() - during.failed() > usualDifference;
   }
 
   /** The median among those of the worst level, so that harm in a minority of the runs counts. */
@@ -64,32 +76,38 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
   /** The share of the requests of a later range that a fault hurts. */
   static double shareIn(
       RequestCounts requests, long faultMillis, long fromMillis, long untilMillis) {
-    return excess(requests.between(fromMillis, untilMillis), before(requests, faultMillis));
+    return hurtShare(requests.between(fromMillis, untilMillis), before(requests, faultMillis));
   }
 
-  static RequestCounts.Count before(RequestCounts requests, long faultMillis) {
+  static Count before(RequestCounts requests, long faultMillis) {
     return requests.between(STARTUP_MILLIS, faultMillis);
   }
 
-  /** Requests that were already slow can still begin to fail. */
-  private static double excess(RequestCounts.Count during, RequestCounts.Count before) {
-    double failed =
-        excess(during, before, each -> (double) each.failed() / Math.max(1, each.total()));
-    return Math.max(failed, excess(during, before, RequestCounts.Count::badShare));
+  /**
+   * Failures are also compared alone, because requests that were already slow can begin to fail.
+   */
+  private static double hurtShare(Count during, Count before) {
+    return Math.max(
+        significantRise(during, before, Count::failedShare),
+        significantRise(during, before, Count::badShare));
   }
 
-  /** Of the requests that would have been served well; 0 if chance could explain it. */
-  private static double excess(
-      RequestCounts.Count during,
-      RequestCounts.Count before,
-      ToDoubleFunction<RequestCounts.Count> share) {
+  /**
+   * The rise of a share, as a fraction of the requests that would otherwise have been served well.
+   * It is 0 if chance could explain it.
+   */
+  private static double significantRise(Count during, Count before, ToDoubleFunction<Count> share) {
     double usual = share.applyAsDouble(before);
-    double perRequest = 1.0 / Math.max(1, during.total());
-    double noise =
-        3 * Math.sqrt(usual * (1 - usual) * (perRequest + 1.0 / Math.max(1, before.total())));
-    double more = share.applyAsDouble(during) - usual;
-    return more > noise && more >= MIN_SHARE + 2 * Math.sqrt(MIN_SHARE * perRequest)
-        ? more / (1 - usual)
-        : 0;
+    double rise = share.applyAsDouble(during) - usual;
+    double weightDuring = 1.0 / Math.max(1, during.total());
+    double weightBefore = 1.0 / Math.max(1, before.total());
+
+    // The standard errors of a difference of two proportions, and of a small proportion.
+    double errorOfRise = Math.sqrt(usual * (1 - usual) * (weightDuring + weightBefore));
+    double errorOfMinimum = Math.sqrt(MIN_SHARE * weightDuring);
+    boolean isSignificant =
+        rise > ERRORS_ABOVE_USUAL * errorOfRise
+            && rise >= MIN_SHARE + ERRORS_ABOVE_MINIMUM * errorOfMinimum;
+    return isSignificant ? rise / (1 - usual) : 0;
   }
 }

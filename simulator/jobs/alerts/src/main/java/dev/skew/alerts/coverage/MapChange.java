@@ -32,7 +32,7 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
 
     /** Whether a failure now hurts users without a page. */
     public boolean opensGap() {
-      return compareTo(NEW_GAP) <= 0;
+      return this == LOSES_PAGE || this == NEW_GAP;
     }
   }
 
@@ -69,8 +69,14 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
     if (paged != pages) {
       return Optional.of(pages ? Kind.GAINS_PAGE : Kind.LOSES_PAGE);
     }
-    long later = pages ? after.pages().get(0).millis() - before.pages().get(0).millis() : 0;
-    return Optional.of(later > 0 ? Kind.PAGES_LATER : Kind.PAGES_SOONER)
-        .filter(kind -> Math.abs(later) >= MIN_MILLIS);
+    return pages ? changeOfDelay(before, after) : Optional.empty();
+  }
+
+  private static Optional<Kind> changeOfDelay(Failure before, Failure after) {
+    long laterMillis = after.pages().get(0).millis() - before.pages().get(0).millis();
+    if (Math.abs(laterMillis) < MIN_MILLIS) {
+      return Optional.empty();
+    }
+    return Optional.of(laterMillis > 0 ? Kind.PAGES_LATER : Kind.PAGES_SOONER);
   }
 }

@@ -48,40 +48,55 @@ public final class PresumedPages {
   /** Takes the current rules and any earlier ones, by their index in an outcome. */
   public PresumedPages(Map<Integer, RuleSet> ruleSets) {
     this.ruleSets = ruleSets;
-    this.applies =
-        ruleSets.values().stream()
-            .allMatch(
-                rules ->
-                    rules.routing().equals(Routing.usual())
-                        && rules.alerts().stream()
-                            .map(each -> SelectorCoverage.staticLabels(each).get("severity"))
-                            .noneMatch(PagingPolicy::isUrgent));
+    this.applies = ruleSets.values().stream().allMatch(PresumedPages::leavesPagingUnknown);
   }
 
-  private static List<Rule.Alerting> among(List<RuleGroup> groups, Routing routing) {
+  /** Whether rules come with neither a routing nor a severity that is known to page. */
+  private static boolean leavesPagingUnknown(RuleSet rules) {
+    return rules.routing().equals(Routing.usual())
+        && rules.alerts().stream().map(PresumedPages::severityOf).noneMatch(PagingPolicy::isUrgent);
+  }
+
+  private static String severityOf(Rule.Alerting rule) {
+    return SelectorCoverage.staticLabels(rule).get("severity");
+  }
+
+  private static List<Rule.Alerting> presumedAmong(List<RuleGroup> groups, Routing routing) {
     RuleSet rules = RuleSet.of(groups, routing);
-    return rules.alerts().stream().filter(new PresumedPages(Map.of(0, rules))::includes).toList();
+    return leavesPagingUnknown(rules)
+        ? rules.alerts().stream().filter(PresumedPages::mayBeUrgent).toList()
+        : List.of();
+  }
+
+  private static boolean mayBeUrgent(Rule.Alerting rule) {
+    return !ExpressionTraits.isHeartbeat(rule) && !MILD.matcher(Severity.label(rule)).matches();
   }
 
   /** What to tell the user if {@link #routed} presumes pages. */
   public static Optional<String> note(AlertingConfig alerting, Scenario scenario) {
-    return among(alerting.rules(), alerting.routingFor(scenario)).isEmpty()
+    return presumedAmong(alerting.rules(), alerting.routingFor(scenario)).isEmpty()
         ? Optional.empty()
         : Optional.of(
             "No alert has the severity critical or page, so all but warnings count as pages; give a routing to use your own routes");
   }
 
-  /** With the user's routing, or else the scenario's, or one that delivers the presumed pages. */
+  /**
+   * Completes a configuration with the routing to use: the user's, or else the scenario's. If pages
+   * are presumed, it is a routing that delivers them.
+   */
   public static AlertingConfig routed(AlertingConfig alerting, Scenario scenario) {
+    Routing given = alerting.routingFor(scenario);
+    Routing routing =
+        presumedAmong(alerting.rules(), given).isEmpty() ? given : presumedRouting(alerting);
+    return new AlertingConfig(
+        alerting.rules(), alerting.skipped(), Optional.of(routing), alerting.ignored());
+  }
+
+  private static Routing presumedRouting(AlertingConfig alerting) {
     try {
-      Routing routing =
-          note(alerting, scenario).isEmpty()
-              ? alerting.routingFor(scenario)
-              : Routing.read("alertmanager.yml", ROUTING.formatted(matchers(alerting)));
-      return new AlertingConfig(
-          alerting.rules(), alerting.skipped(), Optional.of(routing), alerting.ignored());
+      return Routing.read("alertmanager.yml", ROUTING.formatted(matchers(alerting)));
     } catch (BadFileException e) {
-      throw new AssertionError(e);
+      throw new IllegalStateException("the generated routing is invalid", e);
     }
   }
 
@@ -100,11 +115,14 @@ public final class PresumedPages {
         .findFirst();
   }
 
-  /** Names the alerts that do not page, as they may have their severity in another label. */
+  /**
+   * The matchers of the route that pages. They also exclude mild alerts by name, because an alert
+   * can have its severity in a label other than {@code severity}.
+   */
   private static String matchers(AlertingConfig alerting) {
     Set<String> others = new TreeSet<>();
     alerting.alerts().forEach(rule -> others.add(rule.name()));
-    among(alerting.rules(), Routing.usual()).forEach(rule -> others.remove(rule.name()));
+    presumedAmong(alerting.rules(), Routing.usual()).forEach(rule -> others.remove(rule.name()));
     String names = String.join("|", others).replaceAll("[^\\w|]", ".");
     return "'severity!~\"%s\"', 'alertname!~\"%s\"'".formatted(MILD.pattern(), names);
   }
@@ -115,8 +133,8 @@ public final class PresumedPages {
    */
   public static String routingFile(List<RuleGroup> groups) {
     List<String> severities =
-        among(groups, Routing.usual()).stream()
-            .map(each -> SelectorCoverage.staticLabels(each).get("severity"))
+        presumedAmong(groups, Routing.usual()).stream()
+            .map(PresumedPages::severityOf)
             .filter(severity -> severity.matches("[\\w.-]+"))
             .distinct()
             .toList();
@@ -126,10 +144,9 @@ public final class PresumedPages {
             + ROUTING.formatted("'severity=~\"" + String.join("|", severities) + "\"'");
   }
 
+  /** Whether the alerts of a rule are presumed to page. */
   public boolean includes(Rule.Alerting rule) {
-    return applies
-        && !ExpressionTraits.isHeartbeat(rule)
-        && !MILD.matcher(Severity.label(rule)).matches();
+    return applies && mayBeUrgent(rule);
   }
 
   /** An alert of a rule set, as a map counts it. */

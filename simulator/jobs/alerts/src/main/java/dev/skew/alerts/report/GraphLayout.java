@@ -24,7 +24,9 @@ final class GraphLayout {
   private static final int MAX_COLUMN_GAP = 96;
   private static final int GAP = 10;
   private static final int MARGIN = 4;
-  private static final int SWEEPS = 8;
+
+  /** The passes over all columns. The number is odd, so that the last one follows the calls. */
+  private static final int SWEEPS = 9;
 
   /** Components without edges fill rows of at least this many boxes. */
   private static final int MIN_COLUMNS = 4;
@@ -40,6 +42,18 @@ final class GraphLayout {
     Cell(int column, int height) {
       this.column = column;
       this.height = height;
+    }
+
+    double top() {
+      return middle - height / 2.0;
+    }
+
+    double bottom() {
+      return middle + height / 2.0;
+    }
+
+    void centerOn(List<Cell> neighbors) {
+      middle = neighbors.stream().mapToDouble(cell -> cell.middle).average().orElse(middle);
     }
   }
 
@@ -57,20 +71,36 @@ final class GraphLayout {
     edges.stream()
         .filter(each -> !each.from().equals(each.to()))
         .forEach(each -> routes.add(route(box(each.from()), box(each.to()))));
-    for (int sweep = 0; sweep <= SWEEPS; sweep++) {
-      for (int i = 0; i < columns.size(); i++) {
-        boolean isForward = sweep % 2 == 0;
-        arrange(columns.get(isForward ? i : columns.size() - 1 - i), isForward);
-      }
-    }
-    double top = cells().stream().mapToDouble(c -> c.middle - c.height / 2.0).min().orElse(0);
-    cells().forEach(each -> each.middle += MARGIN - top);
+    straightenEdges();
+    alignTop();
     // The edges of a tall graph are steep, and need more room to stay apart.
     columnWidth = BOX_WIDTH + Math.max(MIN_COLUMN_GAP, Math.min(height() / 10, MAX_COLUMN_GAP));
     addUnconnected(names.stream().filter(name -> !depths.containsKey(name)).toList());
   }
 
-  /** The longest path to each component with an edge. One that closes a cycle does not count. */
+  /**
+   * Moves cells toward their neighbors on the left and on the right in turn (barycenter method).
+   */
+  private void straightenEdges() {
+    for (int sweep = 0; sweep < SWEEPS; sweep++) {
+      boolean isForward = sweep % 2 == 0;
+      for (int i = 0; i < columns.size(); i++) {
+        List<Cell> column = columns.get(isForward ? i : columns.size() - 1 - i);
+        column.forEach(cell -> cell.centerOn(isForward ? cell.left : cell.right));
+        separate(column);
+      }
+    }
+  }
+
+  private void alignTop() {
+    double top = cells().stream().mapToDouble(Cell::top).min().orElse(0);
+    cells().forEach(cell -> cell.middle += MARGIN - top);
+  }
+
+  /**
+   * The column of each component that has an edge: the length of the longest path to it. Edges that
+   * close a cycle do not count.
+   */
   private static Map<String, Integer> depths(List<String> names, List<Edge> edges) {
     List<String> order = new ArrayList<>();
     Set<String> seen = new HashSet<>(); // never iterated
@@ -86,6 +116,7 @@ final class GraphLayout {
     return depths;
   }
 
+  /** Adds a component and all that it calls to the front of an order, callers before callees. */
   private static void visit(String name, List<Edge> edges, Set<String> seen, List<String> order) {
     if (seen.add(name)) {
       edges.stream()
@@ -117,30 +148,39 @@ final class GraphLayout {
     return route;
   }
 
-  /** Moves each cell toward its neighbors. Cells that would overlap move as one group. */
-  private static void arrange(List<Cell> column, boolean isForward) {
-    for (Cell cell : column) {
-      cell.middle =
-          (isForward ? cell.left : cell.right)
-              .stream().mapToDouble(each -> each.middle).average().orElse(cell.middle);
-    }
-    column.sort(Comparator.comparingDouble(each -> each.middle));
-    double[] offsets = new double[column.size()];
+  /**
+   * Moves the cells of a column as little as possible so that none overlap.
+   *
+   * <p>Each position is that in a tight stack plus a shift. Cells stay apart if the shifts never
+   * decrease down the column. Neighbors that would break this form a group with their mean shift
+   * (pool adjacent violators).
+   */
+  private static void separate(List<Cell> column) {
+    column.sort(Comparator.comparingDouble(cell -> cell.middle));
+    double[] stacked = stackedMiddles(column);
     double[] shifts = new double[column.size()];
-    double end = 0;
-    for (int i = 0; i < column.size(); i++) {
-      end += column.get(i).height + GAP;
-      offsets[i] = end - column.get(i).height / 2.0;
-      double sum = column.get(i).middle - offsets[i];
-      int first = i;
-      while (first > 0 && shifts[first - 1] > sum / (i - first + 1)) {
-        sum += shifts[--first];
+    for (int last = 0; last < column.size(); last++) {
+      int groupSize = 1;
+      double shiftSum = column.get(last).middle - stacked[last];
+      while (groupSize <= last && shifts[last - groupSize] > shiftSum / groupSize) {
+        shiftSum += shifts[last - groupSize];
+        groupSize++;
       }
-      Arrays.fill(shifts, first, i + 1, sum / (i - first + 1));
+      Arrays.fill(shifts, last + 1 - groupSize, last + 1, shiftSum / groupSize);
     }
     for (int i = 0; i < column.size(); i++) {
-      column.get(i).middle = shifts[i] + offsets[i];
+      column.get(i).middle = stacked[i] + shifts[i];
     }
+  }
+
+  private static double[] stackedMiddles(List<Cell> column) {
+    double[] middles = new double[column.size()];
+    double bottom = 0;
+    for (int i = 0; i < column.size(); i++) {
+      bottom += column.get(i).height + GAP;
+      middles[i] = bottom - column.get(i).height / 2.0;
+    }
+    return middles;
   }
 
   private void addUnconnected(List<String> names) {
@@ -171,8 +211,7 @@ final class GraphLayout {
   }
 
   int height() {
-    return (int) cells().stream().mapToDouble(c -> c.middle + c.height / 2.0).max().orElse(0)
-        + MARGIN;
+    return (int) cells().stream().mapToDouble(Cell::bottom).max().orElse(0) + MARGIN;
   }
 
   int left(String name) {
@@ -205,9 +244,13 @@ final class GraphLayout {
     return path.toString();
   }
 
-  /** An edge meets a box on the side of its other end, which keeps arrowheads apart. */
+  /**
+   * The height at which an edge meets a box. It leans toward the other end of the edge, which keeps
+   * arrowheads apart.
+   */
   private static long port(Cell cell, Cell other) {
-    return Math.round(
-        cell.middle + cell.height / 3.0 * Math.tanh((other.middle - cell.middle) / BOX_WIDTH));
+    double maxOffset = cell.height / 3.0;
+    double slope = (other.middle - cell.middle) / BOX_WIDTH;
+    return Math.round(cell.middle + maxOffset * Math.tanh(slope));
   }
 }

@@ -16,7 +16,8 @@ public record MapCommands(String program, String arguments, long seed) {
   }
 
   Optional<String> drill(Failure failure) {
-    return Optional.of("%s train%s --fault %s".formatted(program, arguments, failure.name()))
-        .filter(command -> failure.hasDrill());
+    return failure.hasDrill()
+        ? Optional.of("%s train%s --fault %s".formatted(program, arguments, failure.name()))
+        : Optional.empty();
   }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * What a coverage map says about one component.
  *
  * @param failures those that ran on it, the worst findings first
- * @param like the equivalent components whose failures stand for others of its own
+ * @param like the equivalent components on which some of its faults ran instead
  * @param findings one for each of its planned faults that was not skipped, from the worst to the
  *     best
  */
@@ -34,6 +34,10 @@ public record MapComponent(
     PAGED,
     NO_GAP;
 
+    boolean needsAttention() {
+      return this != PAGED && this != NO_GAP;
+    }
+
     /** Empty for a skipped fault. Other damage shows even if harm to users was not tested. */
     static Optional<Finding> of(FaultResult result, CoverageMap map) {
       Optional<Finding> found = result.failure().map(each -> of(each, map));
@@ -49,7 +53,7 @@ public record MapComponent(
       if (failure.isUnnoticedRisk()) {
         return UNNOTICED_RISK;
       }
-      return failure.pagesWithoutHarm() && map.healthy().total() > 0 ? PAGE_WITHOUT_HARM : NO_GAP;
+      return map.pagesNeedlessly(failure) ? PAGE_WITHOUT_HARM : NO_GAP;
     }
   }
 
@@ -98,7 +102,7 @@ public record MapComponent(
         ? List.of(worst())
         : findings.stream()
             .distinct()
-            .filter(each -> each == worst() || each.compareTo(Finding.PAGED) < 0)
+            .filter(each -> each == worst() || each.needsAttention())
             .toList();
   }
 

@@ -28,42 +28,62 @@ record MapGate(Tuning tuning, boolean allowsUntested, boolean allowsAssumed) {
     }
     List<Failure> gaps =
         requirement.needsBaseline()
-            ? tuning.mapChanges().orElseThrow().stream()
-                .filter(each -> each.kind().opensGap())
-                .map(MapChange::after)
-                .toList()
-            : judged.stream().filter(each -> !isCovered(each)).toList();
-    double value =
-        switch (requirement.measure()) {
-          case COVERAGE -> 1 - (double) gaps.size() / judged.size();
-          case SILENT_HARM ->
-              gaps.stream().mapToDouble(each -> each.harm().share()).max().orElse(0);
-          default -> gaps.size();
-        };
-    RequirementResult result =
-        requirement.result(
-            "", value, requirement.needsBaseline() ? "" + gaps.size() : Units.percent(value));
+            ? newGaps()
+            : judged.stream().filter(failure -> !isCovered(failure)).toList();
+    RequirementResult result = measure(requirement, gaps, judged.size());
     if (result.isMet()) {
       return qualified(result, withoutResult(requirement, map));
     }
-    List<String> reasons = new ArrayList<>();
-    gaps.stream()
-        .filter(
-            each ->
-                requirement.measure() != Requirement.Measure.SILENT_HARM
-                    || each.harm().share() > requirement.bound())
-        .forEach(
-            each ->
-                reasons.add(
-                    each.name()
-                        + (each.response() == Failure.Response.PAGES
-                            ? " pages only on assumed bindings"
-                            : " does not page")));
-    boolean isOpen =
-        (!allowsUntested && !map.untested().isEmpty())
-            || gaps.stream().allMatch(each -> each.response() == Failure.Response.PAGES);
+    Status status = mayBeCovered(gaps, map) ? Status.NOT_TESTED : result.status();
     return new RequirementResult(
-        result.subject(), isOpen ? Status.NOT_TESTED : result.status(), result.measured(), reasons);
+        result.subject(), status, result.measured(), violations(requirement, gaps));
+  }
+
+  private List<Failure> newGaps() {
+    return tuning.mapChanges().orElseThrow().stream()
+        .filter(change -> change.kind().opensGap())
+        .map(MapChange::after)
+        .toList();
+  }
+
+  private static RequirementResult measure(
+      Requirement requirement, List<Failure> gaps, int judgedCount) {
+    double value =
+        switch (requirement.measure()) {
+          case COVERAGE -> 1 - (double) gaps.size() / judgedCount;
+          case SILENT_HARM -> gaps.stream().mapToDouble(gap -> gap.harm().share()).max().orElse(0);
+          default -> gaps.size();
+        };
+    String text =
+        requirement.needsBaseline() ? Integer.toString(gaps.size()) : Units.percent(value);
+    return requirement.result("", value, text);
+  }
+
+  /** Whether gaps could page in production, through an untested rule or an assumed binding. */
+  private boolean mayBeCovered(List<Failure> gaps, CoverageMap map) {
+    boolean hasUntestedRules = !allowsUntested && !map.untested().isEmpty();
+    return hasUntestedRules || gaps.stream().allMatch(MapGate::pagesOnAssumption);
+  }
+
+  /** A failure that always pages counts as a gap only because its rules have assumed bindings. */
+  private static boolean pagesOnAssumption(Failure gap) {
+    return gap.response() == Failure.Response.PAGES;
+  }
+
+  /** One line for each gap that counts against a requirement. */
+  private static List<String> violations(Requirement requirement, List<Failure> gaps) {
+    List<String> lines = new ArrayList<>();
+    for (Failure gap : gaps) {
+      boolean isTolerated =
+          requirement.measure() == Requirement.Measure.SILENT_HARM
+              && gap.harm().share() <= requirement.bound();
+      if (!isTolerated) {
+        String problem =
+            pagesOnAssumption(gap) ? "pages only on assumed bindings" : "does not page";
+        lines.add(gap.name() + " " + problem);
+      }
+    }
+    return lines;
   }
 
   private boolean isCovered(Failure failure) {

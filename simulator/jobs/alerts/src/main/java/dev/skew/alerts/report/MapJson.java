@@ -4,13 +4,13 @@ import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FaultResult;
 import dev.skew.alerts.coverage.MapChange;
+import dev.skew.alerts.coverage.SymptomRule;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.rehearse.tune.ApplicableFault;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The JSON form of a coverage map. */
@@ -31,16 +31,14 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .putObjects("faults", map.results(), MapJson::result)
         .put("unplanned", map.unplanned())
         .put("untested", map.untested());
-    changes.ifPresent(
-        all ->
-            json.putObjects(
-                "changes",
-                all,
-                (out, each) ->
-                    out.put("name", each.after().name())
-                        .put("change", each.kind().label())
-                        .put("before", each.before().map(MapText::response).orElse(null))
-                        .put("after", MapText.response(each.after()))));
+    changes.ifPresent(all -> json.putObjects("changes", all, MapJson::change));
+  }
+
+  private static void change(JsonObject json, MapChange change) {
+    json.put("name", change.after().name())
+        .put("change", change.kind().label())
+        .put("before", change.before().map(MapText::response).orElse(null))
+        .put("after", MapText.response(change.after()));
   }
 
   private static void result(JsonObject json, FaultResult result) {
@@ -97,28 +95,34 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .put("level", failure.harm().level().label())
         .put("share", Math.round(failure.harm().share() * 1e4) / 1e4)
         .put("text", MapText.harm(failure.harm()));
-    failure
-        .catcher()
-        .ifPresent(
-            each ->
-                json.putObject("catcher")
-                    .put("alert", each.rule().name())
-                    .put("expr", PromqlEngine.format(each.rule().expression()))
-                    .put("for", Durations.format(each.rule().forMillis()))
-                    .put(
-                        "missingMetric",
-                        each.missingMetric().isEmpty() ? null : each.missingMetric()));
+    failure.catcher().ifPresent(rule -> catcher(json.putObject("catcher"), rule));
+  }
+
+  private static void catcher(JsonObject json, SymptomRule catcher) {
+    json.put("alert", catcher.rule().name())
+        .put("expr", PromqlEngine.format(catcher.rule().expression()))
+        .put("for", Durations.format(catcher.rule().forMillis()))
+        .put("missingMetric", catcher.missingMetric().orElse(null));
   }
 
   private List<String> findings(Failure failure) {
-    Map<String, Boolean> all = new LinkedHashMap<>();
-    all.put("gap", failure.isGap());
-    all.put("unnoticed-risk", failure.isUnnoticedRisk());
-    all.put("page-without-harm", failure.pagesWithoutHarm() && map.healthy().total() > 0);
-    all.put("many-pages", failure.sendsManyPages());
-    all.put("goes-quiet", !failure.quiet().isEmpty());
-    all.values().removeIf(applies -> !applies);
-    return List.copyOf(all.keySet());
+    List<String> findings = new ArrayList<>();
+    if (failure.isGap()) {
+      findings.add("gap");
+    }
+    if (failure.isUnnoticedRisk()) {
+      findings.add("unnoticed-risk");
+    }
+    if (map.pagesNeedlessly(failure)) {
+      findings.add("page-without-harm");
+    }
+    if (failure.sendsManyPages()) {
+      findings.add("many-pages");
+    }
+    if (!failure.quiet().isEmpty()) {
+      findings.add("goes-quiet");
+    }
+    return findings;
   }
 
   private static void alert(JsonObject json, Failure.Alert alert) {

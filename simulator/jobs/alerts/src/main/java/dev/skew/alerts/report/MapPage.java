@@ -2,11 +2,11 @@ package dev.skew.alerts.report;
 
 import dev.skew.alerts.coverage.CoverageMap;
 import dev.skew.alerts.coverage.Failure;
+import dev.skew.alerts.coverage.SymptomRule;
 import dev.skew.alerts.report.MapComponent.Finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -19,6 +19,62 @@ final class MapPage {
   private static final double MIN_SCALE = 0.8;
 
   private static final int PHONE_WIDTH = 360;
+
+  /** The line below the name has a smaller font. */
+  private static final int MAX_NOTE = 20;
+
+  /** With more marks, a box has room only for their counts. */
+  private static final int MAX_MARKS_WITH_WORDS = 2;
+
+  /** What {@code map-graph.mustache} and {@code map-failures.mustache} read. */
+  record Values(
+      int width,
+      long minWidth,
+      boolean isWide,
+      int height,
+      int boxWidth,
+      int boxHeight,
+      List<String> edges,
+      List<Box> boxes,
+      List<Section> components) {}
+
+  /** A component in the graph. */
+  record Box(
+      int id,
+      int x,
+      int y,
+      String style,
+      String label,
+      String note,
+      String tooltip,
+      List<Mark> marks) {}
+
+  /** The symbol of a finding, with its text. */
+  record Mark(String finding, String text, String shape) {}
+
+  /** A component in the list of failures. */
+  record Section(int id, String name, List<Mark> marks, List<Link> like, List<Row> failures) {
+    boolean hasFailures() {
+      return !failures.isEmpty();
+    }
+  }
+
+  /** A link to the section of a component. */
+  record Link(int id, String name) {}
+
+  /** A failure in the table of its component. */
+  record Row(
+      String anchor,
+      String name,
+      Mark mark,
+      String description,
+      String harm,
+      String response,
+      String namesIt,
+      List<Step> steps) {}
+
+  /** Advice below a row, with the rule or command to copy. */
+  record Step(String label, String code) {}
 
   private final CoverageMap map;
   private final Optional<MapCommands> commands;
@@ -39,60 +95,58 @@ final class MapPage {
     return Optional.of(faults.indexOf(fault)).filter(i -> i >= 0).map(i -> "failure-" + i);
   }
 
-  Map<String, Object> values() {
+  Values values() {
     GraphLayout layout = new GraphLayout(names, map.components().edges());
-    return Map.of(
-        "width",
-        layout.width(),
-        "minWidth",
-        Math.round(MIN_SCALE * layout.width()),
-        "isWide",
-        MIN_SCALE * layout.width() > PHONE_WIDTH,
-        "height",
-        layout.height(),
-        "boxWidth",
-        GraphLayout.BOX_WIDTH,
-        "boxHeight",
-        GraphLayout.BOX_HEIGHT,
-        "edges",
-        layout.paths(),
-        "boxes",
-        components.stream().map(each -> box(each, layout)).toList(),
-        "components",
+    double minWidth = MIN_SCALE * layout.width();
+    List<Box> boxes = components.stream().map(component -> box(component, layout)).toList();
+    List<Section> sections =
         components.stream()
             .sorted(Comparator.comparing(MapComponent::worst))
-            .map(this::component)
-            .toList());
+            .map(this::section)
+            .toList();
+    return new Values(
+        layout.width(),
+        Math.round(minWidth),
+        minWidth > PHONE_WIDTH,
+        layout.height(),
+        GraphLayout.BOX_WIDTH,
+        GraphLayout.BOX_HEIGHT,
+        layout.paths(),
+        boxes,
+        sections);
   }
 
-  private Map<String, Object> box(MapComponent component, GraphLayout layout) {
-    boolean isLike = component.failures().isEmpty() && !component.like().isEmpty();
-    String note = isLike ? "like " + component.like().get(0) : component.kind();
-    List<Map<String, String>> marks = new ArrayList<>();
-    for (Finding each : component.shown()) {
-      // Only the first has room for its word.
-      boolean hasWord = marks.isEmpty() && (each == Finding.GAP || component.shown().size() < 3);
-      marks.add(mark(each, hasWord ? component.text(each) : "" + component.count(each)));
+  private Box box(MapComponent component, GraphLayout layout) {
+    String name = component.name();
+    boolean hasRun = !component.failures().isEmpty();
+    String note =
+        hasRun || component.like().isEmpty() ? component.kind() : "like " + component.like().get(0);
+    String style = component.worst().label() + (hasRun ? "" : " skipped");
+    String findings =
+        component.shown().stream().map(component::text).collect(Collectors.joining(", "));
+    String tooltip = "%s (%s): %s".formatted(name, note, findings);
+    return new Box(
+        names.indexOf(name),
+        layout.left(name),
+        layout.top(name),
+        style,
+        shortened(name, MAX_NAME),
+        shortened(note, MAX_NOTE),
+        tooltip,
+        marksInBox(component));
+  }
+
+  /** At most the first mark has words. The word "gap" is short enough to fit in any case. */
+  private static List<Mark> marksInBox(MapComponent component) {
+    List<Finding> findings = component.shown();
+    List<Mark> marks = new ArrayList<>();
+    for (Finding finding : findings) {
+      boolean hasWords =
+          marks.isEmpty() && (finding == Finding.GAP || findings.size() <= MAX_MARKS_WITH_WORDS);
+      String text = hasWords ? component.text(finding) : Long.toString(component.count(finding));
+      marks.add(mark(finding, text));
     }
-    return Map.of(
-        "id",
-        names.indexOf(component.name()),
-        "x",
-        layout.left(component.name()),
-        "y",
-        layout.top(component.name()),
-        "style",
-        component.worst().label() + (component.failures().isEmpty() ? " skipped" : ""),
-        "label",
-        shortened(component.name(), MAX_NAME),
-        "note",
-        shortened(note, MAX_NAME + 4),
-        "tooltip",
-        component.shown().stream()
-            .map(component::text)
-            .collect(Collectors.joining(", ", component.name() + " (" + note + "): ", "")),
-        "marks",
-        marks);
+    return marks;
   }
 
   /** Names often differ only at their ends, so the middle goes. */
@@ -102,8 +156,8 @@ final class MapPage {
         : text.substring(0, limit / 2) + "…" + text.substring(text.length() - (limit - 1) / 2);
   }
 
-  private static Map<String, String> mark(Finding finding, String text) {
-    return Map.of("finding", finding.label(), "text", text, "shape", shape(finding));
+  private static Mark mark(Finding finding, String text) {
+    return new Mark(finding.label(), text, shape(finding));
   }
 
   private static String shape(Finding finding) {
@@ -116,68 +170,58 @@ final class MapPage {
     };
   }
 
-  private Map<String, Object> component(MapComponent component) {
-    return Map.of(
-        "id",
+  private Section section(MapComponent component) {
+    return new Section(
         names.indexOf(component.name()),
-        "name",
         component.name(),
-        "marks",
-        component.shown().stream().map(each -> mark(each, component.text(each))).toList(),
-        "like",
-        component.like().stream()
-            .map(name -> Map.of("id", names.indexOf(name), "name", name))
-            .toList(),
-        "hasFailures",
-        !component.failures().isEmpty(),
-        "failures",
-        component.failures().stream().map(this::failure).toList());
+        component.shown().stream().map(finding -> mark(finding, component.text(finding))).toList(),
+        component.like().stream().map(name -> new Link(names.indexOf(name), name)).toList(),
+        component.failures().stream().map(this::row).toList());
   }
 
-  private Map<String, Object> failure(Failure failure) {
+  private Row row(Failure failure) {
     Finding finding = Finding.of(failure, map);
-    List<String> others =
-        failure.pages().stream().skip(1).map(Failure.Alert::rule).distinct().toList();
-    return Map.of(
-        "anchor",
+    return new Row(
         anchor(failure.name()).orElseThrow(),
-        "name",
         failure.name(),
-        "mark",
         mark(finding, finding.label().replace('-', ' ')),
-        "description",
         MapText.description(failure) + (failure.risk().isEmpty() ? "" : ", so " + failure.risk()),
-        "harm",
         MapText.harm(failure.harm()),
-        "response",
-        MapText.response(failure) + (others.isEmpty() ? "" : "; also " + MapText.listing(others)),
-        "namesIt",
-        failure.pages().isEmpty() ? "no page" : MapText.namesComponent(failure) ? "yes" : "no",
-        "steps",
-        failure.isGap() || failure.isUnnoticedRisk() ? steps(failure) : List.of());
+        response(failure),
+        namesComponent(failure),
+        failure.needsRule() ? steps(failure) : List.of());
+  }
+
+  private static String response(Failure failure) {
+    List<String> laterPages =
+        failure.pages().stream().skip(1).map(Failure.Alert::rule).distinct().toList();
+    return MapText.response(failure)
+        + (laterPages.isEmpty() ? "" : "; also " + MapText.listing(laterPages));
+  }
+
+  private static String namesComponent(Failure failure) {
+    if (failure.pages().isEmpty()) {
+      return "no page";
+    }
+    return MapText.namesComponent(failure) ? "yes" : "no";
   }
 
   /** How to catch a failure, and how to see it again. */
-  private List<Map<String, String>> steps(Failure failure) {
-    List<Map<String, String>> steps = new ArrayList<>();
+  private List<Step> steps(Failure failure) {
+    List<Step> steps = new ArrayList<>();
     steps.add(
         failure
             .catcher()
-            .map(
-                each ->
-                    step(
-                        "Catch it with "
-                            + each.rule().name()
-                            + (each.missingMetric().isEmpty() ? "" : ", if you export this metric")
-                            + ":",
-                        MapText.rule(each)))
-            .orElse(step("No suggested rule fires for it.", "")));
-    commands.ifPresent(each -> steps.add(step("Watch:", each.watch(failure.name()))));
-    commands.flatMap(each -> each.drill(failure)).ifPresent(it -> steps.add(step("Drill:", it)));
+            .map(MapPage::catchWith)
+            .orElse(new Step("No suggested rule fires for it.", "")));
+    if (commands.isPresent()) {
+      steps.add(new Step("Watch:", commands.get().watch(failure.name())));
+      commands.get().drill(failure).ifPresent(command -> steps.add(new Step("Drill:", command)));
+    }
     return steps;
   }
 
-  private static Map<String, String> step(String label, String code) {
-    return Map.of("label", label, "code", code);
+  private static Step catchWith(SymptomRule catcher) {
+    return new Step("Catch it with " + MapText.ruleTitle(catcher) + ":", MapText.rule(catcher));
   }
 }

@@ -5,10 +5,11 @@ import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FaultResult;
 import dev.skew.alerts.coverage.FaultResult.Outcome;
 import dev.skew.alerts.coverage.MapChange;
+import dev.skew.alerts.coverage.SymptomRule;
 import dev.skew.rehearse.meter.Sentences;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The tables of a coverage map. */
@@ -66,35 +67,34 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
       section.addParagraph(
           "-: no suggested rule fires for it. Consider a probe from outside, or a metric of the caller.");
     }
-    report
-        .commands()
-        .filter(commands -> !gaps.isEmpty())
-        .ifPresent(
-            commands -> {
-              section.addParagraph("Watch one: " + commands.watch(gaps.get(0).name()));
-              gaps.stream()
-                  .flatMap(each -> commands.drill(each).stream())
-                  .findFirst()
-                  .ifPresent(command -> section.addParagraph("Drill one: " + command));
-            });
+    if (!gaps.isEmpty()) {
+      report.commands().ifPresent(commands -> addCommands(section, gaps, commands));
+    }
     return section;
   }
 
-  /** Each rule once, unless an earlier table has it. */
+  /** Shows how to watch the worst gap, and how to practice the worst one that has a drill. */
+  private static void addCommands(TuneSection section, List<Failure> gaps, MapCommands commands) {
+    section.addParagraph("Watch one: " + commands.watch(gaps.get(0).name()));
+    gaps.stream()
+        .flatMap(gap -> commands.drill(gap).stream())
+        .findFirst()
+        .ifPresent(command -> section.addParagraph("Drill one: " + command));
+  }
+
+  /** Prints the rules that would catch some failures, except those that an earlier table has. */
   private static void addCatchers(
       TuneSection section, List<Failure> failures, List<Failure> earlier) {
-    failures.stream()
-        .flatMap(each -> each.catcher().stream())
-        .distinct()
-        .filter(
-            rule -> earlier.stream().noneMatch(each -> each.catcher().equals(Optional.of(rule))))
-        .forEach(
-            each ->
-                section.addParagraph(
-                    each.rule().name()
-                        + (each.missingMetric().isEmpty() ? "" : ", if you export this metric")
-                        + ": "
-                        + MapText.rule(each)));
+    List<SymptomRule> printed = catchersOf(earlier);
+    for (SymptomRule catcher : catchersOf(failures)) {
+      if (!printed.contains(catcher)) {
+        section.addParagraph(MapText.ruleTitle(catcher) + ": " + MapText.rule(catcher));
+      }
+    }
+  }
+
+  private static List<SymptomRule> catchersOf(List<Failure> failures) {
+    return failures.stream().flatMap(failure -> failure.catcher().stream()).distinct().toList();
   }
 
   private TuneSection risks() {
@@ -116,36 +116,30 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
 
   private TuneSection noise() {
     TuneSection section = TuneSection.of("Pages without harm to users");
-    map.where(each -> each.pagesWithoutHarm() && map.healthy().total() > 0)
-        .forEach(
-            each ->
-                section.row(
-                    each.name(), MapText.description(each) + "; " + MapText.response(each)));
+    for (Failure failure : map.where(map::pagesNeedlessly)) {
+      section.row(failure.name(), MapText.description(failure) + "; " + MapText.response(failure));
+    }
     return cut(section, MAX_OTHER_ROWS);
   }
 
   private TuneSection bursts() {
     TuneSection section = TuneSection.of("Failures that send many pages at once");
-    map.where(Failure::sendsManyPages).stream()
-        .sorted(Comparator.comparingInt(Failure::burst).reversed())
-        .forEach(
-            each ->
-                section.row(
-                    each.name(),
-                    "%d pages in 5m: %s"
-                        .formatted(
-                            each.burst(),
-                            MapText.listing(
-                                each.pages().stream().map(Failure.Alert::rule).toList()))));
+    List<Failure> failures = new ArrayList<>(map.where(Failure::sendsManyPages));
+    failures.sort(Comparator.comparingInt(Failure::burst).reversed());
+    for (Failure failure : failures) {
+      List<String> rules = failure.pages().stream().map(Failure.Alert::rule).toList();
+      section.row(
+          failure.name(), "%d pages in 5m: %s".formatted(failure.burst(), MapText.listing(rules)));
+    }
     return cut(section, MAX_OTHER_ROWS);
   }
 
-  /** Those after which nothing pages any more come first. */
+  /** Lists first the failures whose pages all resolve. */
   private TuneSection quiet() {
     TuneSection section = TuneSection.of("Alerts that go quiet while the outage continues");
-    Predicate<Failure> hasOther = each -> each.quiet().size() < each.pages().size();
+    Predicate<Failure> keepsPaging = each -> each.quiet().size() < each.pages().size();
     for (Failure each :
-        map.failures().stream().sorted(Comparator.comparing(hasOther::test)).toList()) {
+        map.failures().stream().sorted(Comparator.comparing(keepsPaging::test)).toList()) {
       for (Failure.Alert alert : each.quiet()) {
         section.row(
             each.name(),
@@ -153,7 +147,7 @@ record MapSections(TuneReport report, CoverageMap map, boolean isDetailed) {
                 .formatted(
                     alert.rule(),
                     MapText.time(alert.quietAfterMillis().orElseThrow()),
-                    hasOther.test(each) ? "" : ", and no other page is left"));
+                    keepsPaging.test(each) ? "" : ", and no other page is left"));
       }
     }
     return cut(section, MAX_OTHER_ROWS);

@@ -19,6 +19,11 @@ import java.util.Optional;
 
 /** The wording of a coverage map, which all formats share. */
 public final class MapText {
+  /** The summary mentions it if this share of the requests is bad even without a fault. */
+  private static final double NOTABLE_BAD_SHARE = 0.05;
+
+  private static final int MAX_LISTED = 4;
+
   private MapText() {}
 
   /** The sentences that open a report. */
@@ -32,14 +37,14 @@ public final class MapText {
     lines.add(tally(map));
     List<String> untested =
         map.results(Outcome.NOT_TESTED).stream().map(FaultResult::name).toList();
-    if (!untested.isEmpty() && map.healthy().total() > 0) {
+    if (!untested.isEmpty() && map.hasRequests()) {
       lines.add("Faults that were not tested may be gaps: %s.".formatted(listing(untested)));
     }
     if (map.presumesPages()) {
       lines.add(
           "No alert has the severity critical or page, so all but warnings count as pages; use --routing for your own routes.");
     }
-    if (map.healthy().badShare() >= 0.05) {
+    if (map.healthy().badShare() >= NOTABLE_BAD_SHARE) {
       lines.add(
           "Even without a fault, %s of the requests fail or take over 1 s; harm counts the others."
               .formatted(percent(map.healthy().badShare())));
@@ -50,7 +55,7 @@ public final class MapText {
   private static String headline(CoverageMap map) {
     int hurting = map.harmful().size();
     int gaps = map.results(Outcome.GAP).size();
-    if (map.healthy().total() == 0) {
+    if (!map.hasRequests()) {
       return "The system has no workloads, so no harm to users can be measured.";
     }
     String failure = map.results(Outcome.NOT_TESTED).isEmpty() ? "failure" : "tested failure";
@@ -137,7 +142,7 @@ public final class MapText {
                 opened == 0 ? "no new gap" : Sentences.count(opened, "new gap"));
   }
 
-  /** For example, {@code 20 % fail} or {@code 100 % slow for 40s}. */
+  /** For example, {@code 20 % fail} or {@code 100 % slow briefly}. */
   public static String harm(Harm harm) {
     return harm.level() == Harm.Level.NONE
         ? "none"
@@ -188,7 +193,13 @@ public final class MapText {
     return failure.catcher().map(each -> each.rule().name()).orElse("-");
   }
 
-  /** A suggested rule on one line, with what it lacks. */
+  /** The name of a suggested rule, with a caveat if the team may lack its metric. */
+  static String ruleTitle(SymptomRule catcher) {
+    return catcher.rule().name()
+        + (catcher.missingMetric().isEmpty() ? "" : ", if you export this metric");
+  }
+
+  /** The expression and the {@code for} duration of a suggested rule, on one line. */
   static String rule(SymptomRule catcher) {
     Rule.Alerting rule = catcher.rule();
     return PromqlEngine.format(rule.expression()).replaceAll("\\s*\n\\s*", " ")
@@ -200,6 +211,7 @@ public final class MapText {
   }
 
   static String listing(List<String> names) {
-    return Listing.of(names, names.size() <= 4 ? 4 : 3);
+    // In a longer list, "and 2 more" takes the place of the last name.
+    return Listing.of(names, names.size() <= MAX_LISTED ? MAX_LISTED : MAX_LISTED - 1);
   }
 }
