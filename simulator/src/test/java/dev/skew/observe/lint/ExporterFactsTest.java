@@ -212,8 +212,10 @@ class ExporterFactsTest {
             .distinct()
             .toList();
 
-    assertThat(metrics.stream().filter(each -> KnownMetrics.builtIn(each).has("removed")))
-        .filteredOn(each -> !KnownMetrics.builtIn(each).has("unsure"))
+    assertThat(metrics.stream().filter(each -> KnownMetrics.builtIn(each).has(Trait.Removal.class)))
+        .filteredOn(
+            each ->
+                !KnownMetrics.builtIn(each).trait(Trait.Removal.class).orElseThrow().isUncertain())
         .isEmpty();
     assertThat(metrics.stream().filter(each -> KnownMetrics.ownerOf(each).isPresent()))
         .isNotEmpty()

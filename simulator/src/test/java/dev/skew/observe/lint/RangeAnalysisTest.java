@@ -262,7 +262,7 @@ class RangeAnalysisTest {
                   disagreements.add(series.metric() + " " + name + "=" + value);
                 }
               });
-      if (known.has("top") && !series.get("le").equals("+Inf")) {
+      if (known.topBucket().isPresent() && !series.get("le").equals("+Inf")) {
         tops.merge(series.metric(), Double.parseDouble(series.get("le")), Math::max);
       }
     }
@@ -271,8 +271,7 @@ class RangeAnalysisTest {
     assertThat(tops)
         .isNotEmpty()
         .allSatisfy(
-            (metric, top) ->
-                assertThat(metrics.of(metric).number("top", 0)).as(metric).isEqualTo(top));
+            (metric, top) -> assertThat(metrics.of(metric).topBucket()).as(metric).contains(top));
   }
 
   private static String record(String name, String expression) {

@@ -13,8 +13,8 @@ record BackOff(long firstMillis, long maxMillis, long runMillis) {
   /** What {@code increase} can add to the true count by extrapolating a burst. */
   private static final int EXTRAPOLATION = 2;
 
-  static BackOff of(KnownMetric restarts, long runMillis) {
-    return new BackOff(restarts.millis("backoff"), restarts.millis("backoff-max"), runMillis);
+  static BackOff of(Trait.RestartDelay delay, long runMillis) {
+    return new BackOff(delay.firstMillis(), delay.maxMillis(), runMillis);
   }
 
   /** The time from the first restart to the one with an index. */

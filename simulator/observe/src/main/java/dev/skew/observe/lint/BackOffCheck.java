@@ -34,7 +34,7 @@ final class BackOffCheck implements RuleLint.Check {
       if (ExprTrees.isCall(call, COUNTING)
           && call.arguments().get(0) instanceof MatrixSelector window
           && window.rangeMillis() > findings.context().scrapeMillis()
-          && findings.context().known(window.vector().metric()).has("backoff")) {
+          && findings.context().known(window.vector().metric()).has(Trait.RestartDelay.class)) {
         inspect(alert, call, window, findings);
       }
     }
@@ -43,7 +43,8 @@ final class BackOffCheck implements RuleLint.Check {
   private static void inspect(
       Rule.Alerting alert, Call call, MatrixSelector window, FindingCollector findings) {
     KnownMetric known = findings.context().known(window.vector().metric());
-    String owner = known.text("per");
+    Trait.RestartDelay delay = known.trait(Trait.RestartDelay.class).orElseThrow();
+    String owner = delay.ownerLabel();
     List<Aggregate> aggregates =
         ExprTrees.walk(alert.expression(), Aggregate.class)
             .filter(each -> ExprEdits.contains(each, call))
@@ -62,7 +63,7 @@ final class BackOffCheck implements RuleLint.Check {
             .<Expr>map(each -> each)
             .findFirst()
             .orElse(call);
-    BackOff backOff = BackOff.of(known, 0);
+    BackOff backOff = BackOff.of(delay, 0);
     long millis = window.rangeMillis();
     long needed =
         restartsNeeded(
@@ -71,7 +72,7 @@ final class BackOffCheck implements RuleLint.Check {
             perRestart(call, millis, findings),
             backOff.inLoop(millis) + 1,
             findings);
-    BackOff loop = isShared ? BackOff.of(known, USUAL_RUN_MILLIS) : backOff;
+    BackOff loop = isShared ? BackOff.of(delay, USUAL_RUN_MILLIS) : backOff;
     long heldMillis = needed == 0 ? Long.MAX_VALUE : loop.heldMillis(needed, millis);
     // A sum that one loop never reaches is meant for many.
     if (heldMillis > alert.forMillis() || (isShared && heldMillis == 0)) {

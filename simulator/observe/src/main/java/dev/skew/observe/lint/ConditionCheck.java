@@ -3,6 +3,7 @@ package dev.skew.observe.lint;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
+import dev.skew.observe.lint.KnownMetric.Property;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Binary;
@@ -101,7 +102,7 @@ final class ConditionCheck implements RuleLint.Check {
   private static boolean filters(
       Expr expression, LintContext context, Predicate<Comparison> counts) {
     if (expression instanceof VectorSelector selector) {
-      return context.known(selector.metric()).has("sparse")
+      return context.known(selector.metric()).has(Property.SPARSE)
           || MetricFacts.lists(MetricFacts::problemMetrics, selector.metric())
           || context.isFiltered(selector);
     }

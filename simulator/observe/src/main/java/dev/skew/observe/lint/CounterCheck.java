@@ -165,7 +165,7 @@ final class CounterCheck implements RuleLint.Check {
 
   /** Restarts that back off are too far apart for the usual window. */
   private static long window(VectorSelector counter, LintContext context) {
-    return context.known(counter.metric()).has("backoff")
+    return context.known(counter.metric()).has(Trait.RestartDelay.class)
         ? 12 * SUGGESTED_WINDOW_MILLIS
         : Math.max(SUGGESTED_WINDOW_MILLIS, 4 * context.scrapeMillis());
   }

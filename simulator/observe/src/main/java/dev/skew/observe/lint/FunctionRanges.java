@@ -1,5 +1,6 @@
 package dev.skew.observe.lint;
 
+import dev.skew.observe.lint.KnownMetric.Property;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.Call;
@@ -37,7 +38,7 @@ record FunctionRanges(LintContext context, RangeAnalysis ranges) {
                 selector -> {
                   KnownMetric known = context.known(selector.metric());
                   return Stream.concat(Stream.of("instance"), known.labels().keySet().stream())
-                      .filter(name -> !name.equals(known.text("shares")))
+                      .filter(name -> !known.is(new Trait.TimeShares(name)))
                       .allMatch(name -> ExprTrees.keeps(aggregate, name));
                 })
             .isPresent()
@@ -52,7 +53,7 @@ record FunctionRanges(LintContext context, RangeAnalysis ranges) {
       return operand;
     }
     KnownMetric known = context.known(selector.metric());
-    String label = known.text("shares");
+    String label = known.trait(Trait.TimeShares.class).orElseThrow().label();
     long count =
         Objects.requireNonNull(known.labels().get(label)).usual().stream()
             .filter(value -> Selectors.accepts(selector.matchers(), label, value))
@@ -72,7 +73,7 @@ record FunctionRanges(LintContext context, RangeAnalysis ranges) {
     return ExprTrees.withoutFactor(aggregate.operand()) instanceof Call call
             && PER_SECOND.contains(call.function().name())
             && call.arguments().get(0) instanceof MatrixSelector matrix
-            && context.known(matrix.vector().metric()).has("shares")
+            && context.known(matrix.vector().metric()).has(Trait.TimeShares.class)
             && ranges.of(aggregate.operand()).min() == 0
         ? Optional.of(matrix.vector())
         : Optional.empty();
@@ -122,13 +123,13 @@ record FunctionRanges(LintContext context, RangeAnalysis ranges) {
     String metric = matrix.vector().metric();
     KnownMetric known = context.known(metric);
     double seconds = matrix.rangeMillis() / 1e3;
-    if (known.has("time") && (PER_SECOND.contains(name) || name.equals("increase"))) {
+    if (known.has(Property.COUNTS_TIME) && (PER_SECOND.contains(name) || name.equals("increase"))) {
       return range
           .to(0, name.equals("increase") ? seconds : 1)
           .because(metric + " grows by at most 1 per second");
     }
-    if (known.has("backoff") && BackOffCheck.COUNTING.contains(name)) {
-      BackOff backOff = BackOff.of(known, 0);
+    if (known.has(Trait.RestartDelay.class) && BackOffCheck.COUNTING.contains(name)) {
+      BackOff backOff = BackOff.of(known.trait(Trait.RestartDelay.class).orElseThrow(), 0);
       return range
           .to(0, backOff.maxIncrease(matrix.rangeMillis()) / (name.equals("rate") ? seconds : 1))
           .because(backOff.limit(matrix.rangeMillis()));

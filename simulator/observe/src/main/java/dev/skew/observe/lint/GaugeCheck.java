@@ -20,6 +20,7 @@ final class GaugeCheck implements RuleLint.Check {
   private static final Set<String> OF_SCRAPE =
       Set.of("job", "cluster", "metrics_path", Labels.NAME);
 
+  /** An alert with such a name probably reads a peak on purpose. */
   private static final Pattern ABOUT_PEAK = Pattern.compile("(?i).*(peak|water|max.?us).*");
 
   @Override
@@ -31,20 +32,25 @@ final class GaugeCheck implements RuleLint.Check {
     for (Expr condition : ExprTrees.alternatives(rule.expression())) {
       Comparison.filtering(condition)
           .filter(Comparison::isAbove)
-          .ifPresent(
-              each -> {
-                Expr value = core(each.operand());
-                boolean isRatio = ExprTrees.isDivision(value);
-                Expr used = isRatio ? value.children().get(0) : each.operand();
-                checkLimit(used, isRatio ? value.children().get(1) : each.threshold(), findings);
-                checkPeak(rule, used, findings);
-              });
+          .ifPresent(comparison -> checkThreshold(rule, comparison, findings));
     }
     ExprTrees.walk(rule.expression(), Binary.class)
         .forEach(each -> checkState(rule, each, findings));
   }
 
-  /** An expression without what only scales or aggregates its values. */
+  /** Checks a condition of the form {@code used / limit > share} or {@code used > limit}. */
+  private static void checkThreshold(Rule rule, Comparison comparison, FindingCollector findings) {
+    Expr used = comparison.operand();
+    Expr limit = comparison.threshold();
+    if (core(used) instanceof Binary ratio && ExprTrees.isDivision(ratio)) {
+      used = ratio.left();
+      limit = ratio.right();
+    }
+    checkLimit(used, limit, findings);
+    checkPeak(rule, used, findings);
+  }
+
+  /** Strips constant factors and aggregations: the core of {@code 100 * max(x)} is {@code x}. */
   private static Expr core(Expr expression) {
     Expr bare = ExprTrees.withoutFactor(expression);
     if (ExprTrees.isDivision(bare) && !bare.children().get(1).readsSeries()) {
@@ -53,17 +59,17 @@ final class GaugeCheck implements RuleLint.Check {
     return ExprTrees.valueSource(bare).map(GaugeCheck::core).orElse(bare);
   }
 
+  /** Reports a comparison with a limit that is 0 when no limit is set. */
   private static void checkLimit(Expr used, Expr limit, FindingCollector findings) {
     if (!(core(limit) instanceof VectorSelector divisor
         && core(used) instanceof VectorSelector dividend)) {
       return;
     }
     KnownMetric known = findings.context().known(divisor.metric());
-    // A sum over several owners is 0 only if none of them has a limit.
-    if (!known.list("zero").contains(dividend.metric())
-        || !ExprTrees.walk(limit, Aggregate.class)
-            .allMatch(
-                each -> known.list("per").stream().anyMatch(name -> ExprTrees.keeps(each, name)))) {
+    Trait.ZeroIfUnlimited zero = known.trait(Trait.ZeroIfUnlimited.class).orElse(null);
+    if (zero == null
+        || !zero.usageMetrics().contains(dividend.metric())
+        || mergesOwners(limit, zero)) {
       return;
     }
     String reason =
@@ -76,59 +82,84 @@ final class GaugeCheck implements RuleLint.Check {
             guarded,
             ExprEdits.binary(
                 guarded, BinaryOperator.GREATER, new NumberLiteral(0, guarded.span())));
-    if (known.has("unsure") || selectsByName(divisor) || selectsByName(dividend)) {
+    if (zero.isUncertain() || selectsByName(divisor) || selectsByName(dividend)) {
       findings.note("zero-divisor", divisor, reason, suggestion);
     } else {
       findings.add("zero-divisor", Effect.NONE, divisor, reason, suggestion);
     }
   }
 
+  /** A sum over several owners, such as containers, is 0 only if none of them has a limit. */
+  private static boolean mergesOwners(Expr limit, Trait.ZeroIfUnlimited zero) {
+    return ExprTrees.walk(limit, Aggregate.class)
+        .anyMatch(
+            aggregate ->
+                zero.ownerLabels().stream().noneMatch(label -> ExprTrees.keeps(aggregate, label)));
+  }
+
+  /** Whether a selector picks certain objects, which the team may know to have limits. */
   private static boolean selectsByName(VectorSelector selector) {
     return selector.matchers().stream()
         .filter(each -> !OF_SCRAPE.contains(each.name()))
         .anyMatch(each -> !each.matches("any-name"));
   }
 
+  /** Reports a threshold on a high-water mark, which never falls below it again. */
   private static void checkPeak(Rule rule, Expr value, FindingCollector findings) {
-    if (core(value) instanceof VectorSelector peak
-        && findings.context().known(peak.metric()).has("peak")) {
-      String current = findings.context().known(peak.metric()).text("peak");
-      String reason =
-          peak.metric()
-              + " is the highest value since the process started, so the alert keeps firing after a peak";
-      String suggestion =
-          current.isEmpty()
-              ? "read a metric of the current value"
-              : findings.replacing(
-                  peak, new VectorSelector(current, peak.matchers(), peak.shift(), peak.span()));
-      if (ABOUT_PEAK.matcher(rule.name()).matches()) {
-        findings.note("high-water-mark", peak, reason, suggestion);
-      } else {
-        findings.add("high-water-mark", Effect.NOISY, peak, reason, suggestion);
-      }
+    if (!(core(value) instanceof VectorSelector selector)) {
+      return;
+    }
+    Trait.Peak peak =
+        findings.context().known(selector.metric()).trait(Trait.Peak.class).orElse(null);
+    if (peak == null) {
+      return;
+    }
+    String reason =
+        selector.metric()
+            + " is the highest value since the process started, so the alert keeps firing after a peak";
+    String suggestion =
+        peak.currentMetric()
+            .map(
+                name ->
+                    new VectorSelector(
+                        name, selector.matchers(), selector.shift(), selector.span()))
+            .map(current -> findings.replacing(selector, current))
+            .orElse("read a metric of the current value");
+    if (ABOUT_PEAK.matcher(rule.name()).matches()) {
+      findings.note("high-water-mark", selector, reason, suggestion);
+    } else {
+      findings.add("high-water-mark", Effect.NOISY, selector, reason, suggestion);
     }
   }
 
-  /** Of the series for the states of an object, all but one are 0. */
+  /** Reports a test for 0 on all series for the states of an object, of which all but one are 0. */
   private static void checkState(Rule rule, Binary binary, FindingCollector findings) {
     Comparison comparison = Comparison.filtering(binary).orElse(null);
-    if (comparison != null
-        && ExprTrees.stripParens(comparison.operand()) instanceof VectorSelector selector
-        && comparison.threshold() instanceof NumberLiteral threshold) {
-      String label = findings.context().known(selector.metric()).text("states");
-      Range limit = Range.exactly(threshold.value());
-      if (!label.isEmpty()
-          && Range.exactly(0).alwaysPasses(comparison.operator(), limit)
-          && !Range.exactly(1).alwaysPasses(comparison.operator(), limit)
-          && ExprTrees.labelsUsed(rule.expression()).noneMatch(label::equals)) {
-        findings.add(
-            "always-true",
-            findings.effectOf(binary, true),
-            binary,
-            "is always true: %s has a series for each %s, and all but one are 0"
-                .formatted(selector.metric(), label),
-            "select one value of " + label);
-      }
+    if (comparison == null
+        || !(ExprTrees.stripParens(comparison.operand()) instanceof VectorSelector selector)) {
+      return;
     }
+    Trait.States states =
+        findings.context().known(selector.metric()).trait(Trait.States.class).orElse(null);
+    if (states != null
+        && passesZeroButNotOne(comparison)
+        && ExprTrees.labelsUsed(rule.expression()).noneMatch(states.label()::equals)) {
+      findings.add(
+          "always-true",
+          findings.effectOf(binary, true),
+          binary,
+          "is always true: %s has a series for each %s, and all but one are 0"
+              .formatted(selector.metric(), states.label()),
+          "select one value of " + states.label());
+    }
+  }
+
+  private static boolean passesZeroButNotOne(Comparison comparison) {
+    if (!(comparison.threshold() instanceof NumberLiteral number)) {
+      return false;
+    }
+    Range threshold = Range.exactly(number.value());
+    return Range.exactly(0).alwaysPasses(comparison.operator(), threshold)
+        && !Range.exactly(1).alwaysPasses(comparison.operator(), threshold);
   }
 }

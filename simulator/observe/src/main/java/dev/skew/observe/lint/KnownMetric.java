@@ -1,24 +1,41 @@
 package dev.skew.observe.lint;
 
-import dev.skew.observe.promql.Durations;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * What a real exporter guarantees about a metric. {@link MetricFacts#knownMetrics} describes the
  * notation.
  *
  * @param labels sorted by name
- * @param traits the other facts, such as {@code top} and {@code within}
+ * @param traits the facts that have values, at most one of each class
  * @param remark what can make a fact wrong for a team; may be empty
  */
 record KnownMetric(
-    Type type, Map<String, Label> labels, Map<String, String> traits, String remark) {
+    Type type,
+    Map<String, Label> labels,
+    Set<Property> properties,
+    List<Trait> traits,
+    String remark) {
 
   static final KnownMetric UNKNOWN =
-      new KnownMetric(Type.UNKNOWN, Map.of(), Map.of("open", ""), "");
+      new KnownMetric(Type.UNKNOWN, Map.of(), Set.of(Property.OTHER_LABELS), List.of(), "");
+
+  /** The facts that have no value. */
+  enum Property {
+    /** The metric may have labels besides the known ones. */
+    OTHER_LABELS,
+    /** A binding of the team's profile exports the metric. */
+    DECLARED,
+    /** The metric counts seconds, so it grows by at most 1 per second. */
+    COUNTS_TIME,
+    /** Its series exist only while something is the case. */
+    SPARSE
+  }
 
   enum Type {
     COUNTER,
@@ -45,34 +62,46 @@ record KnownMetric(
       Set<String> impossible,
       String text) {}
 
-  boolean has(String trait) {
-    return traits.containsKey(trait);
+  boolean has(Property property) {
+    return properties.contains(property);
   }
 
-  /** The value of a trait; empty if the metric lacks it. */
-  String text(String trait) {
-    return traits.getOrDefault(trait, "");
+  boolean has(Class<? extends Trait> kind) {
+    return trait(kind).isPresent();
   }
 
-  List<String> list(String trait) {
-    return has(trait) ? List.of(text(trait).split(",")) : List.of();
+  /** Whether the metric has a trait with exactly these values. */
+  boolean is(Trait trait) {
+    return traits.contains(trait);
   }
 
-  double number(String trait, double otherwise) {
-    return has(trait) ? Double.parseDouble(text(trait)) : otherwise;
+  <T extends Trait> Optional<T> trait(Class<T> kind) {
+    for (Trait trait : traits) {
+      if (kind.isInstance(trait)) {
+        return Optional.of(kind.cast(trait));
+      }
+    }
+    return Optional.empty();
   }
 
-  long millis(String trait) {
-    return Durations.parse(text(trait));
+  Optional<Double> topBucket() {
+    return trait(Trait.TopBucket.class).map(Trait.TopBucket::bound);
   }
 
-  KnownMetric with(String trait, String value) {
-    Map<String, String> changed = new TreeMap<>(traits);
-    changed.put(trait, value);
-    return new KnownMetric(type, labels, changed, remark);
+  KnownMetric withTopBucket(double bound) {
+    List<Trait> changed = new ArrayList<>(traits);
+    changed.removeIf(Trait.TopBucket.class::isInstance);
+    changed.add(new Trait.TopBucket(bound));
+    return new KnownMetric(type, labels, properties, changed, remark);
+  }
+
+  KnownMetric with(Property property) {
+    Set<Property> changed = EnumSet.of(property);
+    changed.addAll(properties);
+    return new KnownMetric(type, labels, changed, traits, remark);
   }
 
   KnownMetric as(Type other) {
-    return new KnownMetric(other, labels, traits, remark);
+    return new KnownMetric(other, labels, properties, traits, remark);
   }
 }

@@ -3,6 +3,7 @@ package dev.skew.observe.lint;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.binding.Binding;
+import dev.skew.observe.lint.KnownMetric.Property;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -167,14 +169,15 @@ public final class LintContext {
   }
 
   /** The removal of a label from a known metric, unless the team's configuration restores it. */
-  KnownMetric removedLabel(String metric, String label) {
-    KnownMetric removal = KnownMetrics.builtIn(metric.split("_", 2)[0] + "_*:" + label);
-    return removal.has("removed")
+  Optional<Trait.Removal> removedLabel(String metric, String label) {
+    Optional<Trait.Removal> removal =
+        KnownMetrics.builtIn(metric.split("_", 2)[0] + "_*:" + label).trait(Trait.Removal.class);
+    boolean isGone =
+        removal.isPresent()
             && isKnown(metric)
             && !isTargetLabel(label)
-            && seriesOf(metric).stream().noneMatch(each -> each.has(label))
-        ? removal
-        : KnownMetric.UNKNOWN;
+            && seriesOf(metric).stream().noneMatch(each -> each.has(label));
+    return isGone ? removal : Optional.empty();
   }
 
   /** The series of a metric under the user's profile. */
@@ -233,7 +236,7 @@ public final class LintContext {
                   .max()
                   .orElseThrow());
     }
-    double top = known(selector.metric()).number("top", Range.INFINITY);
+    double top = known(selector.metric()).topBucket().orElse(Range.INFINITY);
     // A rule that selects a larger bucket shows that the team has configured its own.
     return largestBound.getOrDefault(selector.metric(), 0.0) > top || isForeign(selector.metric())
         ? Range.INFINITY
@@ -243,8 +246,8 @@ public final class LintContext {
   /** A label that neither the library nor a target has shows that a team defines the histogram. */
   private boolean isForeign(String histogram) {
     KnownMetric known = known(histogram);
-    return known.has("open")
-        && !known.has("declared")
+    return known.has(Property.OTHER_LABELS)
+        && !known.has(Property.DECLARED)
         && labelsByMetric.getOrDefault(histogram, Set.of()).stream()
             .filter(each -> !each.equals("le") && !known.labels().containsKey(each))
             .filter(each -> !TargetLabelCheck.COMMON_TARGET_LABELS.contains(each))

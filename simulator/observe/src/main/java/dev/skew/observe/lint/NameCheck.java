@@ -22,71 +22,118 @@ final class NameCheck implements RuleLint.Check {
   private static final Pattern NEGATION =
       Pattern.compile("\\b(non|not|no|exclud\\w+|except|without|other)\\b");
 
-  /** A row of {@code topics.txt}. */
-  private record Topic(String kind, String name, Pattern words) {
+  /** Memory can be a file system, and holds the cache of disks. */
+  private static final Set<String> OVERLAPPING = Set.of("memory", "I/O");
+
+  private static final List<Topic> TOPICS =
+      BundledText.lines(NameCheck.class, "topics.txt").stream().map(Topic::parse).toList();
+
+  /** Topics of one kind exclude each other. */
+  private enum Kind {
+    STATUS,
+    RESOURCE,
+    OPERATION,
+    DIRECTION
+  }
+
+  /** What an alert or a metric can be about, such as {@code 5xx} or {@code memory}. */
+  private record Topic(Kind kind, String name, Pattern words) {
+    static Topic parse(String line) {
+      String[] columns = line.split(" +", 3);
+      return new Topic(
+          Kind.valueOf(columns[0].toUpperCase(Locale.ROOT)),
+          columns[1],
+          Pattern.compile("\\b(" + columns[2] + ")\\b"));
+    }
+
     boolean isIn(String text) {
       return words.matcher(text).find();
     }
+
+    List<Topic> opposites() {
+      return TOPICS.stream().filter(other -> other.kind == kind && !other.equals(this)).toList();
+    }
   }
 
-  private static final List<Topic> TOPICS =
-      BundledText.lines(NameCheck.class, "topics.txt").stream()
-          .map(line -> line.split(" +", 3))
-          .map(row -> new Topic(row[0], row[1], Pattern.compile("\\b(" + row[2] + ")\\b")))
-          .toList();
+  /** The words with which an alert describes itself. */
+  private record Wording(String name, String summary) {
+    static Wording of(Rule.Alerting alert) {
+      AlertTemplate summary = alert.annotations().get("summary");
+      String fixedText = summary == null ? "" : summary.text().replaceAll("\\{\\{[^}]*}}", " ");
+      return new Wording(words(alert.name()), words(fixedText));
+    }
+
+    /** A summary is prose, in which only a status class is unambiguous. */
+    boolean claims(Topic topic) {
+      if (topic.kind() != Kind.STATUS) {
+        return topic.isIn(name);
+      }
+      String text = topic.isIn(name) ? name : summary;
+      return topic.isIn(text) && !NEGATION.matcher(text).find();
+    }
+
+    boolean mentions(Topic topic) {
+      return topic.isIn(name) || topic.isIn(summary);
+    }
+
+    boolean mentionsTogether(Topic one, Topic other) {
+      return (one.isIn(name) && other.isIn(name)) || (one.isIn(summary) && other.isIn(summary));
+    }
+  }
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
     if (!(rule instanceof Rule.Alerting alert)) {
       return;
     }
-    String name = words(alert.name());
-    AlertTemplate template = alert.annotations().get("summary");
-    String summary =
-        template == null ? "" : words(template.text().replaceAll("\\{\\{[^}]*}}", " "));
-    List<VectorSelector> selectors =
-        ExprTrees.walk(alert.expression(), VectorSelector.class)
-            .filter(each -> !each.metric().matches("up|.*_info"))
-            .toList();
-    for (Topic said : TOPICS) {
-      boolean isStatus = said.kind().equals("status");
-      // A summary is prose, in which only a status class is unambiguous.
-      if ((!said.isIn(name) && !(isStatus && said.isIn(summary)))
-          || (isStatus && NEGATION.matcher(said.isIn(name) ? name : summary).find())) {
-        continue;
-      }
-      for (Topic read : TOPICS) {
-        if (read.kind().equals(said.kind())
-            && !read.equals(said)
-            && !(said.isIn(name) && read.isIn(name))
-            && !(said.isIn(summary) && read.isIn(summary))
-            && (isStatus
-                ? selectsOnly(read, said, alert.expression(), selectors)
-                : readsOnly(read, said, selectors))) {
-          String reason =
-              "the %s says %s, but the expression reads only %s"
-                  .formatted(said.isIn(name) ? "name" : "summary", said.name(), read.name());
-          boolean isKnown =
-              selectors.stream().allMatch(each -> findings.context().isKnown(each.metric()));
-          String suggestion = "read %s, or correct the name and the summary".formatted(said.name());
-          // Memory can be a file system, and holds the cache of disks.
-          boolean overlap = Set.of(said.name(), read.name()).equals(Set.of("memory", "I/O"));
-          if ((isStatus || isKnown)
-              && said.isIn(name)
-              && !overlap
-              && !read.isIn(name)
-              && !read.isIn(summary)) {
-            findings.add(CHECK, Effect.MISSES, alert.expression(), reason, suggestion);
-          } else {
-            findings.note(CHECK, alert.expression(), reason, suggestion);
-          }
+    Wording wording = Wording.of(alert);
+    for (Topic said : TOPICS.stream().filter(wording::claims).toList()) {
+      for (Topic read : said.opposites()) {
+        if (!wording.mentionsTogether(said, read) && readsOnly(read, said, alert.expression())) {
+          report(read, said, wording, alert.expression(), findings);
           return;
         }
       }
     }
   }
 
-  private static boolean readsOnly(Topic read, Topic said, List<VectorSelector> selectors) {
+  /** A contradiction is a finding if both of its sides are beyond doubt, and otherwise a note. */
+  private static void report(
+      Topic read, Topic said, Wording wording, Expr expression, FindingCollector findings) {
+    boolean isInName = said.isIn(wording.name());
+    String reason =
+        "the %s says %s, but the expression reads only %s"
+            .formatted(isInName ? "name" : "summary", said.name(), read.name());
+    String suggestion = "read %s, or correct the name and the summary".formatted(said.name());
+
+    boolean isClaimClear = isInName && !wording.mentions(read);
+    boolean isReadingClear =
+        said.kind() == Kind.STATUS
+            || selectorsOf(expression).stream()
+                .allMatch(each -> findings.context().isKnown(each.metric()));
+    boolean topicsOverlap = OVERLAPPING.contains(said.name()) && OVERLAPPING.contains(read.name());
+    if (isClaimClear && isReadingClear && !topicsOverlap) {
+      findings.add(CHECK, Effect.MISSES, expression, reason, suggestion);
+    } else {
+      findings.note(CHECK, expression, reason, suggestion);
+    }
+  }
+
+  /** Leaves out the metrics that rules read only as guards or for their labels. */
+  private static List<VectorSelector> selectorsOf(Expr expression) {
+    return ExprTrees.walk(expression, VectorSelector.class)
+        .filter(each -> !each.metric().matches("up|.*_info"))
+        .toList();
+  }
+
+  private static boolean readsOnly(Topic read, Topic said, Expr expression) {
+    List<VectorSelector> selectors = selectorsOf(expression);
+    return said.kind() == Kind.STATUS
+        ? !subtracts(expression) && selectsOnlyClass(read, said, selectors)
+        : namesOnly(read, said, selectors);
+  }
+
+  private static boolean namesOnly(Topic read, Topic said, List<VectorSelector> selectors) {
     return !selectors.isEmpty()
         && selectors.stream()
             .allMatch(
@@ -95,23 +142,23 @@ final class NameCheck implements RuleLint.Check {
                         && !said.isIn(words(each.metric() + " " + each.matchers())));
   }
 
-  /** A class can also be selected in order to leave it out, or as a second condition. */
-  private static boolean selectsOnly(
-      Topic read, Topic said, Expr expression, List<VectorSelector> selectors) {
+  /** Such an expression may select a status class in order to leave it out. */
+  private static boolean subtracts(Expr expression) {
     return ExprTrees.walk(expression, Binary.class)
-            .filter(
-                each ->
-                    each.operator() == BinaryOperator.SUBTRACT
-                        || each.operator() == BinaryOperator.UNLESS)
-            .findAny()
-            .isEmpty()
-        && selectors.stream().anyMatch(each -> selects(each, read) && !selects(each, said))
-        && selectors.stream()
-            .noneMatch(
-                each ->
-                    selects(each, said)
-                        || each.metric().contains(":")
-                        || said.isIn(words(each.metric())));
+        .map(Binary::operator)
+        .anyMatch(each -> each == BinaryOperator.SUBTRACT || each == BinaryOperator.UNLESS);
+  }
+
+  private static boolean selectsOnlyClass(Topic read, Topic said, List<VectorSelector> selectors) {
+    return selectors.stream().anyMatch(each -> selects(each, read))
+        && selectors.stream().noneMatch(each -> mayCount(each, said));
+  }
+
+  private static boolean mayCount(VectorSelector selector, Topic statusClass) {
+    boolean isRecorded = selector.metric().contains(":");
+    return isRecorded
+        || selects(selector, statusClass)
+        || statusClass.isIn(words(selector.metric()));
   }
 
   private static boolean selects(VectorSelector selector, Topic statusClass) {

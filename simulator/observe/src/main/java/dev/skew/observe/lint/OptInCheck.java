@@ -10,7 +10,6 @@ import java.util.Optional;
 final class OptInCheck implements RuleLint.Check {
 
   private static final String CHECK = "opt-in-metric";
-  private static final String NEEDS = "needs";
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
@@ -26,7 +25,7 @@ final class OptInCheck implements RuleLint.Check {
           CHECK,
           selector,
           "%s exists only with %s, which is off by default"
-              .formatted(selector.metric(), known.text(NEEDS)),
+              .formatted(selector.metric(), known.trait(Trait.OptIn.class).orElseThrow().setting()),
           "check that your Prometheus has it"
               + (known.remark().isEmpty() ? "" : "; " + known.remark()));
     }
@@ -34,7 +33,7 @@ final class OptInCheck implements RuleLint.Check {
 
   private static Optional<VectorSelector> firstOptIn(Expr expression, LintContext context) {
     return ExprTrees.walk(expression, VectorSelector.class)
-        .filter(each -> context.known(each.metric()).has(NEEDS))
+        .filter(each -> context.known(each.metric()).has(Trait.OptIn.class))
         .findFirst();
   }
 }

@@ -92,9 +92,9 @@ final class RangeAnalysis {
       return range.isExact() && !range.isFlawed() && !metric.contains(":") ? Range.ALL : range;
     }
     KnownMetric known = context.known(metric);
-    if (known.has("max")) {
-      return Range.of(
-          known.number("min", 0), known.number("max", 0), metric + " has a fixed range");
+    Trait.Bounds bounds = known.trait(Trait.Bounds.class).orElse(null);
+    if (bounds != null) {
+      return Range.of(bounds.min(), bounds.max(), metric + " has a fixed range");
     }
     return switch (known.type()) {
       case FLAG -> Range.of(0, 1, metric + " is 0 or 1");
@@ -193,7 +193,7 @@ final class RangeAnalysis {
     }
     return ExprTrees.isCall(ExprTrees.stripParens(binary.right()), List.of("time"))
             && ExprTrees.stripParens(binary.left()) instanceof VectorSelector selector
-            && context.known(selector.metric()).has("past")
+            && context.known(selector.metric()).is(Trait.Timestamp.PAST)
         ? Range.of(-Range.INFINITY, 0, selector.metric() + " is a time in the past")
         : left.plus(right.negated());
   }

@@ -238,7 +238,7 @@ record Ratios(LintContext context, RangeAnalysis ranges, Health health) {
                 ? Selectors.fixedValue(whole.matchers(), "le").equals(Optional.of("+Inf"))
                 : whole.metric().equals(part.metric().replaceFirst("_bucket$", "_count")));
     boolean isLimited =
-        !isSame && context.known(part.metric()).text("within").equals(whole.metric());
+        !isSame && context.known(part.metric()).is(new Trait.Within(whole.metric()));
     if (whole.metric().isEmpty()
         || !(isSame || isBucket || isLimited)
         || !part.shift().equals(whole.shift())

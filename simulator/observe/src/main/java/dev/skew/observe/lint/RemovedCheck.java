@@ -2,11 +2,14 @@ package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.Trait.Removal;
+import dev.skew.observe.lint.Trait.Successor;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds metrics and labels that current versions of an exporter no longer have. */
@@ -16,27 +19,29 @@ final class RemovedCheck implements RuleLint.Check {
 
   @Override
   public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
-    LintContext context = findings.context();
     List<VectorSelector> all = ExprTrees.walk(rule.expression(), VectorSelector.class).toList();
-    List<VectorSelector> removed =
-        all.stream()
-            .filter(each -> isRemoved(each, context) && !hasSuccessor(each, all, context))
-            .toList();
-    if (!removed.isEmpty()) {
-      VectorSelector first =
-          removed.stream().filter(each -> isDead(each, context)).findFirst().orElse(removed.get(0));
-      KnownMetric known = context.known(first.metric());
-      Expr fixed = ExprEdits.replaceSelectors(rule.expression(), each -> renamed(each, context));
-      report(
-          first,
-          known,
-          first.metric(),
-          known.has("new") && removed.stream().allMatch(each -> isRenamed(each, context))
-              ? findings.replacing(rule.expression(), fixed)
-              : advice(known),
-          findings);
-    }
+    checkMetrics(rule.expression(), all, findings);
     checkLabels(rule.expression(), all, findings);
+  }
+
+  /** Reports one removed metric of a rule, preferably one that is certain to be gone. */
+  private static void checkMetrics(
+      Expr expression, List<VectorSelector> all, FindingCollector findings) {
+    LintContext context = findings.context();
+    List<VectorSelector> removed =
+        all.stream().filter(each -> lacksFallback(each, all, context)).toList();
+    if (removed.isEmpty()) {
+      return;
+    }
+    VectorSelector reported =
+        removed.stream().filter(each -> isDead(each, context)).findFirst().orElse(removed.get(0));
+    Removal removal = removalOf(reported, context).orElseThrow();
+    String suggestion = removal.advice();
+    if (removed.stream().allMatch(each -> newNameOf(each, context).isPresent())) {
+      Expr fixed = ExprEdits.replaceSelectors(expression, each -> renamed(each, context));
+      suggestion = findings.replacing(expression, fixed);
+    }
+    report(reported, removal, reported.metric(), suggestion, findings);
   }
 
   /** Reports the first old label of a rule that does not also use the new one. */
@@ -49,10 +54,10 @@ final class RemovedCheck implements RuleLint.Check {
             || all.stream().map(each -> each.metric().split("_", 2)[0]).distinct().count() > 1;
     for (VectorSelector selector : all) {
       for (String label : isJoined ? ExprTrees.labelsUsed(selector).toList() : used) {
-        KnownMetric known = findings.context().removedLabel(selector.metric(), label);
-        if (known.has("removed") && !used.contains(known.text("new"))) {
+        Removal removal = findings.context().removedLabel(selector.metric(), label).orElse(null);
+        if (removal != null && used.stream().noneMatch(removal::isReplacedBy)) {
           String subject = "the label %s of %s".formatted(label, selector.metric());
-          report(selector, known, subject, advice(known), findings);
+          report(selector, removal, subject, removal.advice(), findings);
           return;
         }
       }
@@ -61,65 +66,62 @@ final class RemovedCheck implements RuleLint.Check {
 
   private static void report(
       VectorSelector where,
-      KnownMetric known,
+      Removal removal,
       String subject,
       String suggestion,
       FindingCollector findings) {
-    String reason = known.text("removed") + " removed " + subject;
-    if (known.has("unsure")) {
+    String reason = removal.release() + " removed " + subject;
+    if (removal.isUncertain()) {
       findings.note(CHECK, where, reason, suggestion);
     } else {
       findings.add(where, new Flaw(CHECK, reason, suggestion));
     }
   }
 
-  /** What to do about a removed metric or label, in words. */
-  static String advice(KnownMetric known) {
-    String advice =
-        known.has("new") ? "use " + known.text("new") : "there is no direct replacement";
-    return advice + (known.remark().isEmpty() ? "" : "; " + known.remark());
-  }
-
   /** Whether a selector needs a metric or a label that has been gone for years. */
   static boolean isDead(VectorSelector selector, LintContext context) {
-    return Stream.concat(
-            Stream.of(context.known(selector.metric())).filter(any -> isRemoved(selector, context)),
-            selector.matchers().stream()
-                .filter(each -> !each.matches(""))
-                .map(each -> context.removedLabel(selector.metric(), each.name())))
-        .anyMatch(each -> each.has("removed") && !each.has("unsure"));
+    Stream<Removal> ofRequiredLabels =
+        selector.matchers().stream()
+            .filter(matcher -> !matcher.matches(""))
+            .flatMap(matcher -> context.removedLabel(selector.metric(), matcher.name()).stream());
+    return Stream.concat(removalOf(selector, context).stream(), ofRequiredLabels)
+        .anyMatch(removal -> !removal.isUncertain());
   }
 
-  /** A profile can restore the old name. */
-  private static boolean isRemoved(VectorSelector selector, LintContext context) {
-    return context.known(selector.metric()).has("removed")
-        && context.seriesOf(selector.metric()).isEmpty();
+  /** The removal of a selector's metric, unless the team's profile restores the old name. */
+  private static Optional<Removal> removalOf(VectorSelector selector, LintContext context) {
+    Optional<Removal> removal = context.known(selector.metric()).trait(Removal.class);
+    return removal.isPresent() && context.seriesOf(selector.metric()).isEmpty()
+        ? removal
+        : Optional.empty();
   }
 
-  private static boolean hasSuccessor(
+  /** Whether a rule reads a removed metric without its successor, unlike {@code old or new}. */
+  private static boolean lacksFallback(
       VectorSelector old, List<VectorSelector> all, LintContext context) {
-    String successor = context.known(old.metric()).text("new").split("\\{", 2)[0];
+    Removal removal = removalOf(old, context).orElse(null);
+    if (removal == null) {
+      return false;
+    }
     return all.stream()
         .map(VectorSelector::metric)
-        .filter(each -> !each.isEmpty() && !each.equals(old.metric()))
-        .anyMatch(each -> each.equals(successor) || MetricFacts.areSameMetric(each, old.metric()));
+        .filter(name -> !name.isEmpty() && !name.equals(old.metric()))
+        .noneMatch(
+            name -> removal.isReplacedBy(name) || MetricFacts.areSameMetric(name, old.metric()));
   }
 
-  /** A remark says how the replacement differs, such as in its unit. */
-  private static boolean isRenamed(VectorSelector selector, LintContext context) {
-    KnownMetric known = context.known(selector.metric());
-    return isRemoved(selector, context) && known.has("new") && known.remark().isEmpty();
+  /** Empty unless the metric was only renamed. */
+  private static Optional<Successor> newNameOf(VectorSelector selector, LintContext context) {
+    return removalOf(selector, context).flatMap(Removal::directSuccessor);
   }
 
   private static Expr renamed(VectorSelector old, LintContext context) {
-    if (!isRenamed(old, context)) {
+    Successor successor = newNameOf(old, context).orElse(null);
+    if (successor == null) {
       return old;
     }
-    String[] parts = context.known(old.metric()).text("new").split("[{=\"}]+", -1);
     List<LabelMatcher> matchers = new ArrayList<>(old.matchers());
-    if (parts.length > 1) {
-      matchers.add(LabelMatcher.equal(parts[1], parts[2]));
-    }
-    return new VectorSelector(parts[0], matchers, old.shift(), old.span());
+    successor.matcher().ifPresent(matchers::add);
+    return new VectorSelector(successor.name(), matchers, old.shift(), old.span());
   }
 }

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
+import dev.skew.observe.lint.KnownMetric.Property;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -126,7 +127,7 @@ final class SelectorCheck implements RuleLint.Check {
         && ExprTrees.walk(expression, VectorSelector.class)
             .allMatch(
                 each ->
-                    !context.known(each.metric()).has("open")
+                    !context.known(each.metric()).has(Property.OTHER_LABELS)
                         && !context.known(each.metric()).labels().containsKey(label)
                         && context.seriesOf(each.metric()).stream()
                             .noneMatch(series -> series.has(label)));
@@ -218,7 +219,7 @@ final class SelectorCheck implements RuleLint.Check {
       VectorSelector selector, LabelMatcher matcher, LintContext context) {
     KnownMetric known = context.known(selector.metric());
     String name = matcher.name();
-    if (known.has("open")
+    if (known.has(Property.OTHER_LABELS)
         || matcher.matches("")
         || known.labels().containsKey(name)
         || (name.equals("le") && selector.metric().endsWith("_bucket"))
@@ -249,8 +250,8 @@ final class SelectorCheck implements RuleLint.Check {
   private static Optional<Flaw> labelOfExporter(
       VectorSelector selector, LabelMatcher matcher, LintContext context) {
     KnownMetric known = context.known(selector.metric());
-    String exporter = known.text("podless");
-    if (exporter.isEmpty()
+    String exporter = known.trait(Trait.Podless.class).map(Trait.Podless::exporter).orElse(null);
+    if (exporter == null
         || !List.of("pod", "container").contains(matcher.name())
         || matcher.matches("")
         || matcher.matches(exporter)

@@ -49,10 +49,12 @@ final class SelectorDiagnosis {
   }
 
   private static Optional<String> inRealExporter(String metric) {
-    KnownMetric known = KnownMetrics.builtIn(metric);
-    return known.has("removed")
-        ? Optional.of(known.text("removed") + " removed this metric; " + RemovedCheck.advice(known))
-        : Optional.of("this metric" + NOT_SIMULATED).filter(any -> KnownMetrics.isReal(metric));
+    if (KnownMetrics.isReal(metric)) {
+      return Optional.of("this metric" + NOT_SIMULATED);
+    }
+    return KnownMetrics.builtIn(metric)
+        .trait(Trait.Removal.class)
+        .map(removal -> removal.release() + " removed this metric; " + removal.advice());
   }
 
   private static Optional<String> hint(VectorSelector selector, List<Gap.Mismatch> mismatches) {

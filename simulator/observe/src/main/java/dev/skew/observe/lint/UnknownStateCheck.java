@@ -6,10 +6,12 @@ import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
-import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds alerts on a condition that is false, which an object that stops reporting never has. */
+/**
+ * Finds alerts on {@code Ready} being false that miss an object which stops reporting, because its
+ * condition is then unknown.
+ */
 final class UnknownStateCheck implements RuleLint.Check {
 
   @Override
@@ -20,19 +22,22 @@ final class UnknownStateCheck implements RuleLint.Check {
     }
     for (VectorSelector read : selectors(rule.expression()).toList()) {
       KnownMetric known = context.known(read.metric());
-      if (known.has("lost")
-          && selects(read, known, "false")
-          && findings.cannotFire(read, Range.exactly(0))
-          && context
-              .rules()
-              .flatMap(each -> selectors(each.expression()))
-              .noneMatch(each -> seesLoss(each, read.metric(), known))) {
+      Trait.LostContact lost = known.trait(Trait.LostContact.class).orElse(null);
+      Trait.States states = known.trait(Trait.States.class).orElse(null);
+      if (lost == null || states == null) {
+        continue;
+      }
+      boolean needsFalse =
+          selects(read, states, "false") && findings.cannotFire(read, Range.exactly(0));
+      Stream<VectorSelector> ofAllRules =
+          context.rules().flatMap(each -> selectors(each.expression()));
+      if (needsFalse && ofAllRules.noneMatch(each -> seesLoss(each, read.metric(), states, lost))) {
         findings.add(
             "unknown-state",
             Effect.MISSES,
             read,
             known.remark() + ", and no other rule selects that",
-            findings.replacing(read, withUnknown(read, known.text("states"))));
+            findings.replacing(read, withUnknown(read, states.label())));
       }
     }
   }
@@ -52,16 +57,18 @@ final class UnknownStateCheck implements RuleLint.Check {
     return ExprTrees.walk(expression, VectorSelector.class);
   }
 
-  private static boolean seesLoss(VectorSelector read, String metric, KnownMetric known) {
-    List<String> sign = known.list("lost");
-    return read.metric().equals(metric)
-        ? selects(read, known, "unknown") || selects(read, known, "true")
-        : read.metric().equals(sign.get(0))
-            && Selectors.accepts(read.matchers(), sign.get(1), sign.get(2));
+  /** Whether a selector reads a series that changes when the object stops reporting. */
+  private static boolean seesLoss(
+      VectorSelector read, String conditionMetric, Trait.States states, Trait.LostContact lost) {
+    if (read.metric().equals(conditionMetric)) {
+      return selects(read, states, "unknown") || selects(read, states, "true");
+    }
+    return read.metric().equals(lost.metric())
+        && Selectors.accepts(read.matchers(), lost.label(), lost.value());
   }
 
-  private static boolean selects(VectorSelector read, KnownMetric known, String state) {
+  private static boolean selects(VectorSelector read, Trait.States states, String state) {
     return Selectors.accepts(read.matchers(), "condition", "Ready")
-        && Selectors.accepts(read.matchers(), known.text("states"), state);
+        && Selectors.accepts(read.matchers(), states.label(), state);
   }
 }
