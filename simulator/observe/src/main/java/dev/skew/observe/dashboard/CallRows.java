@@ -2,10 +2,14 @@ package dev.skew.observe.dashboard;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Builds the rows about calls that take more than a query and its limits. */
+/**
+ * Builds the dashboard rows about timeouts, circuit breakers and latency, each of which combines
+ * several queries.
+ */
 final class CallRows {
   /**
    * A timeout above this multiple of the recommendation only ties up resources. It gets a note but
@@ -18,6 +22,30 @@ final class CallRows {
 
   /** The position of the success rate among the queries of the summary and the outcomes. */
   private static final int SUCCEEDED = 2;
+
+  /** A timeout below this share of the recommendation is an alert instead of a warning. */
+  private static final double FAR_TOO_SHORT_RATIO = 0.5;
+
+  /** The states of Resilience4j. If instances differ, the first one that any has is shown. */
+  private enum BreakerState {
+    OPEN,
+    FORCED_OPEN,
+    HALF_OPEN,
+    DISABLED,
+    CLOSED;
+
+    boolean rejectsCalls() {
+      return this == OPEN || this == FORCED_OPEN || this == HALF_OPEN;
+    }
+
+    String labelValue() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    String text() {
+      return labelValue().replace('_', '-');
+    }
+  }
 
   private CallRows() {}
 
@@ -66,7 +94,7 @@ final class CallRows {
     }
     double ratio = timeout.value() / optimal.value();
     if (ratio < 1) {
-      Severity severity = ratio < 0.5 ? Severity.ALERT : Severity.WARN;
+      Severity severity = ratio < FAR_TOO_SHORT_RATIO ? Severity.ALERT : Severity.WARN;
       return new Row(
           path,
           List.of(timeout.with(severity), optimal),
@@ -83,24 +111,24 @@ final class CallRows {
     return rows;
   }
 
-  private static String state(Map<String, Figure> states, String breaker) {
-    for (String state : List.of("open", "forced_open", "half_open", "disabled")) {
-      if (states.containsKey(breaker + " " + state)) {
-        return state.replace('_', '-');
+  private static BreakerState state(Map<String, Figure> states, String breaker) {
+    for (BreakerState state : BreakerState.values()) {
+      if (states.containsKey(breaker + " " + state.labelValue())) {
+        return state;
       }
     }
-    return "closed";
+    return BreakerState.CLOSED;
   }
 
-  private static Row breaker(String name, String state, Figure failures) {
+  private static Row breaker(String name, BreakerState state, Figure failures) {
     Figure rate = failures.value() < 0 ? failures.withValue(Double.NaN) : failures; // too few calls
-    if (state.endsWith("open")) {
-      return new Row(name, List.of(rate.with(Severity.WARN)), state);
+    if (state.rejectsCalls()) {
+      return new Row(name, List.of(rate.with(Severity.WARN)), state.text());
     }
     if (rate.value() >= OPEN_THRESHOLD) {
-      return new Row(name, List.of(rate.with(Severity.ALERT)), state + ", should be open");
+      return new Row(name, List.of(rate.with(Severity.ALERT)), state.text() + ", should be open");
     }
-    return new Row(name, List.of(rate.isKnown() ? rate.with(Severity.OK) : rate), state);
+    return new Row(name, List.of(rate.isKnown() ? rate.with(Severity.OK) : rate), state.text());
   }
 
   /** Converts the cumulative buckets to one fraction per bucket. */

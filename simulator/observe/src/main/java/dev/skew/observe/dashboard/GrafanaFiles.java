@@ -21,6 +21,18 @@ public final class GrafanaFiles {
   private static final int WIDTH = 12;
   private static final int HEIGHT = 8;
 
+  /** A kind of marker on the time axis of all panels. */
+  private record Annotation(String name, String color, String query, String titleFormat) {}
+
+  private static final List<Annotation> CHANGES =
+      List.of(
+          new Annotation("Releases", "blue", ChangeMarkers.RELEASES, "{{app}} {{version}}"),
+          new Annotation(
+              "Configuration changes",
+              "purple",
+              ChangeMarkers.RECONFIGURATIONS,
+              "{{app}} configuration"));
+
   private GrafanaFiles() {}
 
   /** Takes the output directory. */
@@ -46,8 +58,7 @@ public final class GrafanaFiles {
     for (PanelDefinition each : file.panels()) {
       charts(each).forEach((title, chart) -> panels.add(panel(title, each, chart, panels.size())));
       if (each.type() == PanelDefinition.Type.CHANGES) {
-        annotate(dashboard, ChangeMarkers.RELEASES, true);
-        annotate(dashboard, ChangeMarkers.RECONFIGURATIONS, false);
+        CHANGES.forEach(annotation -> annotate(dashboard, annotation));
       }
     }
     return dashboard;
@@ -87,15 +98,15 @@ public final class GrafanaFiles {
     };
   }
 
-  private static void annotate(ObjectNode dashboard, String query, boolean isRelease) {
-    ObjectNode annotation = dashboard.withObject("/annotations").withArray("list").addObject();
-    annotation.put("name", isRelease ? "Releases" : "Configuration changes").put("enable", true);
-    annotation
-        .put("iconColor", isRelease ? "blue" : "purple")
-        .put("expr", query)
-        .put("step", "15s");
-    annotation.put("titleFormat", isRelease ? "{{app}} {{version}}" : "{{app}} configuration");
-    annotation.putObject("datasource").put("type", "prometheus").put("uid", "${datasource}");
+  private static void annotate(ObjectNode dashboard, Annotation annotation) {
+    ObjectNode node = dashboard.withObject("/annotations").withArray("list").addObject();
+    node.put("name", annotation.name())
+        .put("enable", true)
+        .put("iconColor", annotation.color())
+        .put("expr", annotation.query())
+        .put("step", "15s")
+        .put("titleFormat", annotation.titleFormat());
+    node.putObject("datasource").put("type", "prometheus").put("uid", "${datasource}");
   }
 
   private static ObjectNode panel(String title, PanelDefinition of, List<Query> chart, int index) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RequestTrace(String id, List<TraceSpan> spans) {
 
-  /** A loop of calls can have more. */
+  /** A trace is cut off here, because a loop of calls can produce any number of spans. */
   private static final int MAX_SPANS = 500;
 
   private static final Comparator<RequestTrace> NOTABILITY =
@@ -74,16 +74,25 @@ public record RequestTrace(String id, List<TraceSpan> spans) {
     return calls;
   }
 
-  /** The span that sent a call's response, or else the last one, which may have come too late. */
+  /**
+   * The span of the callee that belongs to a call. Requests that were simulated together can have
+   * ended differently there, so it is the last span that explains the outcome of the call.
+   */
   private static Optional<Span> answerTo(Span call) {
-    int code = call.outcome().code();
     return call.context().served().stream()
-        .filter(
-            each ->
-                code == 0 || (each.outcome().code() == code && each.endNanos() <= call.endNanos()))
-        .filter(
-            each -> code != 0 || each.endNanos() >= call.endNanos() || each.count() >= call.count())
+        .filter(served -> explains(served, call))
         .reduce((first, last) -> last);
+  }
+
+  private static boolean explains(Span served, Span call) {
+    boolean hasStatus = call.outcome().code() != 0;
+    if (hasStatus) {
+      return served.outcome().code() == call.outcome().code()
+          && served.endNanos() <= call.endNanos();
+    }
+    boolean cameTooLate = served.endNanos() >= call.endNanos();
+    boolean servedAllRequests = served.count() >= call.count();
+    return cameTooLate || servedAllRequests;
   }
 
   public TraceSpan root() {

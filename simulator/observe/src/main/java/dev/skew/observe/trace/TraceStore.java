@@ -15,10 +15,10 @@ import java.util.stream.StreamSupport;
 /** The spans of the latest requests that services have received, with the calls made for them. */
 public final class TraceStore {
 
-  /** The limit for spans of both kinds together. */
+  /** The limit for the spans of received requests and of their calls together. */
   public static final int MAX_SPANS = 40_000;
 
-  /** With its context and its place in a trail. */
+  /** The estimated memory of a span, including its context and its links to other spans. */
   private static final int SPAN_BYTES = 200;
 
   private final boolean isSearchable;
