@@ -31,6 +31,11 @@ final class LabelKinds {
     return is("application", label);
   }
 
+  /** Whether its value can be the name of a service. A namespace holds several. */
+  static boolean canNameService(String label) {
+    return isApplication(label) && !isNamespace(label);
+  }
+
   /** Whether one value stands for one service, unlike that of a team. */
   static boolean isIdentity(String label) {
     return isService(label) || is("workload", label);

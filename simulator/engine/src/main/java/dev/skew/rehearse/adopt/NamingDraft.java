@@ -51,7 +51,7 @@ final class NamingDraft {
     this.known = known;
     this.evidence = evidence;
     this.file = file;
-    this.system = known.system().map(each -> new OwnNames(each, known, refusals)).orElse(null);
+    this.system = known.system().map(each -> OwnNames.of(each, known, refusals)).orElse(null);
     trace.selections().forEach(each -> sources.put(each, sourcesOf(each, trace)));
     sources.values().removeIf(List::isEmpty);
     forEachSource(
@@ -82,11 +82,11 @@ final class NamingDraft {
       return sourceOf(use, trace).stream().toList();
     }
     if (known.of(use.metric()).isEmpty()) {
-      system.explainAbsence(use.metric());
+      system.missing().reportMetric(use.metric());
     }
     boolean isCustom =
         KnownSeries.isSkewsOwn(use.metric()) && known.binding(use.metric()).isEmpty();
-    return isCustom ? List.of() : system.sourcesOf(use, besides(use, trace));
+    return isCustom ? List.of() : system.sources().of(use, besides(use, trace));
   }
 
   /** Any program exports {@code up}, so without another hint it stands for the application. */
@@ -155,7 +155,7 @@ final class NamingDraft {
     } else if (isExported) {
       rename(source, use, label, wanted, examples);
     } else if (system != null) {
-      label(system, use, label, wanted, examples);
+      label(system.targetLabels(), use, label, wanted, examples);
     } else if (!wanted.accepts(naming.apply(examples.get(0).labels(), target).get(label))
         && (target.labels().has(label) || isTargetLabel(source, use, label))
         && !isDeclared(target, label)) {
@@ -165,7 +165,7 @@ final class NamingDraft {
 
   /** Labels the targets of one source of a system. */
   private void label(
-      OwnNames names,
+      OwnTargetLabels names,
       Selection use,
       String label,
       WantedValue wanted,
@@ -179,7 +179,7 @@ final class NamingDraft {
             .noneMatch(
                 each -> wanted.accepts(naming.apply(each.labels(), each.target()).get(label)))
         && (target.labels().has(label) || isTargetLabel(source, use, label))
-        && names.mayLabel(use, sources.getOrDefault(use, List.of()), label, wanted, target)) {
+        && names.mayAdopt(use, sources.getOrDefault(use, List.of()), label, wanted, target)) {
       addTargetStep(use, label, wanted, target);
     }
   }
@@ -280,7 +280,8 @@ final class NamingDraft {
         system == null
             ? Pattern.compile(listed.map(Subjects::subject).orElse(any))
             : system
-                .subject(use, sources.getOrDefault(use, List.of()), label, wanted, listed)
+                .exporterLabels()
+                .valuesToRename(use, sources.getOrDefault(use, List.of()), label, wanted, listed)
                 .orElse(null);
     if (subject == null) {
       return;

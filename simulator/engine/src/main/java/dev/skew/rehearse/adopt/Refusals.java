@@ -3,13 +3,13 @@ package dev.skew.rehearse.adopt;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.telemetry.LabelMatcher;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Why names that one alert selects were not adopted. */
 final class Refusals {
@@ -49,20 +49,22 @@ final class Refusals {
   }
 
   /**
-   * The missing name that keeps an alert from ever firing. Any other gap could be something that is
-   * only not simulated, and through which it fires.
+   * The missing name that keeps an alert from ever firing. Every gap of the alert must come from a
+   * missing name: any other could be a series that exists in production and fires the alert.
    */
   Optional<String> missingName(RuleCoverage coverage) {
     if (coverage.isTestable() || coverage.firesWithoutData()) {
       return Optional.empty();
     }
-    List<Optional<String>> causes = new ArrayList<>();
-    for (Gap gap : coverage.gaps()) {
-      causes.add(
-          gap.mismatches().stream()
-              .flatMap(each -> Optional.ofNullable(missing.get(each.matcher())).stream())
-              .findFirst());
-    }
-    return causes.isEmpty() || causes.contains(Optional.empty()) ? Optional.empty() : causes.get(0);
+    boolean explainsAll = coverage.gaps().stream().allMatch(gap -> missingNameIn(gap).isPresent());
+    return explainsAll
+        ? coverage.gaps().stream().findFirst().flatMap(this::missingNameIn)
+        : Optional.empty();
+  }
+
+  private Optional<String> missingNameIn(Gap gap) {
+    return gap.mismatches().stream()
+        .flatMap(mismatch -> Stream.ofNullable(missing.get(mismatch.matcher())))
+        .findFirst();
   }
 }

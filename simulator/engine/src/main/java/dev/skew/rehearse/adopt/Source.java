@@ -13,4 +13,8 @@ record Source(ScrapeJob job, String service) {
     boolean isService = ScrapeJob.ofServices().contains(target.job());
     return new Source(target.job(), isService ? target.service() : "");
   }
+
+  boolean isService() {
+    return !service.isEmpty();
+  }
 }

@@ -2,11 +2,12 @@ package dev.skew.rehearse.adopt;
 
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.monitor.Stack;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the stack of the application that a set of alerts is about. */
@@ -14,38 +15,47 @@ final class StackChoice {
 
   private StackChoice() {}
 
-  /**
-   * The stack that the most alerts show. Infrastructure has metrics such as {@code go_goroutines}
-   * too, so those count only if they are selected like a metric of the application.
-   */
+  /** The stack that the most alerts of the application show. The stronger sign breaks a tie. */
   static Optional<Stack.Match> of(List<AdoptedAlert> alerts) {
-    Set<LabelMatcher> ofApplication = new HashSet<>(); // never iterated
-    alerts.stream()
-        .filter(StackChoice::readsSignal)
-        .flatMap(StackChoice::names)
-        .forEach(ofApplication::add);
-    List<Set<String>> metrics =
-        alerts.stream()
-            .filter(
-                each ->
-                    readsSignal(each)
-                        || names(each).anyMatch(ofApplication::contains)
-                        || Stack.ALL.stream()
-                            .flatMap(stack -> stack.matchMetrics(each.metrics()).stream())
-                            .anyMatch(match -> match.strength() != Stack.Strength.SUGGESTS))
-            .map(AdoptedAlert::metrics)
-            .toList();
-    List<String> all = metrics.stream().flatMap(Set::stream).distinct().toList();
-    return Stack.ALL.stream()
-        .flatMap(each -> each.matchMetrics(all).stream())
+    List<AdoptedAlert> relevant = ofApplication(alerts);
+    List<String> metrics =
+        relevant.stream().flatMap(alert -> alert.metrics().stream()).distinct().toList();
+    Comparator<Stack.Match> byAlerts =
+        Comparator.comparingLong(match -> countShowing(match.stack(), relevant));
+    return matches(metrics)
         .filter(Stack.Match::isEnough)
-        .max(
-            Comparator.comparing(
-                    (Stack.Match match) ->
-                        metrics.stream()
-                            .filter(each -> match.stack().matchMetrics(each).isPresent())
-                            .count())
-                .thenComparing(Stack.Match::strength, Comparator.reverseOrder()));
+        .max(byAlerts.thenComparing(Stack.Match::strength, Comparator.reverseOrder()));
+  }
+
+  /**
+   * Infrastructure has metrics such as {@code go_goroutines} too, so an alert on those counts only
+   * if it selects the same name as an alert on a signal of the application.
+   */
+  private static List<AdoptedAlert> ofApplication(List<AdoptedAlert> alerts) {
+    Set<LabelMatcher> applicationNames =
+        alerts.stream()
+            .filter(StackChoice::readsSignal)
+            .flatMap(StackChoice::names)
+            .collect(Collectors.toSet()); // never iterated
+    return alerts.stream()
+        .filter(
+            alert ->
+                readsSignal(alert)
+                    || names(alert).anyMatch(applicationNames::contains)
+                    || hasUnambiguousSign(alert))
+        .toList();
+  }
+
+  private static boolean hasUnambiguousSign(AdoptedAlert alert) {
+    return matches(alert.metrics()).anyMatch(match -> match.strength() != Stack.Strength.SUGGESTS);
+  }
+
+  private static Stream<Stack.Match> matches(Collection<String> metrics) {
+    return Stack.ALL.stream().flatMap(stack -> stack.matchMetrics(metrics).stream());
+  }
+
+  private static long countShowing(Stack stack, List<AdoptedAlert> alerts) {
+    return alerts.stream().filter(alert -> stack.matchMetrics(alert.metrics()).isPresent()).count();
   }
 
   private static boolean readsSignal(AdoptedAlert alert) {

@@ -71,6 +71,11 @@ record Subjects(
         .findFirst();
   }
 
+  /** Whether its values end in a generated suffix, as the names of pods do. */
+  boolean hasSuffix() {
+    return subject.contains("(");
+  }
+
   boolean isTargetLabel() {
     return subject.equals("-");
   }

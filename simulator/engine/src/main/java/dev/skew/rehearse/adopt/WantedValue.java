@@ -32,6 +32,11 @@ record WantedValue(List<LabelMatcher> matchers) {
     return matchers.stream().allMatch(each -> each.matches(value));
   }
 
+  /** The matchers that ask for values, instead of excluding some. */
+  List<LabelMatcher> positiveMatchers() {
+    return matchers.stream().filter(each -> !each.isNegated()).toList();
+  }
+
   /** Also excludes the values that an expression matches. */
   WantedValue without(String label, String regex) {
     LabelMatcher excluded = LabelMatcher.of(LabelMatcher.Kind.NO_MATCH, label, regex);
