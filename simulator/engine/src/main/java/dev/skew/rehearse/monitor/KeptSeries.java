@@ -15,20 +15,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeptSeries implements Series {
 
-  /** The state of the history of all series of a run. */
+  /** Tracks whether the series of one run keep all the values of history that queries have read. */
   static final class PastValues {
-    private static final int MAX = 500_000;
+    private static final int MAX_KEPT = 500_000;
 
-    private int count;
+    private int kept;
+    private boolean isComplete = true;
 
-    /** Whether a value was read that is not kept. */
-    boolean hasGap;
+    boolean isComplete() {
+      return isComplete;
+    }
+
+    /** Makes room for a value. After the first one that does not fit, no more are kept. */
+    private boolean tryKeep() {
+      if (kept == MAX_KEPT) {
+        markIncomplete();
+      }
+      if (isComplete) {
+        kept++;
+      }
+      return isComplete;
+    }
+
+    private void markIncomplete() {
+      isComplete = false;
+    }
   }
 
   private final Labels labels;
   private final RegularPast.Times times;
   private final RegularPast past;
-  private final PastValues all;
+  private final PastValues ofRun;
   private final Map<Long, Double> pastValues = new HashMap<>(); // sorted for iteration
   private final byte[] packed;
 
@@ -38,15 +55,15 @@ final class KeptSeries implements Series {
   private @Nullable Samples unpacked;
 
   private KeptSeries(
-      Labels labels, RegularPast.Times times, boolean neverFalls, byte[] packed, PastValues all) {
+      Labels labels, RegularPast.Times times, boolean neverFalls, byte[] packed, PastValues ofRun) {
     this.labels = labels;
     this.times = times;
     this.past = new RegularPast(labels, times, this::pastValue, neverFalls);
     this.packed = packed;
-    this.all = all;
+    this.ofRun = ofRun;
   }
 
-  static KeptSeries of(Series series, PastValues all) {
+  static KeptSeries of(Series series, PastValues ofRun) {
     Samples samples = new Samples(128);
     series.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
     int count = samples.pastSize();
@@ -54,14 +71,14 @@ final class KeptSeries implements Series {
     RegularPast.Times times =
         new RegularPast.Times(first, count > 1 ? samples.millisAt(1) - first : 1, count);
     KeptSeries kept =
-        new KeptSeries(series.labels(), times, samples.risingSize() > 0, pack(samples), all);
+        new KeptSeries(series.labels(), times, samples.risingSize() > 0, pack(samples), ofRun);
     kept.original = count > 0 ? samples : null;
     return kept;
   }
 
-  static KeptSeries read(Labels labels, Packed.In in, PastValues all) {
+  static KeptSeries read(Labels labels, Packed.In in, PastValues ofRun) {
     RegularPast.Times times = new RegularPast.Times(in.number(), in.number(), in.count());
-    KeptSeries kept = new KeptSeries(labels, times, in.flag(), in.bytes(), all);
+    KeptSeries kept = new KeptSeries(labels, times, in.flag(), in.bytes(), ofRun);
     for (int left = in.count(); left > 0; left--) {
       kept.pastValues.put(in.number(), Double.longBitsToDouble(in.number()));
     }
@@ -77,7 +94,11 @@ final class KeptSeries implements Series {
         each -> out.number(each.getKey()).number(Double.doubleToRawLongBits(each.getValue())));
   }
 
-  /** A sample that repeats the interval and value of the one before it takes two bytes. */
+  /**
+   * Stores each interval and value as its XOR with the previous one, so that a repeated sample
+   * takes two bytes. The bytes of a value are reversed, because round numbers differ only in their
+   * high bytes, and {@link Packed} saves space on small numbers.
+   */
   private static byte[] pack(Samples samples) {
     Packed.Out out = new Packed.Out().number(samples.size() - samples.pastSize());
     long millis = 0;
@@ -117,9 +138,13 @@ final class KeptSeries implements Series {
     if (known != null) {
       return known;
     }
-    double value = original == null ? 0 : original.valueAt(past.countUpTo(atMillis) - 1);
-    all.hasGap |= original == null || ++all.count > PastValues.MAX;
-    if (!all.hasGap) {
+    if (original == null) {
+      // A stored run cannot compute the value. Its reader must discard the results.
+      ofRun.markIncomplete();
+      return 0;
+    }
+    double value = original.valueAt(past.countUpTo(atMillis) - 1);
+    if (ofRun.tryKeep()) {
       pastValues.put(atMillis, value);
     }
     return value;

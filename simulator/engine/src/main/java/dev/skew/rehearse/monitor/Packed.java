@@ -12,6 +12,12 @@ import java.util.function.Supplier;
 
 /** A compact encoding without versions or checks, for data that the same build reads again. */
 public final class Packed {
+  // Numbers are in LEB128: seven bits per byte, the lowest first, and a bit that says more follow.
+  private static final int BITS_PER_BYTE = 7;
+  private static final long VALUE_MASK = 0x7f;
+  private static final int MORE_FOLLOW = 0x80;
+  private static final int MAX_NUMBER_BYTES = 10;
+
   private Packed() {}
 
   /** Writes numbers with a variable length, and a repeated text as its index. */
@@ -21,12 +27,12 @@ public final class Packed {
     private int length;
 
     public Out number(long value) {
-      if (length + 10 > bytes.length) {
+      if (length + MAX_NUMBER_BYTES > bytes.length) {
         bytes = Arrays.copyOf(bytes, 2 * bytes.length);
       }
       long rest = value;
-      for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
-        bytes[length++] = (byte) (rest | 0x80);
+      for (; (rest & ~VALUE_MASK) != 0; rest >>>= BITS_PER_BYTE) {
+        bytes[length++] = (byte) (rest | MORE_FOLLOW);
       }
       bytes[length++] = (byte) rest;
       return this;
@@ -86,10 +92,10 @@ public final class Packed {
 
     public long number() {
       long value = 0;
-      for (int shift = 0; ; shift += 7) {
+      for (int shift = 0; ; shift += BITS_PER_BYTE) {
         byte next = bytes[position++];
-        value |= (long) (next & 0x7f) << shift;
-        if (next >= 0) {
+        value |= (next & VALUE_MASK) << shift;
+        if ((next & MORE_FOLLOW) == 0) {
           return value;
         }
       }

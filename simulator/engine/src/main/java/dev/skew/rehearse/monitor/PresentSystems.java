@@ -52,8 +52,8 @@ public final class PresentSystems {
   }
 
   /**
-   * The alerts to leave out of lists. There are none among rules that the user has chosen, who must
-   * learn that they cannot fire.
+   * The built-in alerts of absent systems, which lists leave out. A user's own rules are always
+   * listed, so that the user learns which of them cannot fire.
    */
   Set<String> absentAlerts(List<RuleGroup> requested) {
     if (!areBuiltIn(requested)) {
@@ -64,7 +64,10 @@ public final class PresentSystems {
     return names;
   }
 
-  /** With or without the names of the profile. A sandbox has parsed a copy of its own. */
+  /**
+   * Whether rules are the built-in ones, as written or adapted to the profile. Their expressions
+   * are compared, because a sandbox parses its own copy.
+   */
   private boolean areBuiltIn(List<RuleGroup> groups) {
     List<Expr> given = expressions(groups);
     return given.equals(expressions(scenario.model().rules()))

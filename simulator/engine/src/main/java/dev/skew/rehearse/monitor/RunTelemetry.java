@@ -33,7 +33,10 @@ import java.util.function.UnaryOperator;
  */
 public final class RunTelemetry implements ScrapedTarget.Index {
   private final RunRequest request;
+
+  /** For each metric that the run could have stored, whether the rules read it. */
   private final Map<String, Boolean> demand;
+
   private final long historyMillis;
   private final List<Labels> series = new ArrayList<>();
   private final Map<String, Map<Labels, KeptSeries>> byName = new TreeMap<>();
@@ -76,8 +79,9 @@ public final class RunTelemetry implements ScrapedTarget.Index {
   }
 
   /**
-   * Empty if the demand differs in a metric of the run. Even a smaller one can change the list of
-   * series, because exporters skip what nothing reads.
+   * Reads a stored run. Empty if the rules now read other metrics of that run than when it was
+   * stored. Even reading fewer can change the list of series, because exporters skip what nothing
+   * reads.
    */
   public static Optional<RunTelemetry> read(
       Packed.In in, RunRequest request, Predicate<String> demand) {
@@ -157,7 +161,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
    * stored run are wrong, and a new run is too large to store.
    */
   public boolean isComplete() {
-    return !pastValues.hasGap;
+    return pastValues.isComplete();
   }
 
   /** The scraped series, and those that the targets export only during a failure. */

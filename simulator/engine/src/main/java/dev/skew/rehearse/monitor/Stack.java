@@ -12,33 +12,30 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
  * The signs of a runtime, which {@code stacks.yaml} describes.
  *
  * @param healthPath empty unless its request metrics count the health checks
- * @param workers the default of its runtime
- * @param pool the same; 0 for no limit
+ * @param workers the default number of workers of the runtime
+ * @param pool the default size of its connection pool; 0 for no limit
  * @param signs the strongest first
- * @param sizes the patterns that find a stated number, by what it counts
  */
 public record Stack(
-    String runtime,
-    String healthPath,
-    int workers,
-    int pool,
-    List<Sign> signs,
-    Map<String, List<Pattern>> sizes) {
+    String runtime, String healthPath, int workers, int pool, List<Sign> signs, Sizes sizes) {
 
   public static final List<Stack> ALL = read();
 
   /** What a sign says, from the strongest to the weakest. */
   public enum Strength {
+    /** The application has another kind of server, whatever else it shows. */
     EXCLUDES,
+    /** Only this stack has the sign. */
     SHOWS,
+    /** This is the usual stack with the sign, and is chosen as an assumption. */
     SUGGESTS,
+    /** Many stacks have the sign, so none is chosen. */
     HINTS
   }
 
@@ -53,8 +50,12 @@ public record Stack(
   /** A pattern for the texts of one place. */
   public record Sign(Strength strength, Place place, Pattern pattern) {}
 
+  /** The patterns whose first group finds a size in a command, or in {@code NAME=value}. */
+  public record Sizes(List<Pattern> workers, List<Pattern> threads, List<Pattern> pool) {}
+
   /** A text that has a sign of a stack. */
   public record Match(Stack stack, Strength strength, Place place, String text) {
+    /** Whether the sign suffices to choose the stack. */
     public boolean isEnough() {
       return strength == Strength.SHOWS || strength == Strength.SUGGESTS;
     }
@@ -106,19 +107,23 @@ public record Stack(
         }
       }
     }
-    Map<String, List<Pattern>> sizes = new TreeMap<>();
-    for (String key : List.of("workers", "threads", "pool")) {
-      sizes.put(
-          key,
-          entry.itemsAt("sizes", key).stream().map(each -> Pattern.compile(each.text())).toList());
-    }
+    Sizes sizes =
+        new Sizes(
+            sizePatterns(entry, "workers"),
+            sizePatterns(entry, "threads"),
+            sizePatterns(entry, "pool"));
+    String pool = entry.textAt("pool");
     return new Stack(
         entry.textAt("runtime"),
         entry.textAt("health"),
         Integer.parseInt(entry.textAt("workers")),
-        Integer.parseInt("0" + entry.textAt("pool")),
+        pool.isEmpty() ? 0 : Integer.parseInt(pool),
         List.copyOf(signs),
         sizes);
+  }
+
+  private static List<Pattern> sizePatterns(YamlValue entry, String size) {
+    return entry.itemsAt("sizes", size).stream().map(each -> Pattern.compile(each.text())).toList();
   }
 
   private static String key(Enum<?> value) {

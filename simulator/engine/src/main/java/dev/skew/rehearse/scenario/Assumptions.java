@@ -1,8 +1,8 @@
 package dev.skew.rehearse.scenario;
 
+import dev.skew.kernel.text.Listing;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The text with which every result names the {@link Scenario#assumptions} that it rests on. */
 public final class Assumptions {
@@ -16,13 +16,9 @@ public final class Assumptions {
     return assumptions.stream().map(each -> each.replaceAll("[\\p{Cc}\\s]+", " ").strip()).toList();
   }
 
-  /** A blank line, the heading and a list; nothing if there are no assumptions. */
+  /** The assumptions as a section of a text report. */
   public static List<String> lines(List<String> assumptions) {
-    return assumptions.isEmpty()
-        ? List.of()
-        : Stream.concat(
-                Stream.of("", HEADING), sentences(assumptions).stream().map(each -> "  - " + each))
-            .toList();
+    return Listing.section(HEADING, sentences(assumptions));
   }
 
   /** The same as one paragraph of running text. */

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.simulation;
 
+import dev.skew.kernel.text.Listing;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
@@ -70,11 +71,8 @@ public final class SampleWarnings {
     return Stream.concat(one.warnings().stream(), other.warnings().stream()).distinct().toList();
   }
 
-  /** A blank line, the heading and a list; nothing if there are no warnings. */
+  /** The warnings as a section of a text report. */
   public static List<String> lines(List<String> warnings) {
-    return warnings.isEmpty()
-        ? List.of()
-        : Stream.concat(Stream.of("", HEADING), warnings.stream().map(each -> "  - " + each))
-            .toList();
+    return Listing.section(HEADING, warnings);
   }
 }

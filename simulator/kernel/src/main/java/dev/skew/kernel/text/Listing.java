@@ -1,7 +1,9 @@
 package dev.skew.kernel.text;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists of any length in a message. */
 public final class Listing {
@@ -11,5 +13,14 @@ public final class Listing {
   public static String of(Collection<?> items, int shown) {
     return items.stream().limit(shown).map(Object::toString).collect(Collectors.joining(", "))
         + (items.size() > shown ? " and " + (items.size() - shown) + " more" : "");
+  }
+
+  /** A blank line, a heading and a bulleted list; no lines if there are no items. */
+  public static List<String> section(String heading, List<String> items) {
+    if (items.isEmpty()) {
+      return List.of();
+    }
+    return Stream.concat(Stream.of("", heading), items.stream().map(item -> "  - " + item))
+        .toList();
   }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The text of a file of an incident, in whichever encoding it was saved.
@@ -15,19 +16,31 @@ import java.util.List;
  */
 public record DecodedText(String text, boolean isEncodingGuessed) {
 
+  /** The number of bytes by which a format is recognized. */
+  private static final int HEAD_BYTES = 8;
+
+  private static final List<String> UTF_16_MARKS = List.of("\u00ff\u00fe", "\u00fe\u00ff");
+
+  /** Latin text in UTF-16 has a zero in every other byte. */
+  private static final Pattern UNMARKED_UTF_16 = Pattern.compile("([^\0]\0){4}|(\0[^\0]){4}");
+
+  /** The first bytes of ZIP archives, which include office documents, and of PDF files. */
+  private static final List<String> BINARY_SIGNATURES = List.of("PK\3\4", "%PDF");
+
   /** Decodes UTF-8, UTF-16 or, as spreadsheets on Windows write it, Windows-1252. */
   public static DecodedText of(String name, byte[] bytes) throws BadFileException {
-    String head = new String(bytes, 0, Math.min(bytes.length, 8), StandardCharsets.ISO_8859_1);
+    String head =
+        new String(bytes, 0, Math.min(bytes.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
     DecodedText file;
-    if (head.startsWith("\u00ff\u00fe") || head.startsWith("\u00fe\u00ff")) {
+    if (UTF_16_MARKS.stream().anyMatch(head::startsWith)) {
       file = new DecodedText(new String(bytes, StandardCharsets.UTF_16), false);
-    } else if (head.matches("(?s)([^\0]\0){4}|(\0[^\0]){4}")) {
+    } else if (UNMARKED_UTF_16.matcher(head).matches()) {
       Charset order = bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
       file = new DecodedText(new String(bytes, order), false);
     } else {
       file = decodeBytes(bytes);
     }
-    if (head.startsWith("PK\3\4") || head.startsWith("%PDF") || file.text().indexOf(0) >= 0) {
+    if (BINARY_SIGNATURES.stream().anyMatch(head::startsWith) || file.text().indexOf(0) >= 0) {
       throw refusal(
           name,
           "is neither text nor a Slack export; save a spreadsheet as CSV or a document as HTML or text, and unpack any other archive");

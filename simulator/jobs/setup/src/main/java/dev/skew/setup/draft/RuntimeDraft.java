@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -118,16 +119,16 @@ record RuntimeDraft(
   }
 
   Optional<Integer> workers() {
-    return spring.flatMap(SpringSettings::workers).or(() -> stated("workers"));
+    return spring.flatMap(SpringSettings::workers).or(() -> stated(stack.sizes().workers()));
   }
 
   /** Of each worker. */
   Optional<Integer> threads() {
-    return stated("threads");
+    return stated(stack.sizes().threads());
   }
 
   Optional<Integer> pool() {
-    return spring.flatMap(SpringSettings::pool).or(() -> stated("pool"));
+    return spring.flatMap(SpringSettings::pool).or(() -> stated(stack.sizes().pool()));
   }
 
   /**
@@ -137,9 +138,9 @@ record RuntimeDraft(
     return spring.map(each -> each.serviceKeys(stack)).orElse(Map.of());
   }
 
-  /** A number that its settings state; the key is one of {@link Stack#sizes}. */
-  private Optional<Integer> stated(String key) {
-    return stack.sizes().getOrDefault(key, List.of()).stream()
+  /** The first number that one of some patterns finds in its settings. */
+  private Optional<Integer> stated(List<Pattern> patterns) {
+    return patterns.stream()
         .flatMap(pattern -> settings.stream().flatMap(each -> pattern.matcher(each).results()))
         .map(each -> each.group(1))
         .filter(digits -> digits.matches("[1-9]\\d{0,5}"))
