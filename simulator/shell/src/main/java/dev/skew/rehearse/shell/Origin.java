@@ -1,6 +1,7 @@
 package dev.skew.rehearse.shell;
 
 import dev.skew.world.topology.NodeId;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,16 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param address that of its pod; empty if the pod runs no server
  */
 public record Origin(@Nullable NodeId machine, String namespace, String address) {
-  /** The variable by which the programs in a pod inherit it. */
+  /** Passes the origin to the programs in a pod, as {@code MACHINE/NAMESPACE/ADDRESS}. */
   public static final String VARIABLE = "SKEW_POD";
 
   public static Origin of(Hosts hosts, Call call) {
     String[] parts = call.variable(VARIABLE, "").split("/", -1);
-    return hosts
-        .resolve(parts[0])
-        .filter(node -> parts.length == 3)
-        .map(node -> new Origin(node, parts[1], parts[2]))
-        .orElseGet(() -> new Origin(call.host(), "", ""));
+    Optional<NodeId> machine = parts.length == 3 ? hosts.resolve(parts[0]) : Optional.empty();
+    return machine.isPresent()
+        ? new Origin(machine.get(), parts[1], parts[2])
+        : new Origin(call.host(), "", "");
   }
 
   public boolean isPod() {

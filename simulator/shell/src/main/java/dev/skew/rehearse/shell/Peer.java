@@ -46,7 +46,8 @@ public record Peer(
   }
 
   /**
-   * A line for a refused connection if a usual port is open, because it would look like an outage.
+   * A line that names an open port, so that a connection to a wrong port does not look like an
+   * outage. Empty if none of the usual ports is open.
    */
   public String portHint() {
     return IntStream.of(80, 8080)

@@ -179,8 +179,8 @@ final class Curl {
   /** Retries a transient failure, by default after a delay that doubles from one second. */
   private Turn finish(int index, ShellAnswer before, int failures, Transfer result) {
     boolean isTransient =
-        result.exitCode() == 28
-            || (result.exitCode() == 7 && args.has("--retry-connrefused"))
+        result.exit().isTimeout()
+            || (result.exit() == CurlExit.REFUSED && args.has("--retry-connrefused"))
             || (result.response() != null && TRANSIENT.contains(result.response().status()));
     if (isTransient && failures < retries) {
       long seconds =
@@ -201,12 +201,14 @@ final class Curl {
     if (!args.has("-g") && text.replace("[]", "").matches("(?s).*(?<!\\\\)[\\[{].*")) {
       return then.apply(
           Transfer.failure(
-              3, "URL globbing is not supported; use -g, or -G with --data-urlencode"));
+              CurlExit.MALFORMED_URL,
+              "URL globbing is not supported; use -g, or -G with --data-urlencode"));
     }
     Url url =
         Url.parse(args.has("-g") ? text : text.replaceAll("\\\\(?=[\\[\\]{}])", "")).orElse(null);
     if (url == null) {
-      return then.apply(Transfer.failure(3, "URL using bad/illegal format or missing URL"));
+      return then.apply(
+          Transfer.failure(CurlExit.MALFORMED_URL, "URL using bad/illegal format or missing URL"));
     }
     Peer peer = peer(url).orElse(null);
     if (peer != null) {
@@ -232,13 +234,15 @@ final class Curl {
     if (!url.scheme().matches("https?")) {
       return Optional.of(
           Transfer.failure(
-              1, "Protocol \"" + url.scheme() + "\" is not supported in this simulation"));
+              CurlExit.UNSUPPORTED_PROTOCOL,
+              "Protocol \"" + url.scheme() + "\" is not supported in this simulation"));
     }
 
     return web.isOtherProtocol(url)
         ? Optional.of(
             Transfer.failure(
-                2, "port " + url.port() + " is not supported in this simulation; see man curl"))
+                CurlExit.NOT_SIMULATED,
+                "port " + url.port() + " is not supported in this simulation; see man curl"))
         : Optional.empty();
   }
 
@@ -246,16 +250,18 @@ final class Curl {
   private Optional<Transfer> connect(Url url) {
     return switch (web.connect(url)) {
       case UNKNOWN_HOST ->
-          Optional.of(Transfer.failure(6, "Could not resolve host: " + url.host()));
+          Optional.of(
+              Transfer.failure(CurlExit.UNKNOWN_HOST, "Could not resolve host: " + url.host()));
       case REFUSED -> Optional.of(Transfer.refused(url));
-      case SILENT -> Optional.of(timeout("Connection", 0));
-      case UNANSWERED -> Optional.of(timeout("Operation", 0).connected(addressOf(url), 0, 0));
+      case SILENT -> Optional.of(timeout(Transfer.Phase.CONNECTION, 0));
+      case UNANSWERED ->
+          Optional.of(timeout(Transfer.Phase.OPERATION, 0).connected(addressOf(url), 0, 0));
       case OPEN -> handshake(url).map(failure -> failure.connected(addressOf(url), 0, 0));
     };
   }
 
-  private Transfer timeout(String what, long waitedNanos) {
-    return Transfer.timeout(what, timeoutNanos, waitedNanos);
+  private Transfer timeout(Transfer.Phase phase, long waitedNanos) {
+    return Transfer.timeout(phase, timeoutNanos, waitedNanos);
   }
 
   /** A certificate that the scenario does not declare is valid. */
@@ -270,17 +276,23 @@ final class Curl {
     }
     HttpService.Certificate certificate = web.certificate(url).orElse(null);
     if (certificate == null || url.port() == 80) {
-      return Optional.of(Transfer.failure(35, "error:0A00010B:SSL routines::wrong version number"));
+      return Optional.of(
+          Transfer.failure(
+              CurlExit.TLS_HANDSHAKE, "error:0A00010B:SSL routines::wrong version number"));
     }
     if (args.has("-k")) {
       return Optional.empty();
     }
     String authority = args.value("--cacert", "");
     if (!authority.isEmpty() && session.files().find(call, authority).isEmpty()) {
-      return Optional.of(Transfer.failure(77, "error setting certificate file: " + authority));
+      return Optional.of(
+          Transfer.failure(CurlExit.BAD_CA_FILE, "error setting certificate file: " + authority));
     }
     return problem(url, certificate)
-        .map(each -> Transfer.failure(60, "SSL certificate problem: " + each.text()));
+        .map(
+            each ->
+                Transfer.failure(
+                    CurlExit.BAD_CERTIFICATE, "SSL certificate problem: " + each.text()));
   }
 
   /** Why OpenSSL rejects a certificate. */
@@ -351,7 +363,7 @@ final class Curl {
   private Turn exchange(Url url, Function<Transfer, Turn> then) {
     long nanos = web.roundTripNanos(url) * (url.isTls() ? 3 : 2);
     if (args.has("-m") && nanos > timeoutNanos) {
-      return then.apply(timeout("Operation", 0));
+      return then.apply(timeout(Transfer.Phase.OPERATION, 0));
     }
     long start = session.hosts().premises().nowNanos();
     return web.request(
@@ -362,7 +374,7 @@ final class Curl {
           long waited = session.hosts().premises().nowNanos() - start;
           return then.apply(
               args.has("-m") && nanos + waited > timeoutNanos
-                  ? timeout("Operation", waited)
+                  ? timeout(Transfer.Phase.OPERATION, waited)
                   : result(url, response.orElse(null), nanos, waited));
         });
   }
@@ -370,7 +382,7 @@ final class Curl {
   private Transfer result(Url url, @Nullable Response response, long nanos, long waitedNanos) {
     if (response == null) {
       return Transfer.failure(
-          2,
+          CurlExit.NOT_SIMULATED,
           "%s %s is not supported in this simulation; see man curl"
               .formatted(method(), url.path()));
     }
@@ -400,7 +412,8 @@ final class Curl {
       }
     }
     // Unsupported features are reported even with -s, or they would look like an outage.
-    if (result.exitCode() != 0 && (!args.has("-s") || args.has("-S") || result.exitCode() <= 3)) {
+    if (result.exitCode() != 0
+        && (!args.has("-s") || args.has("-S") || result.exit().isUnsupported())) {
       errors += "curl: (" + result.exitCode() + ") " + result.error() + "\n";
     }
     if (result.response() != null

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A transfer from a site, a service or a pod.
@@ -30,6 +31,8 @@ record PeerTransfer(
   private static final long DEFAULT_LIMIT_NANOS = 5 * SimTime.MINUTE;
 
   /**
+   * Looks up the peer, connects to it and sends a request.
+   *
    * @param handshake gives the failure of the TLS handshake, if any
    */
   Turn run(String method, Supplier<Optional<Transfer>> handshake, Function<Transfer, Turn> then) {
@@ -42,60 +45,73 @@ record PeerTransfer(
     }
     NodeId to = peer.listener(hosts, url.port()).orElse(null);
     if (to == null) {
-      return then.apply(Transfer.failure(7, Transfer.refused(url).error() + peer.portHint()));
+      return then.apply(
+          Transfer.failure(CurlExit.REFUSED, Transfer.refused(url).error() + peer.portHint()));
     }
     NodeId from = peer.source(hosts, origin);
     return connect(
-        to,
-        0,
-        (roundTripNanos, waitedNanos) -> {
-          String own = hosts.addressOf(to);
-          String address = peer.addresses().contains(own) ? own : peer.addresses().get(0);
-          long tlsNanos = url.isTls() ? roundTripNanos : 0;
-          Function<Transfer, Turn> end =
-              result ->
-                  then.apply(result.connected(address, waitedNanos + roundTripNanos, tlsNanos));
-          Duration left =
-              Duration.ofMillis(
-                  Math.max(1, (limit() - waitedNanos - tlsNanos) / SimTime.MILLISECOND));
-          return handshake
-              .get()
-              .or(this::withoutRequest)
-              .map(result -> end.apply(result.taking(roundTripNanos + tlsNanos, waitedNanos)))
-              .orElseGet(
-                  () ->
-                      hosts
-                          .applications()
-                          .orElseThrow()
-                          .send(
-                              new Applications.Request(from, to, method, url.path(), left),
-                              reply ->
-                                  end.apply(
-                                      result(reply)
-                                          .taking(tlsNanos, waitedNanos + reply.elapsedNanos()))));
-        },
-        then);
+        from, to, 0, connection -> exchange(connection, method, handshake.get(), then), then);
   }
 
-  /** The continuation of a connection attempt that has succeeded. */
-  @FunctionalInterface
-  private interface Connected {
-    Turn run(long roundTripNanos, long waitedNanos);
+  /**
+   * An open TCP connection.
+   *
+   * @param from null for the bastion
+   * @param waitedNanos the time that lost attempts took
+   */
+  private record Connection(
+      @Nullable NodeId from, NodeId to, long roundTripNanos, long waitedNanos) {}
+
+  /** Sends the request, unless the handshake failed or the answer is known without it. */
+  private Turn exchange(
+      Connection connection,
+      String method,
+      Optional<Transfer> handshakeFailure,
+      Function<Transfer, Turn> then) {
+    long waitedNanos = connection.waitedNanos();
+    long tlsNanos = url.isTls() ? connection.roundTripNanos() : 0;
+    long openNanos = waitedNanos + connection.roundTripNanos();
+    String address = addressOf(connection.to());
+    Function<Transfer, Turn> finish =
+        result -> then.apply(result.connected(address, openNanos, tlsNanos));
+
+    Optional<Transfer> early = handshakeFailure.or(this::withoutRequest);
+    if (early.isPresent()) {
+      return finish.apply(early.get().taking(connection.roundTripNanos() + tlsNanos, waitedNanos));
+    }
+    long leftMillis = Math.max(1, (limit() - waitedNanos - tlsNanos) / SimTime.MILLISECOND);
+    Applications.Request request =
+        new Applications.Request(
+            connection.from(), connection.to(), method, url.path(), Duration.ofMillis(leftMillis));
+    Applications applications = hosts.applications().orElseThrow();
+    return applications.send(
+        request,
+        reply -> finish.apply(result(reply).taking(tlsNanos, waitedNanos + reply.elapsedNanos())));
+  }
+
+  /** Behind a virtual address, the client does not see that of the listener. */
+  private String addressOf(NodeId listener) {
+    String own = hosts.addressOf(listener);
+    return peer.addresses().contains(own) ? own : peer.addresses().get(0);
   }
 
   /** Repeats a lost SYN after 1, 2, 4 and more seconds. */
   private Turn connect(
-      NodeId to, long waitedNanos, Connected next, Function<Transfer, Turn> failed) {
+      @Nullable NodeId from,
+      NodeId to,
+      long waitedNanos,
+      Function<Connection, Turn> next,
+      Function<Transfer, Turn> failed) {
     long limit = connectLimitNanos > 0 ? connectLimitNanos : Curl.DEFAULT_NANOS;
-    OptionalLong echo = hosts.echoNanos(peer.source(hosts, origin), to);
+    OptionalLong echo = hosts.echoNanos(from, to);
     if (echo.isPresent() && waitedNanos + echo.getAsLong() < limit) {
-      return next.run(echo.getAsLong(), waitedNanos);
+      return next.apply(new Connection(from, to, echo.getAsLong(), waitedNanos));
     }
     long pause = waitedNanos + SimTime.SECOND;
     return waitedNanos + pause >= limit
-        ? failed.apply(Transfer.timeout("Connection", limit, waitedNanos))
+        ? failed.apply(Transfer.timeout(Transfer.Phase.CONNECTION, limit, waitedNanos))
         : new Turn.Sleep(
-            Duration.ofNanos(pause), () -> connect(to, waitedNanos + pause, next, failed));
+            Duration.ofNanos(pause), () -> connect(from, to, waitedNanos + pause, next, failed));
   }
 
   private long limit() {
@@ -105,8 +121,9 @@ record PeerTransfer(
   private Transfer unresolved(NameResolution.Failure failure) {
     long nanos = failure == NameResolution.Failure.TIMEOUT ? LOOKUP_NANOS : 0;
     return connectLimitNanos > 0 && connectLimitNanos < nanos
-        ? Transfer.timeout("Resolving", connectLimitNanos, 0)
-        : Transfer.failure(6, "Could not resolve host: " + url.host()).taking(nanos, 0);
+        ? Transfer.timeout(Transfer.Phase.LOOKUP, connectLimitNanos, 0)
+        : Transfer.failure(CurlExit.UNKNOWN_HOST, "Could not resolve host: " + url.host())
+            .taking(nanos, 0);
   }
 
   /** An ingress with a certificate redirects to HTTPS, as ingress-nginx does by default. */
@@ -114,7 +131,7 @@ record PeerTransfer(
     if (hosts.applications().isEmpty() || (url.path().equals("/metrics") && !peer.isPublic())) {
       return Optional.of(
           Transfer.failure(
-              2,
+              CurlExit.NOT_SIMULATED,
               url.path()
                   + " of "
                   + url.host()
@@ -130,11 +147,12 @@ record PeerTransfer(
     return switch (reply.end()) {
       case ANSWERED -> Transfer.of(reply.response());
       case REFUSED -> Transfer.refused(url);
-      case CLOSED -> Transfer.failure(52, "Empty reply from server");
+      case CLOSED -> Transfer.failure(CurlExit.EMPTY_REPLY, "Empty reply from server");
       case TIMEOUT ->
           Transfer.failure(
-              28, Transfer.timeout("Operation", limit(), 0).error() + " with 0 bytes received");
-      case NOT_SENT -> Transfer.failure(2, reply.response().body());
+              CurlExit.TIMEOUT,
+              Transfer.Phase.OPERATION.timeoutMessage(limit()) + " with 0 bytes received");
+      case NOT_SENT -> Transfer.failure(CurlExit.NOT_SIMULATED, reply.response().body());
     };
   }
 }

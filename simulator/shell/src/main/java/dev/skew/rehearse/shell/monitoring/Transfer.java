@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Transfer(
     @Nullable Response response,
-    int exitCode,
+    CurlExit exit,
     String error,
     long nanos,
     long waitedNanos,
@@ -37,33 +37,53 @@ record Transfer(
                   + " remote_port http_version scheme method size_header speed_download")
               .split(" "));
 
-  static Transfer failure(int exitCode, String error) {
-    return new Transfer(null, exitCode, error, 0, 0, "", 0, 0);
+  /** The step of a transfer that a timeout interrupts. */
+  enum Phase {
+    LOOKUP("Resolving", CurlExit.LOOKUP_TIMEOUT),
+    CONNECTION("Connection", CurlExit.TIMEOUT),
+    OPERATION("Operation", CurlExit.TIMEOUT);
+
+    private final String word;
+    private final CurlExit exit;
+
+    Phase(String word, CurlExit exit) {
+      this.word = word;
+      this.exit = exit;
+    }
+
+    String timeoutMessage(long limitNanos) {
+      return word + " timed out after " + limitNanos / SimTime.MILLISECOND + " milliseconds";
+    }
+  }
+
+  static Transfer failure(CurlExit exit, String error) {
+    return new Transfer(null, exit, error, 0, 0, "", 0, 0);
   }
 
   static Transfer refused(Url url) {
     return failure(
-        7, "Failed to connect to %s port %d: Connection refused".formatted(url.host(), url.port()));
+        CurlExit.REFUSED,
+        "Failed to connect to %s port %d: Connection refused".formatted(url.host(), url.port()));
   }
 
-  static Transfer timeout(String what, long limitNanos, long waitedNanos) {
-    String error = what + " timed out after " + limitNanos / SimTime.MILLISECOND + " milliseconds";
-    return failure(28, error).taking(Math.max(0, limitNanos - waitedNanos), waitedNanos);
+  static Transfer timeout(Phase phase, long limitNanos, long waitedNanos) {
+    return failure(phase.exit, phase.timeoutMessage(limitNanos))
+        .taking(Math.max(0, limitNanos - waitedNanos), waitedNanos);
   }
 
   static Transfer of(Response response) {
-    return new Transfer(response, 0, "", 0, 0, "", 0, 0);
+    return new Transfer(response, CurlExit.OK, "", 0, 0, "", 0, 0);
   }
 
   Transfer taking(long delayNanos, long passedNanos) {
     return new Transfer(
-        response, exitCode, error, delayNanos, passedNanos, address, connectNanos, readyNanos);
+        response, exit, error, delayNanos, passedNanos, address, connectNanos, readyNanos);
   }
 
   Transfer connected(String to, long openNanos, long tlsNanos) {
     return new Transfer(
         response,
-        exitCode,
+        exit,
         error,
         nanos,
         waitedNanos,
@@ -78,7 +98,7 @@ record Transfer(
         ? this
         : new Transfer(
             response,
-            22,
+            CurlExit.HTTP_ERROR,
             "The requested URL returned error: " + response.status(),
             nanos,
             waitedNanos,
@@ -92,13 +112,18 @@ record Transfer(
     return response != null && response.status() == 308;
   }
 
+  int exitCode() {
+    return exit.code();
+  }
+
   long totalNanos() {
     return nanos + waitedNanos;
   }
 
   /** Whether the connection, with its TLS handshake, was ready for a request. */
   private boolean isReady() {
-    return response != null || (!address.isEmpty() && (exitCode == 28 || exitCode == 52));
+    return response != null
+        || (!address.isEmpty() && (exit.isTimeout() || exit == CurlExit.EMPTY_REPLY));
   }
 
   private int size() {
@@ -128,12 +153,11 @@ record Transfer(
    */
   String dialogue(Url url, String method, String tried, String tls) {
     String to = address.isEmpty() ? tried : address;
-    boolean isSimulated = exitCode == 0 || exitCode > 3;
-    boolean isResolved = exitCode != 6 && !error.startsWith("Resolving");
+    boolean isSimulated = !exit.isUnsupported();
     StringBuilder text = new StringBuilder();
-    if (isSimulated && isResolved && !to.isEmpty()) {
+    if (isSimulated && !exit.isFailedLookup() && !to.isEmpty()) {
       text.append("*   Trying %s:%d...\n".formatted(to, url.port()));
-      if (exitCode == 7) {
+      if (exit == CurlExit.REFUSED) {
         text.append(
             "* connect to %s port %d failed: Connection refused\n".formatted(to, url.port()));
       } else if (!address.isEmpty()) {
@@ -145,7 +169,7 @@ record Transfer(
       }
     }
     text.append(response == null ? "" : headers(url).replaceAll("(?m)^", "< "));
-    return text + (isSimulated && exitCode != 0 ? "* " + error + "\n" : "");
+    return text + (isSimulated && exit != CurlExit.OK ? "* " + error + "\n" : "");
   }
 
   /**
@@ -196,7 +220,7 @@ record Transfer(
       case "speed_download" ->
           Long.toString(totalNanos() == 0 ? 0 : size() * SimTime.SECOND / totalNanos());
       case "content_type" -> response == null ? "" : response.contentType();
-      case "exitcode" -> Integer.toString(exitCode);
+      case "exitcode" -> Integer.toString(exit.code());
       case "errormsg" -> error;
       default -> typed;
     };

@@ -29,24 +29,35 @@ final class Wget {
     if (args.operands().size() != 1 || !(args.has("-O") || args.has("--spider"))) {
       throw args.error("expected one URL, and -O FILE, -O- or --spider");
     }
+    Call curl = call.withWords(curlArguments(args));
+    return Curl.OPTIONS
+        .run(curl, parsed -> Curl.run(session, call, parsed))
+        .andThen(answer -> Turn.done(asWget(answer)));
+  }
+
+  private static List<String> curlArguments(Arguments args) {
     List<String> words =
         new ArrayList<>(List.of("-sSfL", "-m", args.value("-T", "0"), "--url", args.operand(0)));
     String file = args.value("-O", "/dev/null");
-    words.addAll(file.equals("-") ? List.of() : List.of("-o", file));
-    words.addAll(args.has("-S") ? List.of("-v") : List.of());
-    words.addAll(args.has("--no-check-certificate") ? List.of("-k") : List.of());
-    return Curl.OPTIONS
-        .run(call.withWords(words), parsed -> Curl.run(session, call, parsed))
-        .andThen(
-            answer -> {
-              String errors =
-                  answer
-                      .err()
-                      .replaceAll("curl: (\\(\\d+\\) )?", "wget: ")
-                      .replaceAll("(?m)^[*>].*\n", "")
-                      .replaceAll("(?m)^<", " ");
-              return Turn.done(
-                  new ShellAnswer(answer.out(), errors, Math.min(1, answer.exitCode())));
-            });
+    if (!file.equals("-")) {
+      words.addAll(List.of("-o", file));
+    }
+    if (args.has("-S")) {
+      words.add("-v");
+    }
+    if (args.has("--no-check-certificate")) {
+      words.add("-k");
+    }
+    return words;
+  }
+
+  /** Of the verbose output of curl, wget shows only the headers of the response, indented. */
+  private static ShellAnswer asWget(ShellAnswer curl) {
+    String errors =
+        curl.err()
+            .replaceAll("curl: (\\(\\d+\\) )?", "wget: ")
+            .replaceAll("(?m)^[*>].*\n", "")
+            .replaceAll("(?m)^<", " ");
+    return new ShellAnswer(curl.out(), errors, curl.exitCode() == 0 ? 0 : 1);
   }
 }
