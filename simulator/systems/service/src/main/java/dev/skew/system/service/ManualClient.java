@@ -2,10 +2,7 @@ package dev.skew.system.service;
 
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.scenario.Topology;
-import dev.skew.rehearse.shell.Applications;
 import dev.skew.rehearse.shell.Applications.End;
-import dev.skew.rehearse.shell.HttpService.Response;
-import dev.skew.rehearse.shell.Outcome;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.spi.ActiveFault;
@@ -20,23 +17,20 @@ import dev.skew.world.service.Status;
 import dev.skew.world.topology.NodeId;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Sends the requests of operators, from an address of its own on each machine. */
 final class ManualClient {
-  private static final Pattern ANSWER =
-      Pattern.compile("(?:(\\d{3})( from the proxy)?|(refused|closed|timeout)) after (\\d+)us");
 
   private final ServiceDeployment services;
   private final Cluster cluster;
   private final Map<NodeId, NodeId> addresses = new HashMap<>(); // by machine; never iterated
   private final Map<Long, Pending> pending = new TreeMap<>();
   private long lastId;
+
+  private record Instance(NodeId id, Kind kind) {}
 
   private record Pending(
       ActiveFault<ManualRequest> command, NodeId from, NodeId to, Kind kind, long sentNanos) {}
@@ -46,58 +40,56 @@ final class ManualClient {
     this.cluster = cluster;
   }
 
-  /** Reads the answer to a command. The bodies of applications are not simulated. */
-  static Applications.Reply replyOf(Outcome outcome) {
-    Matcher answer = ANSWER.matcher(outcome.said());
-    if (!answer.matches()) {
-      String reason = outcome.isDone() ? "the run has ended" : outcome.said();
-      return new Applications.Reply(End.NOT_SENT, Response.text(0, reason), 0);
-    }
-    int status = answer.group(1) == null ? 0 : Integer.parseInt(answer.group(1));
-    return new Applications.Reply(
-        status > 0 ? End.ANSWERED : End.valueOf(answer.group(3).toUpperCase(Locale.ROOT)),
-        answer.group(2) == null ? new Response(status, "", "") : Response.ofProxy(status),
-        Long.parseLong(answer.group(4)) * 1_000);
-  }
-
   void send(ActiveFault<ManualRequest> command) {
     ManualRequest request = command.fault();
-    Optional<NodeId> source =
-        cluster.scenario().topology().nodes().stream()
-            .map(each -> each.id())
-            .filter(each -> each.name().equals(request.from()))
-            .findFirst();
+    Optional<NodeId> source = machineNamed(request.from());
     if (source.isEmpty() && !request.from().isEmpty()) {
       command.answer(false, Reason.verbatim(request.from() + " is not a node"));
       return;
     }
+    Instance instance = instanceNamed(request.to()).orElse(null);
+    if (instance == null) {
+      command.answer(false, Reason.verbatim(request.to() + " runs no simulated HTTP server"));
+      return;
+    }
+    NodeId machine = source.orElse(cluster.guests().machineOf(instance.id()));
+    NodeId from = addresses.computeIfAbsent(machine, this::attach);
+    start(new Pending(command, from, instance.id(), instance.kind(), cluster.queue().nowNanos()));
+  }
+
+  private Optional<NodeId> machineNamed(String name) {
+    return cluster.scenario().topology().nodes().stream()
+        .map(Topology.Node::id)
+        .filter(id -> id.name().equals(name))
+        .findFirst();
+  }
+
+  private Optional<Instance> instanceNamed(String name) {
     for (ServiceSettings service : services.configured().services()) {
-      for (NodeId to : services.instancesOf(service.name())) {
-        if (to.name().equals(request.to())) {
-          NodeId from =
-              addresses.computeIfAbsent(
-                  source.orElse(cluster.guests().machineOf(to)), this::attach);
-          Kind kind = services.configured().application().kindOf(service.name());
-          send(new Pending(command, from, to, kind, cluster.queue().nowNanos()));
-          return;
+      for (NodeId id : services.instancesOf(service.name())) {
+        if (id.name().equals(name)) {
+          return Optional.of(
+              new Instance(id, services.configured().application().kindOf(service.name())));
         }
       }
     }
-    command.answer(false, Reason.verbatim(request.to() + " runs no simulated HTTP server"));
+    return Optional.empty();
   }
 
-  private void send(Pending call) {
+  private void start(Pending call) {
     long id = ++lastId;
     pending.put(id, call);
     if (call.kind() instanceof Kind.Cache || call.kind() instanceof Kind.MessageQueue) {
-      end(id, "closed"); // they do not speak HTTP
+      end(id, ManualResult.CLOSED); // they do not speak HTTP
       return;
     }
     ManualRequest request = call.command().fault();
     cluster
         .queue()
         .schedule(
-            call.sentNanos() + request.timeout().toNanos(), payload -> end(id, "timeout"), null);
+            call.sentNanos() + request.timeout().toNanos(),
+            payload -> end(id, ManualResult.TIMEOUT),
+            null);
     String endpoint = request.endpoint().replaceFirst("^HEAD ", "GET ");
     ServiceRequest headers = ServiceRequest.manual(!endpoint.startsWith("GET "));
     Envelope envelope = new Envelope(Envelope.Purpose.REQUEST, endpoint, 1);
@@ -110,7 +102,7 @@ final class ManualClient {
             new ServiceMessage.Call(id, headers, 1, 0, envelope));
   }
 
-  private void end(long id, String result) {
+  private void end(long id, ManualResult result) {
     Pending call = pending.remove(id);
     if (call == null) {
       return;
@@ -118,11 +110,9 @@ final class ManualClient {
     if (idsOf(call.from(), call.to()).isEmpty()) {
       cluster.network().abandon(call.from(), call.to(), Channel.SERVICE_REQUEST);
     }
-    long micros = (cluster.queue().nowNanos() - call.sentNanos()) / 1_000;
+    long elapsedNanos = cluster.queue().nowNanos() - call.sentNanos();
     call.command()
-        .answer(
-            Character.isDigit(result.charAt(0)),
-            Reason.verbatim(result + " after " + micros + "us"));
+        .answer(result.end() == End.ANSWERED, Reason.verbatim(result.answer(elapsedNanos)));
   }
 
   private List<Long> idsOf(NodeId from, NodeId to) {
@@ -132,13 +122,21 @@ final class ManualClient {
         .toList();
   }
 
+  /** A reply without an HTTP status stands for a connection that the server closed. */
+  private static ManualResult resultOf(Pending call, ServiceMessage.Reply reply) {
+    return reply.code() < 100
+        ? ManualResult.CLOSED
+        : new ManualResult(End.ANSWERED, reply.code(), isFromProxy(call, reply));
+  }
+
   /** An ingress generates the response if it has no route, or if its backend gave none. */
-  private static String resultOf(Pending call, ServiceMessage.Reply reply) {
-    boolean isOwn =
-        call.kind() instanceof Kind.Ingress ingress
-            && (ingress.routeOf(call.command().fault().path()).isEmpty()
-                || (reply.status() == Status.ERROR && reply.code() >= 502 && reply.code() <= 504));
-    return reply.code() < 100 ? "closed" : reply.code() + (isOwn ? " from the proxy" : "");
+  private static boolean isFromProxy(Pending call, ServiceMessage.Reply reply) {
+    if (!(call.kind() instanceof Kind.Ingress ingress)) {
+      return false;
+    }
+    boolean isGatewayError =
+        reply.status() == Status.ERROR && reply.code() >= 502 && reply.code() <= 504;
+    return isGatewayError || ingress.routeOf(call.command().fault().path()).isEmpty();
   }
 
   private NodeId attach(NodeId machine) {
@@ -170,7 +168,7 @@ final class ManualClient {
 
     @Override
     public void onDisconnect(NodeId peer, Channel channel) {
-      idsOf(self, peer).forEach(id -> end(id, "closed"));
+      idsOf(self, peer).forEach(id -> end(id, ManualResult.CLOSED));
     }
 
     /** Without a link, nothing refuses the connection, and the request runs into its timeout. */
@@ -179,7 +177,7 @@ final class ManualClient {
       if (message instanceof ServiceMessage.Call call
           && cluster.network().canReach(peer, self)
           && cluster.network().canReach(self, peer)) {
-        end(call.id(), "refused");
+        end(call.id(), ManualResult.REFUSED);
       }
     }
   }

@@ -50,18 +50,12 @@ record ServiceHosts(
     for (Map.Entry<String, String> each : services.sites().ingresses().entrySet()) {
       Site site = services.site(each.getKey()).orElseThrow();
       if (name.equals(each.getKey()) || name.equals(site.address())) {
-        List<NodeId> instances =
-            Optional.ofNullable(services.pods().endpoints(each.getValue()))
-                .orElseGet(
-                    () ->
-                        services.instancesOf(each.getValue()).stream()
-                            .filter(cluster::isUp)
-                            .toList());
+        List<NodeId> instances = servingInstances(each.getValue());
         return Optional.of(
             new Peer(
                 each.getKey(),
                 List.of(site.address()),
-                site.lookupFailure().filter(failure -> !name.equals(site.address())),
+                name.equals(site.address()) ? Optional.empty() : site.lookupFailure(),
                 port -> port == 80 || port == 443 ? instances : List.of(),
                 true,
                 Optional.empty()));
@@ -70,17 +64,16 @@ record ServiceHosts(
     return Optional.empty();
   }
 
-  /** A service or a data store has the addresses of all its machines, and an instance its own. */
+  /** The ready pods of an ingress or, if it runs on machines, those that are up. */
+  private List<NodeId> servingInstances(String ingress) {
+    List<NodeId> readyPods = services.pods().endpoints(ingress);
+    return readyPods != null
+        ? readyPods
+        : services.instancesOf(ingress).stream().filter(cluster::isUp).toList();
+  }
+
   private Optional<Peer> machines(Hosts hosts, String name) {
-    String service = new ServiceScope(services.configured()).hosts().get(name);
-    List<NodeId> nodes =
-        service == null
-            ? cluster.withRole(ServiceSystem.ROLE).stream()
-                .filter(each -> each.name().equals(name))
-                .toList()
-            : services.configured().instancesOf(service).isEmpty()
-                ? cluster.withRole(service)
-                : services.pods().has(service) ? List.of() : services.instancesOf(service);
+    List<NodeId> nodes = machinesNamed(name);
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -91,15 +84,37 @@ record ServiceHosts(
                 port -> nodes.stream().filter(node -> listens(hosts, node, port)).toList()));
   }
 
-  /** A machine that is off refuses nothing, and the ports of a provider are not simulated. */
+  /**
+   * The name of a service or a data store stands for all its machines, and that of an instance for
+   * one.
+   */
+  private List<NodeId> machinesNamed(String name) {
+    String service = new ServiceScope(services.configured()).hosts().get(name);
+    if (service == null) {
+      return cluster.withRole(ServiceSystem.ROLE).stream()
+          .filter(node -> node.name().equals(name))
+          .toList();
+    }
+    boolean isDataStore = services.configured().instancesOf(service).isEmpty();
+    if (isDataStore) {
+      return cluster.withRole(service);
+    }
+    // The system that runs pods resolves their names.
+    return services.pods().has(service) ? List.of() : services.instancesOf(service);
+  }
+
+  /** False if the machine refuses a connection to the port. */
   private static boolean listens(Hosts hosts, NodeId node, int port) {
     Hosts.Reach reach = hosts.reach(null, node);
+    if (reach == Hosts.Reach.SILENT) {
+      return true; // A machine that is off refuses nothing, so the connection times out.
+    }
     ToolProvider system = ToolProvider.of(hosts.machine(node));
     var units = system.units(hosts, node).values();
-    if (reach == Hosts.Reach.SILENT || !units.isEmpty()) {
-      return reach == Hosts.Reach.SILENT
-          || units.stream().flatMap(List::stream).anyMatch(each -> each.ports().contains(port));
+    if (!units.isEmpty()) {
+      return units.stream().flatMap(List::stream).anyMatch(each -> each.ports().contains(port));
     }
+    // The ports of an external provider are not simulated, so all are open.
     return reach == Hosts.Reach.ANSWERS
         && (hosts.premises().isExternal(node)
             || system.listenPorts().contains(port)
@@ -121,6 +136,6 @@ record ServiceHosts(
       return then.apply(
           new Reply(End.NOT_SENT, Response.text(0, String.valueOf(e.getMessage())), 0));
     }
-    return Acts.of(ChaosLine.chaos(command), outcome -> then.apply(ManualClient.replyOf(outcome)));
+    return Acts.of(ChaosLine.chaos(command), outcome -> then.apply(ManualResult.replyOf(outcome)));
   }
 }

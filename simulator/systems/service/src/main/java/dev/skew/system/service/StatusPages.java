@@ -27,6 +27,11 @@ final class StatusPages {
   private static final int MIN_LAG_SECONDS = 120;
   private static final int MAX_LAG_SECONDS = 360;
 
+  // A provider does not report a smaller disturbance.
+  private static final double MIN_SLOWDOWN_FACTOR = 2;
+  private static final double MIN_FAILED_SHARE = 0.05;
+
+  /** From the mildest to the worst. */
   private enum Impact {
     NONE("none", "All Systems Operational", ""),
     SLOW("minor", "Minor Service Outage", "Increased latency"),
@@ -57,6 +62,14 @@ final class StatusPages {
       this.impact = impact;
       this.postedNanos = postedNanos;
     }
+
+    boolean isEndedBy(FaultEvent.Cleared event) {
+      return cause.entry().equals(event.entry()) && cause.command().equals(event.command());
+    }
+
+    boolean isShownAt(long nanos) {
+      return postedNanos <= nanos && nanos < resolvedNanos;
+    }
   }
 
   private final Cluster cluster;
@@ -82,15 +95,12 @@ final class StatusPages {
   }
 
   private void onEnded(long atNanos, FaultEvent.Cleared event) {
-    incidents.stream()
-        .filter(
-            each ->
-                each.cause.entry().equals(event.entry())
-                    && each.cause.command().equals(event.command()))
-        .forEach(
-            each ->
-                each.resolvedNanos =
-                    Math.min(each.resolvedNanos, atNanos + lagNanos(each.provider, "end")));
+    for (Incident incident : incidents) {
+      if (incident.isEndedBy(event)) {
+        long resolvedNanos = atNanos + lagNanos(incident.provider, "end");
+        incident.resolvedNanos = Math.min(incident.resolvedNanos, resolvedNanos);
+      }
+    }
   }
 
   private long lagNanos(String provider, String edge) {
@@ -103,25 +113,32 @@ final class StatusPages {
     return (MIN_LAG_SECONDS + spread) * SimTime.SECOND;
   }
 
-  /** A provider blames client errors on its customer, and does not report a small disturbance. */
   private Impact impactOn(String provider, FaultEvent.Injected event) {
     Fault fault = event.command().fault();
     if (fault instanceof ServiceFault.Slow slow && slow.service().equals(provider)) {
-      return slow.factor() >= 2 ? Impact.SLOW : Impact.NONE;
+      return slow.factor() >= MIN_SLOWDOWN_FACTOR ? Impact.SLOW : Impact.NONE;
     }
     if (fault instanceof ServiceFault.Fail fail && fail.service().equals(provider)) {
-      return fail.status() / 100 == 4 || fail.share() < 0.05
-          ? Impact.NONE
-          : fail.share() < 1 ? Impact.ERRORS : Impact.DOWN;
+      return impactOf(fail);
     }
     List<NodeId> nodes = services.graph().instancesOf(provider);
     boolean isStopped =
         (fault instanceof NodeFault.Crash || fault instanceof NodeFault.Pause)
             && FaultTypes.of(fault).staysActive(event.command())
             && nodes.stream().anyMatch(event.nodes()::contains);
-    return !isStopped
-        ? Impact.NONE
-        : event.nodes().containsAll(nodes) ? Impact.DOWN : Impact.ERRORS;
+    if (!isStopped) {
+      return Impact.NONE;
+    }
+    return event.nodes().containsAll(nodes) ? Impact.DOWN : Impact.ERRORS;
+  }
+
+  /** A provider blames client errors on its customer. */
+  private static Impact impactOf(ServiceFault.Fail fail) {
+    boolean isClientError = fail.status() / 100 == 4;
+    if (isClientError || fail.share() < MIN_FAILED_SHARE) {
+      return Impact.NONE;
+    }
+    return fail.share() < 1 ? Impact.ERRORS : Impact.DOWN;
   }
 
   Optional<Peer> peer(String name) {
@@ -140,40 +157,62 @@ final class StatusPages {
     long now = cluster.queue().nowNanos();
     List<Incident> open =
         incidents.stream()
-            .filter(
-                each ->
-                    each.provider.equals(provider)
-                        && each.postedNanos <= now
-                        && now < each.resolvedNanos)
+            .filter(incident -> incident.provider.equals(provider) && incident.isShownAt(now))
             .toList();
-    Impact worst =
-        open.stream().map(each -> each.impact).max(Comparator.naturalOrder()).orElse(Impact.NONE);
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.putObject("page").put("name", provider).put("url", "https://" + host);
-    json.putObject("status")
-        .put("indicator", worst.indicator)
-        .put("description", worst.description);
-    ArrayNode list = json.putArray("incidents");
-    StringBuilder html =
-        new StringBuilder(
-            "<h1>%s status</h1>\n<h2>%s</h2>\n".formatted(provider, worst.description));
-    for (Incident each : open) {
-      String posted =
-          cluster.scenario().start().plusSeconds(each.postedNanos / SimTime.SECOND).toString();
-      list.addObject()
-          .put("name", each.impact.title)
-          .put("status", "investigating")
-          .put("impact", each.impact.indicator)
-          .put("created_at", posted)
-          .putNull("resolved_at");
-      html.append("<p>%s: Investigating. Posted %s</p>\n".formatted(each.impact.title, posted));
-    }
     return switch (path) {
-      case "/" -> new Response(200, "text/html; charset=utf-8", html.toString());
-      case "/api/v2/status.json" -> Response.json(200, json.retain("page", "status") + "\n");
-      case "/api/v2/incidents/unresolved.json" ->
-          Response.json(200, json.retain("page", "incidents") + "\n");
+      case "/" -> frontPage(provider, open);
+      case "/api/v2/status.json" -> status(document(provider, host), worstOf(open));
+      case "/api/v2/incidents/unresolved.json" -> unresolved(document(provider, host), open);
       default -> Response.NOT_FOUND;
     };
+  }
+
+  private Response frontPage(String provider, List<Incident> open) {
+    StringBuilder html = new StringBuilder();
+    html.append("<h1>%s status</h1>\n<h2>%s</h2>\n".formatted(provider, worstOf(open).description));
+    for (Incident incident : open) {
+      html.append(
+          "<p>%s: Investigating. Posted %s</p>\n"
+              .formatted(incident.impact.title, postedAt(incident)));
+    }
+    return new Response(200, "text/html; charset=utf-8", html.toString());
+  }
+
+  /** The part that all JSON responses share. */
+  private static ObjectNode document(String provider, String host) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.putObject("page").put("name", provider).put("url", "https://" + host);
+    return json;
+  }
+
+  private static Response status(ObjectNode json, Impact impact) {
+    json.putObject("status")
+        .put("indicator", impact.indicator)
+        .put("description", impact.description);
+    return Response.json(200, json + "\n");
+  }
+
+  private Response unresolved(ObjectNode json, List<Incident> open) {
+    ArrayNode list = json.putArray("incidents");
+    for (Incident incident : open) {
+      list.addObject()
+          .put("name", incident.impact.title)
+          .put("status", "investigating")
+          .put("impact", incident.impact.indicator)
+          .put("created_at", postedAt(incident))
+          .putNull("resolved_at");
+    }
+    return Response.json(200, json + "\n");
+  }
+
+  private static Impact worstOf(List<Incident> open) {
+    return open.stream()
+        .map(incident -> incident.impact)
+        .max(Comparator.naturalOrder())
+        .orElse(Impact.NONE);
+  }
+
+  private String postedAt(Incident incident) {
+    return cluster.scenario().start().plusSeconds(incident.postedNanos / SimTime.SECOND).toString();
   }
 }

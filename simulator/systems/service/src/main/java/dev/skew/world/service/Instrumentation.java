@@ -18,7 +18,10 @@ final class Instrumentation {
 
   final Span.Context received;
 
-  /** The finished calls of the requests that are being continued at this moment. */
+  /**
+   * The calls made so far for the requests that the job is now handling; null for none. The
+   * requests of a sampled job can take different paths, each with its own trail.
+   */
   @Nullable Trail trail;
 
   private final ServiceContext context;
@@ -46,7 +49,9 @@ final class Instrumentation {
         : null;
   }
 
-  /** Reports the response to some requests, which was measured from a time on. */
+  /**
+   * Reports the span of some requests that get their response now. It began at {@code fromNanos}.
+   */
   void onResponse(int count, Result result, long fromNanos) {
     String named = job.endpoint == null ? job.call.envelope().endpoint() : job.endpoint.name();
     String endpoint = named.isEmpty() ? (method(job.isWrite()) + " " + job.handler).strip() : named;
@@ -76,11 +81,7 @@ final class Instrumentation {
   void onCallEnded(
       OutgoingCall call, Span.Context passed, long fromNanos, Result result, String detail) {
     Span.Type type = typeOf(call.dependency);
-    boolean isHttp = type == Span.Type.CALL && result.isResponse();
-    String error =
-        isHttp || result.status() == Status.OK
-            ? ""
-            : result.isResponse() ? "error" : result.cause();
+
     long elapsedNanos = context.nowNanos() - fromNanos;
     String named = call.envelope.endpoint();
     Span span =
@@ -95,12 +96,23 @@ final class Instrumentation {
             context.nowNanos(),
             context.wallNanos() - elapsedNanos,
             elapsedNanos,
-            new Span.Outcome(isHttp ? result.code() : 0, error, detail),
+            outcomeOf(type, result, detail),
             call.count(),
             call.number,
             passed,
             null);
     call.trail = Trail.of(span, call.trail);
+  }
+
+  /** Only an HTTP response has a status code. Any other failure is named by an error. */
+  private static Span.Outcome outcomeOf(Span.Type type, Result result, String detail) {
+    if (type == Span.Type.CALL && result.isResponse()) {
+      return new Span.Outcome(result.code(), "", detail);
+    }
+    if (result.status() == Status.OK) {
+      return new Span.Outcome(0, "", detail);
+    }
+    return new Span.Outcome(0, result.isResponse() ? "error" : result.cause(), detail);
   }
 
   private Span.Type typeOf(Dependency dependency) {
@@ -126,7 +138,10 @@ final class Instrumentation {
     trail = outer;
   }
 
-  /** Joins the trails of parallel calls. */
+  /**
+   * Joins the trails of parallel calls. Each branch can succeed for some requests and fail for
+   * others. A failed request shows the branch that failed last, and those that never succeeded.
+   */
   final class Parallel {
     private final @Nullable Trail[] succeeded;
     private final @Nullable Trail[] failed;

@@ -8,11 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 
-/** How much a change matters to the users of an application. */
+/**
+ * How much a change in the metrics of one service matters to the users of an application. Users are
+ * taken to see what the entry service shows.
+ */
 final class Weights {
-  /** This part of a change counts even if the entry does not show it, as there can be others. */
+  /**
+   * This part of a change counts even if the entry does not show it, because an application can
+   * have other entries.
+   */
   private static final double MIN_SHOWN = 0.1;
 
   /** The entry confirms a change that accounts for a rise of this part of its level. */
@@ -20,6 +25,23 @@ final class Weights {
 
   /** Fewer failures per minute count only if the entry shows them. */
   private static final double FEW_FAILURES = 3;
+
+  /** A rate or a use of resources is negligible if comparable ones are this many times as high. */
+  private static final double NEGLIGIBLE_FACTOR = 10;
+
+  // The standard errors by which a change must stand out, with and without the entry's
+  // confirmation.
+  private static final double CONFIRMED_DEVIATIONS = 2;
+  private static final double UNCONFIRMED_DEVIATIONS = 3;
+
+  // The smallest values that matter, each in the unit of its quantity.
+  private static final double LATENCY_FLOOR = 0.001;
+  private static final double ERROR_SHARE_FLOOR = 0.005;
+  private static final double OTHER_FLOOR = 0.2;
+  private static final double UTILIZATION_FLOOR = 0.01;
+
+  /** For a resource in any other unit, it only prevents a division by zero. */
+  private static final double RESOURCE_FLOOR = 1e-9;
 
   private final List<Measured> series;
   private final Map<Measured, Double> medians = new HashMap<>(); // never iterated
@@ -38,15 +60,25 @@ final class Weights {
         rates.put(each.service(), each.curve().values().average().orElse(0));
       }
     }
+    entry = findEntry(calls);
+  }
+
+  private String findEntry(Calls calls) {
     List<String> all = series.stream().map(Measured::service).distinct().toList();
-    List<String> roots = all.stream().filter(each -> !calls.isCalled(each, all)).toList();
-    ToDoubleFunction<String> rate = each -> rates.getOrDefault(each, rates.isEmpty() ? 1.0 : 0.0);
-    double busy = roots.stream().mapToDouble(rate).max().orElse(0) / 10;
-    Comparator<String> order =
+    List<String> roots = all.stream().filter(service -> !calls.isCalled(service, all)).toList();
+    double minRate =
+        roots.stream().mapToDouble(this::rateOrDefault).max().orElse(0) / NEGLIGIBLE_FACTOR;
+    Comparator<String> likelihood =
         Comparator.comparing(calls::contains)
-            .thenComparingDouble(each -> rate.applyAsDouble(each) * latency(each))
-            .thenComparingDouble(rate);
-    entry = roots.stream().filter(each -> !(rate(each) < busy)).max(order).orElse("");
+            .thenComparingDouble(service -> rateOrDefault(service) * latency(service))
+            .thenComparingDouble(this::rateOrDefault);
+    Predicate<String> isKnownToBeQuiet = service -> rate(service) < minRate;
+    return roots.stream().filter(isKnownToBeQuiet.negate()).max(likelihood).orElse("");
+  }
+
+  /** If no traffic was recorded at all, the services count as equally busy. */
+  private double rateOrDefault(String service) {
+    return rates.getOrDefault(service, rates.isEmpty() ? 1.0 : 0.0);
   }
 
   /** The first series of a service with such a quantity. */
@@ -69,16 +101,26 @@ final class Weights {
   double floor(Measured measured) {
     Quantity quantity = measured.quantity();
     if (quantity.isResource()) {
-      double[] peers =
-          series.stream()
-              .filter(each -> each.quantity() == quantity && each.unit().equals(measured.unit()))
-              .mapToDouble(medians::get)
-              .sorted()
-              .toArray();
-      return Math.max(
-          measured.unit().matches("cores|%") ? 0.01 : 1e-9, peers[(peers.length - 1) / 2] / 10);
+      double least = measured.unit().matches("cores|%") ? UTILIZATION_FLOOR : RESOURCE_FLOOR;
+      return Math.max(least, medianOfPeers(measured) / NEGLIGIBLE_FACTOR);
     }
-    return quantity.isLatency() ? 0.001 : quantity == Quantity.ERRORS ? 0.005 : 0.2;
+    if (quantity.isLatency()) {
+      return LATENCY_FLOOR;
+    }
+    return quantity == Quantity.ERRORS ? ERROR_SHARE_FLOOR : OTHER_FLOOR;
+  }
+
+  /** The typical level of all series with the same quantity and unit. */
+  private double medianOfPeers(Measured measured) {
+    double[] peers =
+        series.stream()
+            .filter(
+                each ->
+                    each.quantity() == measured.quantity() && each.unit().equals(measured.unit()))
+            .mapToDouble(medians::get)
+            .sorted()
+            .toArray();
+    return peers[(peers.length - 1) / 2];
   }
 
   /** What a quantity of a service did during a change, or else the change itself. */
@@ -102,30 +144,51 @@ final class Weights {
   }
 
   /**
-   * The geometric mean of its strength and of the strength that it accounts for at the entry. Along
-   * a chain of calls only the first differs, and it is highest at the origin.
+   * The geometric mean of the strength of a change and of the strength that it accounts for at the
+   * entry. Along a chain of calls only the first differs, and it is highest at the origin.
    */
   double score(Change change) {
-    Change seen = during(additive(change), entry, additive(change).quantity());
-    double passed = passedOn(change, entry);
-    double shown = Math.min(passed, seen.rise() * Math.signum(change.rise()));
-    double part = StrictMath.log1p(Math.max(MIN_SHOWN * passed, shown) / seen.base());
-    return change.quantity().isResource() ? change.strength() : Math.sqrt(change.strength() * part);
+    if (change.quantity().isResource()) {
+      return change.strength();
+    }
+    Change atEntry = atEntry(change);
+    double expectedRise = passedOn(change, entry);
+    double shownRise = Math.min(expectedRise, atEntry.rise() * Math.signum(change.rise()));
+    double strengthAtEntry =
+        StrictMath.log1p(Math.max(MIN_SHOWN * expectedRise, shownRise) / atEntry.base());
+    return Math.sqrt(change.strength() * strengthAtEntry);
   }
 
-  /** Whether it is more than noise. A change that the entry confirms needs less evidence. */
+  /** What the entry showed during a change. If it lacks that quantity, the change itself. */
+  private Change atEntry(Change change) {
+    Change additive = additive(change);
+    return during(additive, entry, additive.quantity());
+  }
+
+  /** Whether a change is more than noise. One that the entry confirms needs less evidence. */
   boolean isReal(Change change) {
-    double rate = rate(change.service());
-    if (Double.isNaN(rate) || !change.isSymptom()) {
-      return !change.isSymptom() || change.isLarge();
+    if (!change.isSymptom()) {
+      return true;
     }
-    double passed = passedOn(change, entry);
-    Change seen = during(additive(change), entry, additive(change).quantity());
-    boolean isShown =
-        seen.rise() >= passed / 2 && Math.min(passed, seen.rise()) >= MIN_CONFIRMED * seen.base();
-    boolean isFew = change.quantity().isError() && 60 * rate * change.rise() < FEW_FAILURES;
-    boolean isClear = change.isLarge() && change.deviations(Change.MIN_FACTOR, rate) >= 3;
-    boolean isConfirmed = isShown && !seen.service().equals(change.service());
-    return isConfirmed ? change.deviations(1, rate) >= 2 : isClear && (isShown || !isFew);
+    double rate = rate(change.service());
+    if (Double.isNaN(rate)) {
+      return change.isLarge();
+    }
+    Change atEntry = atEntry(change);
+    boolean reachesUsers = shows(atEntry, passedOn(change, entry));
+    if (reachesUsers && !atEntry.service().equals(change.service())) {
+      return change.deviations(1, rate) >= CONFIRMED_DEVIATIONS;
+    }
+    boolean hasFewFailures =
+        change.quantity().isError() && 60 * rate * change.rise() < FEW_FAILURES;
+    boolean isClear =
+        change.isLarge() && change.deviations(Change.MIN_FACTOR, rate) >= UNCONFIRMED_DEVIATIONS;
+    return isClear && (reachesUsers || !hasFewFailures);
+  }
+
+  /** Whether the entry shows at least half of an expected rise, and that rise matters there. */
+  private static boolean shows(Change atEntry, double expectedRise) {
+    return atEntry.rise() >= expectedRise / 2
+        && Math.min(expectedRise, atEntry.rise()) >= MIN_CONFIRMED * atEntry.base();
   }
 }
