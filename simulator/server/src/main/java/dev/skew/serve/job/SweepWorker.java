@@ -1,25 +1,21 @@
 package dev.skew.serve.job;
 
 import dev.skew.alerts.ledger.ConflictCounter;
-import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
-import dev.skew.rehearse.simulation.AlertHistory;
-import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.runs.result.FinishedRun;
-import dev.skew.runs.result.RunJson;
+import dev.skew.runs.SeedJob;
+import dev.skew.runs.SeedReport;
+import dev.skew.runs.SeedRequest;
 import dev.skew.serve.sandbox.MonitoringFiles;
 import dev.skew.serve.sandbox.PeerMessage;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -36,8 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
-  private static final long SLICE_NANOS = 4_000_000;
-  private static final long STEP_NANOS = 100 * SimTime.MILLISECOND;
+  private static final Duration SLICE = Duration.ofMillis(4);
 
   sealed interface Command {}
 
@@ -47,6 +42,8 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
   private record SweepListing(Receptionist.Listing listing) implements Command {}
 
+  private record Running(SeedJob.Sliced run, ConflictCounter conflicts) {}
+
   private enum Slice implements Command {
     NEXT
   }
@@ -54,9 +51,8 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
   /** At most one per sweep; the first is running. */
   private final Deque<Work> queue = new ArrayDeque<>();
 
-  private @Nullable Run run;
-  private ConflictCounter tally = new ConflictCounter();
-  private long startNanos;
+  /** The run of the first work in the queue, once it has started. */
+  private @Nullable Running running;
 
   static Behavior<Command> create() {
     return Behaviors.setup(SweepWorker::new);
@@ -102,20 +98,15 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
 
   private Behavior<Command> onSlice() {
     Work work = queue.element();
-    Run current = run == null ? startRun(work) : run;
-    run = current;
-    for (long until = System.nanoTime() + SLICE_NANOS;
-        !current.isFinished() && System.nanoTime() < until; ) {
-      current.advanceTo(current.nowNanos() + STEP_NANOS);
-    }
-    if (current.isFinished()) {
-      Report report = current.report();
-      boolean isComplete = report.virtualNanos() >= current.endNanos();
-      current.close();
-      run = null;
+    Running current = running == null ? start(work) : running;
+    running = current;
+    Optional<SeedReport> report = current.run.advanceFor(SLICE);
+    if (report.isPresent()) {
+      current.run.close();
+      running = null;
       queue.remove();
-      work.replyTo()
-          .tell(new SweepCoordinator.Done(getContext().getSelf(), result(report, isComplete)));
+      SeedRun result = SeedRun.of(report.get(), current.conflicts);
+      work.replyTo().tell(new SweepCoordinator.Done(getContext().getSelf(), result));
     }
     if (!queue.isEmpty()) {
       getContext().getSelf().tell(Slice.NEXT);
@@ -123,36 +114,28 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
     return this;
   }
 
-  private Run startRun(Work work) {
-    startNanos = System.nanoTime();
-    tally = new ConflictCounter();
+  private static Running start(Work work) {
+    ConflictCounter conflicts = new ConflictCounter();
+    return new Running(SeedJob.start(request(work), conflicts, System::nanoTime), conflicts);
+  }
+
+  private static SeedRequest request(Work work) {
     try {
       Workload workload = work.workload();
       MonitoringFiles files = workload.monitoring();
       Scenario scenario =
           files.applyTo(
               ScenarioReader.read(workload.file(), workload.text(), Model.of(workload.model())));
-      return Run.begin(
-          RunRequest.of(scenario, work.seed()),
-          files.equals(MonitoringFiles.NONE)
-              ? tally
-              : new Listeners(List.of(tally, files.read(scenario).alerting())));
+      return SeedRequest.inSweep(
+          RunRequest.of(scenario, work.seed()), files.read(scenario).alerting());
     } catch (ScenarioException | BadFileException e) {
       throw new IllegalStateException("the sweep's scenario is invalid", e);
     }
   }
 
-  private SeedRun result(Report report, boolean isComplete) {
-    FinishedRun finished =
-        new FinishedRun(report, System.nanoTime() - startNanos, AlertHistory.NONE);
-    String text = JsonText.object(json -> RunJson.write(json, finished));
-    return new SeedRun(
-        report.seed(), finished.passed(), text + "\n", isComplete ? tally.counts(report) : null);
-  }
-
   private Behavior<Command> onStop() {
-    if (run != null) {
-      run.close();
+    if (running != null) {
+      running.run.close();
     }
     return this;
   }

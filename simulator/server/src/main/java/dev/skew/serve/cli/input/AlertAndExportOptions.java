@@ -4,25 +4,22 @@ import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.RulePack;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.monitor.RuleErrors;
 import dev.skew.rehearse.scenario.Expectation.Probe;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.runs.SeedRequest;
+import dev.skew.runs.SeedRequest.Detail;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.RuleFiles;
-import dev.skew.runs.report.AlertWarnings;
-import dev.skew.runs.report.RunOverview;
-import dev.skew.runs.report.UserImpact;
 import dev.skew.runs.result.DisplayText;
-import dev.skew.runs.result.FinishedRun;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.setup.project.Project;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
@@ -57,18 +54,25 @@ public final class AlertAndExportOptions {
   private RuleFiles ruleFiles = RuleFiles.NONE;
   private AlertingConfig config = AlertingConfig.of(List.of());
 
-  /** Creates the run's monitoring system, if an option requires one. Call {@link #read} first. */
-  public Optional<Monitoring> createMonitoring(RunRequest request) {
+  /**
+   * The request for a single run, with the details that the options need. Call {@link #read} first.
+   */
+  public SeedRequest singleRun(RunRequest run, boolean needsOverview) {
+    Set<Detail> details = EnumSet.noneOf(Detail.class);
     for (Export each : exports) {
       if (!alerts && each.format() == Export.Format.PROMTOOL) {
         throw new BadInputException("--export promtool requires --alerts");
       }
       each.requireWritable();
+      details.add(Detail.TELEMETRY);
     }
-
-    return enablingOption().isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Monitoring(request, alerts ? config.rules() : List.of()));
+    if (alerts) {
+      details.add(Detail.ALERTS);
+    }
+    if (needsOverview) {
+      details.add(Detail.OVERVIEW);
+    }
+    return new SeedRequest(run, config, hasRules(), details);
   }
 
   /**
@@ -148,27 +152,6 @@ public final class AlertAndExportOptions {
             && measure.type() == Measure.LONGEST_UNPAGED_OUTAGE);
   }
 
-  /** Warnings about the user's own files, for a run with {@code --alerts}. */
-  public Optional<AlertWarnings> warnings(Monitoring monitoring) {
-    return alerts && (hasRules() || hasRouting())
-        ? Optional.of(new AlertWarnings(monitoring, config, new RuleErrors(monitoring), hasRules()))
-        : Optional.empty();
-  }
-
-  /** An overview with the alerts of the rules by which the run is checked. */
-  public RunOverview overview(RunRequest request, Optional<Monitoring> monitoring) {
-    if (alerts) {
-      return RunOverview.reading(request, monitoring.orElseThrow());
-    }
-    Scenario scenario = request.scenario();
-    if (hasRules()) {
-      return RunOverview.evaluating(request, config.rules());
-    }
-    return RunOverview.evaluating(
-        request,
-        UserImpact.isApplication(scenario) ? scenario.builtInRules() : scenario.model().rules());
-  }
-
   public List<String> ignored() {
     return ignored;
   }
@@ -215,10 +198,5 @@ public final class AlertAndExportOptions {
     if (!exports.isEmpty() && !monitoring.scenario().history().isZero()) {
       console.note("exports contain the run without its history");
     }
-  }
-
-  /** Adds the monitoring system's alerts to a finished run. */
-  public FinishedRun withAlerts(Monitoring monitoring, FinishedRun run) {
-    return run.with(monitoring.alerts(routing(run.report().model()), run.report().virtualNanos()));
   }
 }

@@ -2,15 +2,17 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.monitor.Calibration;
-import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.AlertHistory;
+import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.runs.SeedJob;
+import dev.skew.runs.SeedReport;
+import dev.skew.runs.SeedRequest;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
-import dev.skew.runs.report.AlertWarnings;
 import dev.skew.runs.report.RunOverview;
 import dev.skew.runs.report.RunPage;
 import dev.skew.runs.report.UserImpact;
@@ -199,45 +201,20 @@ public final class RunCommand extends CliCommand {
     if (leadsWithImpact || fault != null || monitoringOptions.needsAlerts(file.scenario())) {
       monitoringOptions.implyAlerts();
     }
-    RunListener alerting = monitoringOptions.read(file.scenario(), console);
+    monitoringOptions.read(file.scenario(), console);
     Calibration.warningsOf(request).forEach(console::warn);
-    Optional<Monitoring> monitoring = monitoringOptions.createMonitoring(request);
-    Optional<AlertWarnings> warnings = monitoring.flatMap(monitoringOptions::warnings);
     boolean isSummary = console.isTerminal() && format == OutputFormat.TEXT && !verbose;
-    Optional<RunOverview> overview =
-        isSummary || leadsWithImpact || report != null
-            ? Optional.of(monitoringOptions.overview(request, monitoring))
-            : Optional.empty();
-    RunFiles.requireWritable(file.file(), outputs());
-    RunFiles files = RunFiles.open(trace, record);
-    FinishedRun run;
-    try (files) {
-      files.beginRecording(
-          file,
-          request,
-          services.version(),
-          monitoringOptions.ruleFiles(),
-          monitoringOptions.options(),
-          monitoringOptions.ignored());
-      long durationNanos = request.untilNanos().orElse(file.scenario().duration().toNanos());
-      List<RunListener> listeners =
-          files.listenersWith(new RunProgress(console, durationNanos, services.wallNanos()));
-      monitoring.ifPresent(listeners::add);
-      warnings.ifPresent(listeners::add);
-      overview.ifPresent(listeners::add);
-      listeners.add(alerting);
-      run = services.run(request, new Listeners(listeners));
-      files.end();
-    }
+    boolean needsOverview = isSummary || leadsWithImpact || report != null;
+    SeedReport result = runWithFiles(file, monitoringOptions.singleRun(request, needsOverview));
+    FinishedRun run = result.run();
+    Optional<RunOverview> overview = result.overview();
     console.clearLive();
-    if (monitoring.isPresent()) {
-      run = monitoringOptions.withAlerts(monitoring.get(), run);
+    if (result.telemetry().isPresent()) {
       monitoringOptions.writeExports(
-          monitoring.get(), run.report().scenario(), seeds.single, console);
+          result.telemetry().get(), run.report().scenario(), seeds.single, console);
     }
-    if (warnings.isPresent()) {
-      warnings.get().messages(run.report().virtualNanos()).forEach(console::warn);
-    }
+    result.alertWarnings().forEach(console::warn);
+
     if (isSummary) {
       summarize(run, overview.orElseThrow());
     } else if (leadsWithImpact) {
@@ -249,6 +226,29 @@ public final class RunCommand extends CliCommand {
       writePage(report, run, file, overview.orElseThrow());
     }
     return run.passed() ? ExitCode.MET : ExitCode.FAILED;
+  }
+
+  /** Shows the progress, and writes the trace and the recording as the run goes. */
+  private SeedReport runWithFiles(ScenarioFile file, SeedRequest request) {
+    RunFiles.requireWritable(file.file(), outputs());
+    try (RunFiles files = RunFiles.open(trace, record)) {
+      files.beginRecording(
+          file,
+          request.run(),
+          services.version(),
+          monitoringOptions.ruleFiles(),
+          monitoringOptions.options(),
+          monitoringOptions.ignored());
+      RunProgress progress =
+          new RunProgress(console, request.run().endNanos(), services.wallNanos());
+      SeedReport result = runSeed(request, new Listeners(files.listenersWith(progress)));
+      files.end();
+      return result;
+    }
+  }
+
+  private SeedReport runSeed(SeedRequest request, RunListener observer) {
+    return SeedJob.run(request, observer, services.runner(), services.wallNanos());
   }
 
   private void writePage(Path page, FinishedRun run, ScenarioFile file, RunOverview overview) {
@@ -302,7 +302,7 @@ public final class RunCommand extends CliCommand {
 
   private int sweep(ScenarioFile file, SeedRange range, int threads)
       throws Sweep.RunFailedException, InterruptedException {
-    RunListener alerting = monitoringOptions.read(file.scenario(), console);
+    AlertingConfig alerting = monitoringOptions.read(file.scenario(), console);
     Calibration.warningsOf(request(file, range.first())).forEach(console::warn);
     SweepSummary summary = new SweepSummary(range.count());
     SweepOutput output =
@@ -314,9 +314,9 @@ public final class RunCommand extends CliCommand {
       output.showProgress();
       new Sweep(range, threads)
           .run(
-              seed -> services.run(request(file, seed), alerting),
-              run -> {
-                output.add(run);
+              seed -> runSeed(SeedRequest.inSweep(request(file, seed), alerting), RunListener.NONE),
+              result -> {
+                output.add(result.run());
                 output.showProgress();
                 return !console.out().checkError();
               });
