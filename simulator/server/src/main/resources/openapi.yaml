@@ -3145,8 +3145,16 @@ paths:
           application/json:
             schema:
               type: object
-              required: [files]
+              description: Needs `files`, `sources` or both.
               properties:
+                sources:
+                  description: The names of configured history sources, whose current metrics are read. Never a URL.
+                  type: array
+                  items: { type: string }
+                match:
+                  description: Each `LABEL=REGEX` ignores the series that have this label with another value.
+                  type: array
+                  items: { type: string }
                 files:
                   description: Each name is a relative path with slashes. A file can have 8 MiB, and all files 32 MiB.
                   type: array
@@ -3204,6 +3212,7 @@ paths:
                 routing: { $ref: "#/components/schemas/Routing" }
                 profile: { $ref: "#/components/schemas/Profile" }
                 seed: { type: integer, default: 1, description: Selects the first fault to try. }
+                fault: { type: string, description: "The only fault to try, such as `app-outage-web`." }
             examples:
               service:
                 summary: An incident of one service
@@ -4126,6 +4135,7 @@ components:
       required: [read, parts, edges, findings, questions, notes, kinds, corrections, scenario, profile, rules, builtInRules, routing, project]
       properties:
         read: { type: string, examples: ["1 Compose file, 2 rule files"] }
+        healthy: { type: [boolean, "null"], description: "Whether requests succeed until the fault. Null for a draft from rules alone, which is not run." }
         parts:
           description: The services and data stores. Empty if the files have only rules.
           type: array

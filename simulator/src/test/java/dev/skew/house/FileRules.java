@@ -21,7 +21,7 @@ final class FileRules {
           "serve.journal.FileJournal",
           // They write scratch files in the temporary directory.
           "incidents.read.SlackExport",
-          "serve.cli.scenario.InitRenderer",
+          "setup.source.ChartCopier",
           // It only appends lines, and its reader skips a partial one.
           "training.progress.ProgressFile",
           // It renames a complete snapshot, and must fail rather than replace a file.

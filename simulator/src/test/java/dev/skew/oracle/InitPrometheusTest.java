@@ -2,7 +2,7 @@ package dev.skew.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.serve.cli.scenario.InitProject;
+import dev.skew.setup.InitProject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -82,7 +82,7 @@ class InitPrometheusTest {
     Path dump = Files.writeString(directory.resolve("dump.om"), youngDump());
 
     try (RealPrometheus server = RealPrometheus.startOnDump(dump, directory)) {
-      project.init(server.url(), "--match", "namespace=prod");
+      project.matching("namespace=prod").init(server.url());
     }
 
     assertThat(project.scenario())
@@ -99,7 +99,7 @@ class InitPrometheusTest {
 
     try (RealPrometheus server = RealPrometheus.startOnDump(dump, directory)) {
       String url = server.url().replace("//", "//ann:hunter2@");
-      assertThat(api.init(url, "--match", "namespace=prod"))
+      assertThat(api.matching("namespace=prod").init(url))
           .contains("1 Prometheus server", "shop -> mysql")
           .doesNotContain("hunter2", "other");
       assertThat(page.init(url + "/metrics")).contains("1 metrics page").doesNotContain("hunter2");

@@ -137,7 +137,7 @@ public final class HttpServer {
                 new CourseEndpoints(archiver, factory, course).all(),
                 new SweepEndpoints(sweeps, scenarios, factory).all(),
                 new DebtEndpoints(sweeps, scenarios.catalog(), scenarios, factory).all(),
-                new DraftEndpoints(scenarios, factory, blocking).all(),
+                new DraftEndpoints(scenarios, factory, settings.historySources(), blocking).all(),
                 alertValidation(jobs, budget, scenarios, factory),
                 new EventEndpoints(sandboxes, system.executionContext(), streams).all(),
                 telemetry(sandboxes, limits.queryTime(), sql),

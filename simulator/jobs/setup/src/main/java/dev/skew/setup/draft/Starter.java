@@ -21,6 +21,7 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.setup.metrics.Measurements;
 import dev.skew.setup.metrics.Program;
 import dev.skew.setup.metrics.Traffic;
+import dev.skew.setup.question.Weights;
 import dev.skew.setup.read.Inputs;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,11 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     measurements.unknownPrefixes().stream()
         .limit(MAX_LISTED_PREFIXES)
         .forEach(each -> notes.omit("Metrics without a signal, among them some or all of", each));
-    Scenario scenario = read(bare.scenario, bare.profile);
+    Scenario scenario =
+        requireValid(
+            bare.scenario,
+            bare.profile,
+            "the draft would be invalid; correct the inputs, or name fewer:");
     boolean isHealthy = planned.isPresent() || isHealthy(scenario, runner, notes);
     YamlWriter head =
         new YamlWriter().comment("Drafted by skew init from " + inputs.summary() + ".");
@@ -207,7 +212,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     unused.forEach(
         each ->
             notes.ask(
-                95,
+                Weights.UNUSED_CORRECTION,
                 "Corrections that fit nothing in the draft",
                 "--set %s= withdraws one".formatted(each),
                 each));
@@ -259,17 +264,16 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
   /**
    * Reads the texts of a scenario and its profile.
    *
+   * @param remedy the first line of the error
    * @throws InitException if either is invalid
    */
-  public static Scenario read(String scenario, String profile) {
+  public static Scenario requireValid(String scenario, String profile, String remedy) {
     try {
       MonitoringProfile.read(PROFILE_FILE, profile);
       return ScenarioReader.read(SCENARIO_FILE, scenario);
     } catch (ScenarioException | BadFileException e) {
       throw new InitException(
-          Stream.concat(
-                  Stream.of("the draft would be invalid; correct the inputs, or name fewer:"),
-                  String.valueOf(e.getMessage()).lines().limit(10))
+          Stream.concat(Stream.of(remedy), String.valueOf(e.getMessage()).lines().limit(10))
               .toList());
     }
   }

@@ -19,15 +19,28 @@ record ComposeFiles(Documents documents, Environments environments) {
 
   /** The file that leads the preferred project. */
   Optional<SourceFile> best(List<SourceFile> found) {
-    return found.stream()
-        .min(
-            Comparator.comparing((SourceFile each) -> rank(each) >= 0)
-                .thenComparing(each -> !each.path().matches("(?i).*compose[^/]*") && rank(each) > 0)
-                .thenComparing(each -> rank(each) > 0 && !hasApplication(List.of(each)))
-                .thenComparing(this::rank)
-                .thenComparing(each -> each.path().split("/", -1).length)
-                .thenComparing(each -> !isUsual(each))
-                .thenComparing(each -> -services(each).size()));
+    // For each condition, false sorts first.
+    Comparator<SourceFile> preference =
+        Comparator.comparing((SourceFile file) -> rank(file) != Environments.WANTED_RANK)
+            .thenComparing(file -> isBelowProduction(file) && !hasComposeInName(file))
+            .thenComparing(file -> isBelowProduction(file) && !hasApplication(List.of(file)))
+            .thenComparing(this::rank)
+            .thenComparing(ComposeFiles::depth)
+            .thenComparing(file -> !isUsual(file))
+            .thenComparing(file -> -services(file).size());
+    return found.stream().min(preference);
+  }
+
+  static boolean hasComposeInName(SourceFile file) {
+    return file.path().matches("(?i).*compose[^/]*");
+  }
+
+  private static int depth(SourceFile file) {
+    return file.path().split("/", -1).length;
+  }
+
+  private boolean isBelowProduction(SourceFile file) {
+    return rank(file) > Environments.PRODUCTION_RANK;
   }
 
   private int rank(SourceFile file) {
@@ -44,7 +57,7 @@ record ComposeFiles(Documents documents, Environments environments) {
         USUAL.stream().flatMap(each -> file.sibling(each).stream()).findFirst();
     Variables variables = new Variables(new Notes()).over(file.sibling(".env").stream().toList());
     String listed = variables.get("COMPOSE_FILE").orElse("");
-    if (!isUsual(file) && (listed.isEmpty() || rank(file) != 1)) {
+    if (!isUsual(file) && (listed.isEmpty() || rank(file) != Environments.DEFAULT_RANK)) {
       return base.filter(each -> !replaces(file, each))
           .map(each -> List.of(each, file))
           .orElse(List.of(file));
@@ -54,12 +67,19 @@ record ComposeFiles(Documents documents, Environments environments) {
           USUAL.stream().flatMap(each -> file.sibling(each.replace(".", ".override.")).stream());
       return Stream.concat(Stream.of(base.orElse(file)), override.limit(1)).toList();
     }
-    // A committed .env is often a developer's, and lists the files of that environment.
+    return listedFiles(file, listed);
+  }
+
+  /**
+   * The files in {@code COMPOSE_FILE}, without those of lesser environments: a committed {@code
+   * .env} is often a developer's.
+   */
+  private List<SourceFile> listedFiles(SourceFile file, String listed) {
     String missing = file.name() + ": COMPOSE_FILE in the .env beside it names a missing file: ";
     List<SourceFile> files =
         Stream.of(listed.split("[:;,]"))
             .map(each -> file.sibling(each).orElseThrow(() -> new InitException(missing + each)))
-            .filter(each -> rank(each) <= Math.max(1, rank(file)))
+            .filter(each -> rank(each) <= Math.max(Environments.DEFAULT_RANK, rank(file)))
             .toList();
     return files.isEmpty() ? List.of(file) : files;
   }
@@ -73,6 +93,9 @@ record ComposeFiles(Documents documents, Environments environments) {
             .anyMatch(each -> each.at("environment") != null || each.at("env_file") != null);
   }
 
+  /**
+   * Whether a file defines all of its services and their dependencies, instead of overriding some.
+   */
   boolean isWhole(SourceFile file) {
     Map<String, YamlValue> own = services(file);
     return own.values().stream()

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -124,7 +125,7 @@ public final class ComposeProject {
       notes.omit("Tasks that run once", name);
     } else if (isTask(service)) {
       notes.ask(
-          52,
+          Weights.ASSUMED_TASK,
           "Taken for tasks that run once, because only they do not restart",
           "give it a restart policy",
           name);

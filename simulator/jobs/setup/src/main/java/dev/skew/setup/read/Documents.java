@@ -23,6 +23,10 @@ public final class Documents {
           "(?sm)\\A\\uFEFF?(WARNING:|Warning:|Pulled:|NAME:|Release \"|level=|\\w+\\.go:\\d|Hang tight"
               + "|Getting updates|Saving \\d).*?(?=^---|^apiVersion:)|^NOTES:\\r?$.*");
 
+  /** Finds workloads in templates too, which cannot be parsed. */
+  private static final Pattern WORKLOAD =
+      Pattern.compile("(?m)^kind: *[\"']?(Deployment|StatefulSet|Rollout|HelmRelease)\\b");
+
   private final Map<String, List<YamlValue>> parsed = new HashMap<>(); // never iterated
   private final Map<String, Problems> problems = new LinkedHashMap<>();
 
@@ -48,7 +52,7 @@ public final class Documents {
     return of(file).stream().map(each -> each.textAt(key)).findFirst().orElse("");
   }
 
-  /** Those of a chart, given its {@code Chart.yaml}. */
+  /** The dependencies of a chart, given its {@code Chart.yaml}. */
   public List<YamlValue> dependencies(SourceFile chart) {
     return of(chart.sibling("requirements.yaml").orElse(chart)).stream()
         .flatMap(each -> each.itemsAt("dependencies").stream())
@@ -59,13 +63,32 @@ public final class Documents {
     return of(file).stream().anyMatch(each -> !RuleDocument.in(each).isEmpty());
   }
 
+  /** The Kubernetes objects in some files. */
+  List<YamlValue> objects(List<SourceFile> files) {
+    return files.stream().flatMap(each -> of(each).stream()).flatMap(Manifests::in).toList();
+  }
+
+  List<String> applications(List<SourceFile> files) {
+    return Manifests.applications(objects(files));
+  }
+
+  /** Whether a file has workloads, or tells Helmfile, Flux or Argo CD to deploy some. */
+  boolean deploys(SourceFile file) {
+    return Charts.isHelmfile(file)
+        || WORKLOAD.matcher(file.text()).find()
+        || objects(List.of(file)).stream().anyMatch(Manifests::deploys);
+  }
+
+  /** A file that is named like a Compose file is one even if it is invalid or has no services. */
   boolean isCompose(SourceFile file) {
-    return of(file).stream().anyMatch(ComposeProject::isCompose)
-        || (file.path().matches("(.*/)?(docker-)?compose[^/]*\\.ya?ml") && of(file).isEmpty())
-        || (file.path().matches("(?i).*compose[^/]*")
+    boolean isInvalid =
+        file.path().matches("(.*/)?(docker-)?compose[^/]*\\.ya?ml") && of(file).isEmpty();
+    boolean hasOnlyHeadings =
+        ComposeFiles.hasComposeInName(file)
             && file.text()
                 .lines()
-                .allMatch(line -> line.matches("\\s*(#.*)?|(services|version):.*")));
+                .allMatch(line -> line.matches("\\s*(#.*)?|(services|version):.*"));
+    return of(file).stream().anyMatch(ComposeProject::isCompose) || isInvalid || hasOnlyHeadings;
   }
 
   /** Removes and returns the problems of a file. */

@@ -16,15 +16,17 @@ import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Platform;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.setup.question.Weights;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,31 +52,32 @@ public final class Inputs {
   private final List<SourceFile> composeFiles = new ArrayList<>();
   private final List<RuleGroup> groups = new ArrayList<>();
   private final List<RuleGroup> queries = new ArrayList<>();
-  private final List<String> routingFiles = new ArrayList<>();
+  private final List<SourceFile> routingFiles = new ArrayList<>();
   private final Map<String, List<RuleDocument>> ruleDocuments = new TreeMap<>();
   private final Map<YamlValue, SourceFile> objects = new LinkedHashMap<>();
-  private final List<String> paths = new ArrayList<>();
+  private final List<String> foundPaths = new ArrayList<>();
   private final Unread unread = new Unread();
   private final Environments environments;
-  private final @Nullable Renderer renderer;
+  private final Optional<Renderer> renderer;
   private String environment = Environments.DEFAULT;
-  private boolean hasNamedWorkloads;
-  private boolean isComposeFound;
-  private boolean isSettled;
-  private final Map<String, Integer> counts = new LinkedHashMap<>();
-  private @Nullable Platform platform;
 
-  public Inputs(Notes notes) {
-    this(notes, "", null);
-  }
+  /** Whether the user has named a file with workloads, which then stands for what is unread. */
+  private boolean hasNamedWorkloads;
+
+  /** Whether the Compose project was found in a directory, and so can be only for development. */
+  private boolean isComposeFound;
+
+  private boolean isSettled;
+  private final Map<InputKind, Integer> counts = new LinkedHashMap<>();
+  private @Nullable Platform platform;
 
   /**
    * Creates inputs with options.
    *
    * @param environment the one to read; empty for production, or else the nearest to it
-   * @param renderer null to refuse what must be rendered
+   * @param renderer empty to refuse what must be rendered
    */
-  public Inputs(Notes notes, String environment, @Nullable Renderer renderer) {
+  public Inputs(Notes notes, Optional<String> environment, Optional<Renderer> renderer) {
     this.notes = notes;
     this.environments = new Environments(environment);
     this.renderer = renderer;
@@ -91,11 +94,11 @@ public final class Inputs {
     if (isTemplate(file)) {
       throw new InitException(file.name() + ": " + TEMPLATE);
     }
-    if (Deployments.isChart(file) || Kustomization.is(file)) {
+    if (Charts.isChart(file) || Kustomization.is(file)) {
       addAll(List.of(file));
     } else if (documents.isCompose(file)) {
       composeFiles.add(file);
-      count("Compose file");
+      count(InputKind.COMPOSE_FILE);
       hasNamedWorkloads = true;
     } else if (!addDocuments(file)) {
       documents.throwIfInvalid();
@@ -114,23 +117,39 @@ public final class Inputs {
    * once, after adding the named files. Returns whether any file is of a known kind.
    */
   public boolean addAll(List<SourceFile> files) {
-    hasNamedWorkloads |= !Manifests.applications(objects.keySet()).isEmpty();
-    Deployments found = new Deployments(new Documents(), environments, unread, renderer, notes);
-    found.choose(files, List.copyOf(objects.keySet()));
-    environment = found.environment;
-    files.forEach(each -> paths.add(each.name().replace('\\', '/')));
-    // A named Compose file replaces those that were found, unless it only overrides them.
-    if (!found.compose.isEmpty()
-        && composeFiles.stream().noneMatch(new ComposeFiles(documents, environments)::isWhole)) {
-      isComposeFound = true;
-      composeFiles.addAll(0, found.compose);
-      found.compose.forEach(each -> count("Compose file"));
-    }
-    boolean isAnyKnown = !found.compose.isEmpty() || !unread.isEmpty();
-    for (SourceFile file : found.files) {
+    List<String> namedApplications = Manifests.applications(objects.keySet());
+    hasNamedWorkloads |= !namedApplications.isEmpty();
+    files.forEach(each -> foundPaths.add(each.name().replace('\\', '/')));
+
+    // The choice parses all files, but only the problems of the chosen ones count.
+    Documents candidates = new Documents();
+    Repository repository = Repository.of(files, candidates, environments, notes);
+    ComposeFiles projects = new ComposeFiles(candidates, environments);
+    DeploymentChoice choice = DeploymentChoice.of(repository, projects, environments);
+    environment = choice.environment();
+
+    List<SourceFile> compose = choice.compose().map(projects::project).orElse(List.of());
+    PartReader reader = new PartReader(candidates, repository.charts(), renderer, unread, notes);
+    List<SourceFile> chosen =
+        new DeploymentFiles(repository, choice, environments, reader)
+            .collect(namedApplications, compose);
+    addFoundCompose(compose);
+    boolean isAnyKnown = !compose.isEmpty() || !unread.isEmpty();
+    for (SourceFile file : chosen) {
       isAnyKnown |= addIfValid(file);
     }
     return isAnyKnown;
+  }
+
+  /** A named Compose file replaces those that were found, unless it only overrides them. */
+  private void addFoundCompose(List<SourceFile> project) {
+    boolean isReplaced =
+        composeFiles.stream().anyMatch(new ComposeFiles(documents, environments)::isWhole);
+    if (!project.isEmpty() && !isReplaced) {
+      isComposeFound = true;
+      composeFiles.addAll(0, project);
+      project.forEach(each -> count(InputKind.COMPOSE_FILE));
+    }
   }
 
   private boolean addIfValid(SourceFile file) {
@@ -138,7 +157,11 @@ public final class Inputs {
     try {
       isKnown = addDocuments(file);
     } catch (BadFileException e) {
-      notes.ask(88, "Invalid rule files were skipped", "skew check shows why", file.name());
+      notes.ask(
+          Weights.SKIPPED_ALERTING,
+          "Invalid rule files were skipped",
+          "skew check shows why",
+          file.name());
     }
     if (file instanceof SourceFile.Rendered && documents.of(file).isEmpty()) {
       documents.throwIfInvalid();
@@ -148,7 +171,7 @@ public final class Inputs {
         .forEach(
             each ->
                 notes.ask(
-                    68,
+                    Weights.SKIPPED_FILE,
                     "Invalid files were skipped",
                     "name one after --from to see why",
                     file.name() + ":" + each.line()));
@@ -161,20 +184,20 @@ public final class Inputs {
   }
 
   private boolean addDocuments(SourceFile file) throws BadFileException {
-    Set<String> kinds = new TreeSet<>();
+    Set<InputKind> kinds = EnumSet.noneOf(InputKind.class);
     List<RuleDocument> rules = new ArrayList<>();
     for (YamlValue document : documents.of(file)) {
       for (YamlValue dashboard : Dashboards.in(document)) {
         queries.add(Dashboards.read(file.name(), dashboard, notes));
-        kinds.add("dashboard");
+        kinds.add(InputKind.DASHBOARD);
       }
       List<RuleDocument> found = RuleDocument.in(document);
       rules.addAll(found);
       Manifests.in(document).forEach(each -> objects.put(each, file));
       if (!found.isEmpty()) {
-        kinds.add("rule file");
+        kinds.add(InputKind.RULE_FILE);
       } else if (Manifests.in(document).findAny().isPresent()) {
-        kinds.add("manifest file");
+        kinds.add(InputKind.MANIFEST_FILE);
       }
     }
     if (!rules.isEmpty()) {
@@ -183,8 +206,8 @@ public final class Inputs {
       ruleDocuments.put(file.name(), rules);
     }
     if (hasValidRouting(file)) {
-      routingFiles.add(file.name());
-      kinds.add("Alertmanager configuration");
+      routingFiles.add(file);
+      kinds.add(InputKind.ROUTING);
     }
     kinds.forEach(this::count);
     return !kinds.isEmpty();
@@ -211,7 +234,7 @@ public final class Inputs {
       // The OpenTelemetry Collector has receivers too, but no route.
       if (file.text().contains("route:")) {
         notes.ask(
-            88,
+            Weights.SKIPPED_ALERTING,
             "Invalid Alertmanager configurations were skipped",
             "skew check shows why",
             file.name());
@@ -221,14 +244,14 @@ public final class Inputs {
   }
 
   /** Counts an input for the summary. */
-  public void count(String kind) {
+  public void count(InputKind kind) {
     counts.merge(kind, 1, Integer::sum);
   }
 
   /** What has been read, such as {@code 2 Compose files, 1 dashboard}. */
   public String summary() {
     return counts.entrySet().stream()
-        .map(each -> Sentences.count(each.getValue(), each.getKey()))
+        .map(each -> Sentences.count(each.getValue(), each.getKey().noun()))
         .collect(
             Collectors.joining(
                 ", ",
@@ -254,20 +277,27 @@ public final class Inputs {
     }
     throwIfInvalid();
     if (inventory.components().isEmpty()
-        && objects.keySet().stream().flatMap(Manifests::images).findAny().isPresent()) {
+        && objects.keySet().stream().anyMatch(Manifests::hasImages)) {
       throw new InitException(
           "the manifests have only workloads that Skew cannot read; name Deployments, or a Prometheus server alone");
     }
     return inventory;
   }
 
+  /** The steps that need all inputs, and run once. */
   private void settle() {
-    chooseNamespaces();
+    dropOtherEnvironments();
     environments.requireWanted();
-    List<YamlValue> all = List.copyOf(objects.keySet());
-    objects.forEach((object, file) -> unread.addTargets(file, object, all, paths));
-    boolean hasApplication = !Manifests.applications(all).isEmpty();
-    unread.settle(hasApplication, hasNamedWorkloads || (hasApplication && paths.isEmpty()), notes);
+    requireApplication();
+    objects.keySet().forEach(this::passToPlatform);
+  }
+
+  private void requireApplication() {
+    GitOpsTargets targets = new GitOpsTargets(List.copyOf(objects.keySet()), foundPaths, unread);
+    objects.forEach((object, file) -> targets.add(file, object));
+    boolean hasApplication = !Manifests.applications(objects.keySet()).isEmpty();
+    unread.settle(
+        hasApplication, hasNamedWorkloads || (hasApplication && foundPaths.isEmpty()), notes);
     if (isComposeFound
         && !hasApplication
         && !new ComposeFiles(documents, environments).hasApplication(composeFiles)) {
@@ -275,36 +305,47 @@ public final class Inputs {
           composeFiles.get(0).name()
               + ": has only data stores, tools or mocks; add the files that deploy your application to --from, or name this file");
     }
-    for (YamlValue object : all) {
-      if (!object.textAt("kind").matches("[A-Z]\\w*")) {
-        object.reject("must have a kind that is spelled as in the API, such as Deployment");
-      }
-      for (Platform each : platforms) {
-        if ((platform == null || platform == each) && each.accept(object)) {
-          platform = each;
-        }
+  }
+
+  /** The first platform that accepts an object gets all further ones. */
+  private void passToPlatform(YamlValue object) {
+    if (!object.textAt("kind").matches("[A-Z]\\w*")) {
+      object.reject("must have a kind that is spelled as in the API, such as Deployment");
+    }
+    for (Platform each : platforms) {
+      if ((platform == null || platform == each) && each.accept(object)) {
+        platform = each;
       }
     }
   }
 
   /** Leaves out the namespaces of other environments, if they run the same applications. */
-  private void chooseNamespaces() {
-    Map<String, List<YamlValue>> all = new TreeMap<>(environments.order());
-    for (YamlValue each : objects.keySet()) {
-      all.computeIfAbsent(
-              environments.of(each.textAt("metadata", "namespace")), key -> new ArrayList<>())
-          .add(each);
+  private void dropOtherEnvironments() {
+    Map<String, List<YamlValue>> rivals = objectsByEnvironment();
+    String chosen = rivals.keySet().stream().findFirst().orElse(environment);
+    List<String> applications = Manifests.applications(rivals.getOrDefault(chosen, List.of()));
+    rivals
+        .values()
+        .removeIf(each -> Collections.disjoint(Manifests.applications(each), applications));
+    if (rivals.size() > 1 || !chosen.equals(Environments.DEFAULT)) {
+      environments.report(List.of("by namespace"), chosen, rivals.keySet(), List.of(), notes);
     }
-    all.values().removeIf(each -> Manifests.applications(each).isEmpty());
-    String chosen = all.keySet().stream().findFirst().orElse(environment);
-    List<String> names = Manifests.applications(all.getOrDefault(chosen, List.of()));
-    all.values().removeIf(each -> Manifests.applications(each).stream().noneMatch(names::contains));
-    if (all.size() > 1 || !chosen.equals(Environments.DEFAULT)) {
-      environments.report("by namespace", chosen, all.keySet(), List.of(), notes);
+    rivals.remove(chosen);
+    if (!rivals.isEmpty()) {
+      environment = chosen;
+      rivals.values().forEach(dropped -> dropped.forEach(objects::remove));
     }
-    all.remove(chosen);
-    all.forEach((name, others) -> objects.keySet().removeIf(others::contains));
-    environment = all.isEmpty() ? environment : chosen;
+  }
+
+  /** By the environment in their namespace, if that has an application; the preferred one first. */
+  private Map<String, List<YamlValue>> objectsByEnvironment() {
+    Map<String, List<YamlValue>> groups = new TreeMap<>(environments.order());
+    for (YamlValue object : objects.keySet()) {
+      String name = environments.of(object.textAt("metadata", "namespace"));
+      groups.computeIfAbsent(name, key -> new ArrayList<>()).add(object);
+    }
+    groups.values().removeIf(each -> Manifests.applications(each).isEmpty());
+    return groups;
   }
 
   /** Throws if a reader has rejected a value. */
@@ -321,8 +362,8 @@ public final class Inputs {
     return Stream.concat(groups.stream(), queries.stream()).toList();
   }
 
-  /** The names of the files that have a valid Alertmanager configuration. */
-  public List<String> routingFiles() {
+  /** The files that have a valid Alertmanager configuration. */
+  public List<SourceFile> routingFiles() {
     return List.copyOf(routingFiles);
   }
 

@@ -12,26 +12,21 @@ import java.util.stream.Stream;
 final class Kustomization {
 
   private static final int MAX_FILES = 10_000;
-  private static final String PARTS =
+  private static final String RESOURCE_KEYS =
       "resources|bases|components|generators|transformers|validators";
-  private static final String PATHS =
+  private static final String FILE_KEYS =
       "paths?|files|envs?|crds|configurations|patches(StrategicMerge)?|.*FilePath";
   private static final String REMOTE = "(?is).*://.*|git::.*|[\\w.-]+@.*|github\\.com[/:].*";
 
   /** The keys without which its resources are still the same system. */
-  private static final String HARMLESS =
+  private static final String HARMLESS_KEYS =
       "apiVersion|kind|metadata|resources|bases|namespace|images|labels|common\\w+|buildMetadata";
 
-  final List<SourceFile> resources = new ArrayList<>();
-
-  /** The names of its resources, patches and bases. */
-  final Set<String> used = new HashSet<>();
-
-  /** The files that need something that is remote or missing. */
-  final List<String> incomplete = new ArrayList<>();
-
-  boolean isPlain = true;
   private final Documents documents;
+  private final List<SourceFile> resources = new ArrayList<>();
+  private final Set<String> included = new HashSet<>();
+  private final List<String> incomplete = new ArrayList<>();
+  private boolean onlyListsResources = true;
 
   Kustomization(SourceFile file, Documents documents) {
     this.documents = documents;
@@ -42,37 +37,70 @@ final class Kustomization {
     return file.path().matches("(.*/)?(kustomization\\.ya?ml|Kustomization)");
   }
 
+  /** The manifests that it and its bases list. */
+  List<SourceFile> resources() {
+    return List.copyOf(resources);
+  }
+
+  /** The names of its resources, patches and bases. */
+  Set<String> includedNames() {
+    return Set.copyOf(included);
+  }
+
+  /** The name of the first file that needs a chart, or a remote or missing file. */
+  Optional<String> incompleteFile() {
+    return incomplete.stream().findFirst();
+  }
+
+  /** Whether its resources describe the system without being rendered. */
+  boolean onlyListsResources() {
+    return onlyListsResources;
+  }
+
   private void visit(SourceFile file) {
-    isPlain &= !is(file) || !documents.of(file).isEmpty();
+    if (is(file) && documents.of(file).isEmpty()) {
+      onlyListsResources = false; // it is invalid
+    }
     for (YamlValue document : documents.of(file)) {
-      if (is(file) || document.textAt("apiVersion").equals("builtin")) {
-        isPlain &= document.peekEntries().keySet().stream().allMatch(key -> key.matches(HARMLESS));
+      boolean isTransformer = document.textAt("apiVersion").equals("builtin");
+      if (is(file) || isTransformer) {
+        onlyListsResources &=
+            document.peekEntries().keySet().stream().allMatch(key -> key.matches(HARMLESS_KEYS));
         visit(file, "", document);
       }
     }
   }
 
+  /** The key is that of the value, or of the list that holds it. */
   private void visit(SourceFile file, String key, YamlValue value) {
     String path = value.textAt();
-    if (key.matches("helmChart(s|InflationGenerator)")
-        || (key.matches(PARTS + "|" + PATHS) && path.matches(REMOTE))) {
+    boolean isRemote =
+        (key.matches(RESOURCE_KEYS) || key.matches(FILE_KEYS)) && path.matches(REMOTE);
+    if (isRemote || key.matches("helmChart(s|InflationGenerator)")) {
       incomplete.add(file.name());
     } else if (!value.isScalar()) {
       value.itemsAt().forEach(each -> visit(file, key, each));
       value.peekEntries().forEach((inner, each) -> visit(file, inner, each));
-    } else if (key.matches(PATHS) && path.matches(".*\\.(ya?ml|json)")) {
-      file.sibling(path).ifPresent(each -> used.add(each.name()));
-    } else if (key.matches(PARTS) && !value.isEmpty()) {
-      Optional<SourceFile> part =
-          Stream.of("", "/kustomization.yaml", "/kustomization.yml", "/Kustomization")
-              .flatMap(each -> file.sibling(path + each).stream())
-              .findFirst();
-      if (part.isEmpty() || used.size() > MAX_FILES) {
-        incomplete.add(file.name());
-      } else if (used.add(part.get().name())) {
-        part.filter(each -> !is(each)).ifPresent(resources::add);
-        visit(part.get());
+    } else if (key.matches(FILE_KEYS) && path.matches(".*\\.(ya?ml|json)")) {
+      file.sibling(path).ifPresent(each -> included.add(each.name()));
+    } else if (key.matches(RESOURCE_KEYS) && !value.isEmpty()) {
+      include(file, path);
+    }
+  }
+
+  /** The path names a file, or the directory of another kustomization. */
+  private void include(SourceFile from, String path) {
+    Optional<SourceFile> part =
+        Stream.of("", "/kustomization.yaml", "/kustomization.yml", "/Kustomization")
+            .flatMap(each -> from.sibling(path + each).stream())
+            .findFirst();
+    if (part.isEmpty() || included.size() > MAX_FILES) {
+      incomplete.add(from.name());
+    } else if (included.add(part.get().name())) {
+      if (!is(part.get())) {
+        resources.add(part.get());
       }
+      visit(part.get());
     }
   }
 }

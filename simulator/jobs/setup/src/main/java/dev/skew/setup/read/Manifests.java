@@ -36,6 +36,15 @@ final class Manifests {
         .filter(each -> !each.isEmpty());
   }
 
+  static boolean hasImages(YamlValue object) {
+    return images(object).findAny().isPresent();
+  }
+
+  /** Whether an object is a workload, or an Argo CD application. */
+  static boolean deploys(YamlValue object) {
+    return hasImages(object) || object.at("spec", "destination", "namespace") != null;
+  }
+
   /** The names of the workloads that can be the application, as they are in all environments. */
   static List<String> applications(Collection<YamlValue> objects) {
     return objects.stream()

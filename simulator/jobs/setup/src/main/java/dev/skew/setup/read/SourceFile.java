@@ -13,6 +13,18 @@ public interface SourceFile {
     return name().replace('\\', '/');
   }
 
+  /**
+   * Whether a searched directory is named after an environment, and so stays in the {@link #path}.
+   */
+  static boolean isEnvironment(String directory) {
+    return directory.matches("prod(uction)?|staging|dev(elopment)?");
+  }
+
+  /** Its {@link #name} up to and including the last separator. */
+  default String directory() {
+    return name().replaceFirst("[^/\\\\]*$", "");
+  }
+
   String text();
 
   /** The regular file at a path that is relative to this file's directory, if there is one. */

@@ -3,6 +3,7 @@ package dev.skew.setup.read;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.setup.question.Weights;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ final class Variables {
     example.ifPresent(
         each ->
             notes.ask(
-                58,
+                Weights.EXAMPLE_VARIABLES,
                 "Examples stand in for missing environment files",
                 "add " + path + " with your values",
                 each.name()));

@@ -1,35 +1,24 @@
 package dev.skew.serve.cli.scenario;
 
-import dev.skew.kernel.text.BadFileException;
-import dev.skew.rehearse.init.InitException;
-import dev.skew.rehearse.init.Notes;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.MatchOption;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.input.HistoryConnection;
-import dev.skew.setup.metrics.Measurements;
-import dev.skew.setup.read.Inputs;
+import dev.skew.setup.DraftRequest;
+import dev.skew.setup.source.Rendering;
+import dev.skew.setup.source.Source;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code skew init} that say what to read. */
 final class InitInputs {
 
-  /**
-   * What has been read.
-   *
-   * @param projectFiles the texts of the project's files besides the scenario and the profile, by
-   *     their paths in it
-   */
-  record Read(
-      Inputs inputs,
-      Measurements measurements,
-      Map<String, String> projectFiles,
-      boolean hasRules) {}
+  private static final Pattern URL = Pattern.compile("(?is)[a-z][a-z0-9+.-]+://.*");
 
   @Option(
       names = "--from",
@@ -77,7 +66,7 @@ final class InitInputs {
 
   /** Whether there is anything to read. Refuses options that need {@code --from} without it. */
   boolean areGiven() {
-    if (connection.isGiven() && sources.stream().noneMatch(InitSources::isUrl)) {
+    if (connection.isGiven() && sources.stream().noneMatch(URL.asMatchPredicate())) {
       throw new BadInputException("the options for a connection require --from with a URL");
     }
     if (sources.isEmpty() && !matches.isEmpty()) {
@@ -92,26 +81,26 @@ final class InitInputs {
     return !sources.isEmpty();
   }
 
-  /**
-   * Reads all inputs.
-   *
-   * @param directory that of the project, which need not exist yet
-   * @throws InitException if they are invalid
-   */
-  Read read(Path directory, Notes notes, Console console) throws BadFileException {
-    String path = System.getenv().getOrDefault("PATH", "");
-    Inputs inputs =
-        new Inputs(
-            notes, environment, renders ? new InitRenderer(path, values, namespace, notes) : null);
-    Measurements measurements = new Measurements(MatchOption.parse(matches));
-    InitSources opened =
-        new InitSources(
-            inputs, measurements, notes, url -> connection.client(url, System.getenv(), console));
-    for (String source : sources) {
-      opened.add(source);
-    }
-    opened.finish(directory);
-    InitManifest manifest = InitManifest.of(inputs, sources, notes);
-    return new Read(inputs, measurements, manifest.files(directory), !inputs.ruleFiles().isEmpty());
+  DraftRequest request(Path project, List<String> corrections, Console console) {
+    return new DraftRequest(
+        sources.stream().map(each -> source(each, console)).toList(),
+        Optional.of(environment),
+        MatchOption.parse(matches),
+        corrections,
+        renders ? Optional.of(rendering()) : Optional.empty(),
+        Optional.of(project));
+  }
+
+  private Source source(String argument, Console console) {
+    return URL.matcher(argument).matches()
+        ? new Source.Remote(connection.client(argument, System.getenv(), console))
+        : new Source.Local(Path.of(argument));
+  }
+
+  private Rendering rendering() {
+    return new Rendering(
+        System.getenv().getOrDefault("PATH", ""),
+        values,
+        Optional.of(namespace).filter(name -> !name.isEmpty()));
   }
 }

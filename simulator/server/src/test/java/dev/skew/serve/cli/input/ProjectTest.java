@@ -7,7 +7,7 @@ import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.FileKind;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.cli.Terminal;
-import dev.skew.serve.cli.scenario.InitProject;
+import dev.skew.setup.InitProject;
 import dev.skew.setup.project.Project;
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
@@ -253,12 +253,19 @@ class ProjectTest {
 
   private String draft() throws IOException {
     inputs.write("my alerts/own.yml", RULES);
-    return inputs.init(
-        inputs.write(
-            "compose.yaml",
-            "services: { web: { image: web, ports: ['80:80'], depends_on: [api] }, api: { image: api } }"),
-        root.resolve("my alerts").toString(),
-        inputs.write("am.yml", ROUTING));
+    Terminal.Answer answer =
+        Terminal.real()
+            .type(
+                "init",
+                out.toString(),
+                "--from",
+                inputs.write(
+                    "compose.yaml",
+                    "services: { web: { image: web, ports: ['80:80'], depends_on: [api] }, api: { image: api } }"),
+                root.resolve("my alerts").toString(),
+                inputs.write("am.yml", ROUTING));
+    assertThat(answer.exitCode()).as(answer.err()).isZero();
+    return answer.out();
   }
 
   private Terminal.Answer type(String... arguments) {

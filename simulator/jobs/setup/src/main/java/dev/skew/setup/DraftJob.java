@@ -1,0 +1,112 @@
+package dev.skew.setup;
+
+import dev.skew.alerts.backtest.HistoryException;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.pager.Routing;
+import dev.skew.rehearse.init.InitException;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.setup.draft.Corrections;
+import dev.skew.setup.draft.Starter;
+import dev.skew.setup.metrics.Measurements;
+import dev.skew.setup.project.AlertingFiles;
+import dev.skew.setup.project.ProjectChanges;
+import dev.skew.setup.project.ProjectWriter;
+import dev.skew.setup.project.StoredCorrections;
+import dev.skew.setup.read.Inputs;
+import dev.skew.setup.read.SourceFile;
+import dev.skew.setup.source.SourceReader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Drafts a scenario and a profile, for {@code skew init --from} and {@code POST /api/drafts}. */
+public final class DraftJob {
+
+  private final DraftRequest request;
+  private final SimulationRunner runner;
+  private final Notes notes = new Notes();
+  private final Inputs inputs;
+  private final Measurements measurements;
+
+  private DraftJob(DraftRequest request, SimulationRunner runner) {
+    this.request = request;
+    this.runner = runner;
+    this.inputs =
+        new Inputs(
+            notes, request.environment(), request.rendering().map(each -> each.renderer(notes)));
+    this.measurements = new Measurements(request.matchers());
+  }
+
+  /**
+   * Reads the sources, drafts the system, and updates the project if the request has one.
+   *
+   * @param runner runs the draft until its fault, to see whether it is healthy
+   * @throws BadInputException if there is no draft, in which case nothing has been written
+   * @throws BadFileException likewise, for invalid rules or routing in a file that the user named
+   * @throws HistoryException likewise, if a server gives no usable metrics
+   */
+  public static DraftReport run(DraftRequest request, SimulationRunner runner)
+      throws BadFileException {
+    DraftJob job = new DraftJob(request, runner);
+    try {
+      return request.project().isPresent()
+          ? job.draftInto(request.project().get())
+          : job.draftOnly();
+    } catch (InitException e) {
+      throw new BadInputException(e.problems());
+    }
+  }
+
+  private DraftReport draftOnly() throws BadFileException {
+    readSources(List.of());
+    Optional<SourceFile> routing = chooseRouting(inputs.routingFiles());
+    return draft(Corrections.parse(request.corrections()), routing);
+  }
+
+  private DraftReport draftInto(Path directory) throws BadFileException {
+    ProjectWriter project = new ProjectWriter(directory);
+    project.requireAbsentOrDrafted(List.of(Starter.SCENARIO_FILE, Starter.PROFILE_FILE));
+    Corrections corrections = StoredCorrections.update(project, request.corrections());
+    readSources(project.generatedFiles());
+    Optional<SourceFile> routing = chooseRouting(AlertingFiles.usableRouting(inputs, notes));
+    DraftReport report = draft(corrections, routing);
+    AlertingFiles alerting = AlertingFiles.of(inputs, routing, request.sources());
+    project.putDraft(report.draft(), alerting.texts(directory));
+    return report.with(project.write());
+  }
+
+  private void readSources(List<Path> ignored) throws BadFileException {
+    new SourceReader(inputs, measurements, notes).read(request.sources(), ignored);
+  }
+
+  private Optional<SourceFile> chooseRouting(List<SourceFile> candidates) {
+    candidates.stream()
+        .skip(1)
+        .forEach(each -> notes.omit("Alertmanager configurations after the first", each.name()));
+    return candidates.stream().findFirst();
+  }
+
+  private DraftReport draft(Corrections corrections, Optional<SourceFile> routing)
+      throws BadFileException {
+    Optional<String> routingText =
+        routing.isPresent()
+            ? Optional.of(Routing.withoutCredentials(routing.get().name(), routing.get().text()))
+            : AlertingFiles.assumedRouting(inputs);
+    Starter draft = Starter.draft(inputs, measurements, corrections, runner, notes);
+    List<SourceText> rules =
+        inputs.ruleFiles().stream()
+            .map(name -> new SourceText(name, inputs.ruleText(name)))
+            .toList();
+    return new DraftReport(
+        inputs.summary(),
+        draft,
+        notes,
+        corrections.lines(),
+        rules,
+        routingText,
+        ProjectChanges.NONE);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.skew.setup;
+
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.observe.alert.RuleSource;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.setup.draft.Corrections;
+import dev.skew.setup.draft.DraftGraph;
+import dev.skew.setup.draft.Starter;
+import dev.skew.setup.project.ProjectArchive;
+import dev.skew.setup.project.ProjectChanges;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A drafted system, with what it assumes.
+ *
+ * @param read what has been read, such as {@code 2 Compose files, 1 dashboard}
+ * @param draft without the user's edits of an earlier draft
+ * @param corrections those in effect
+ * @param rules the rules of each input file that has any
+ * @param routing the team's Alertmanager configuration without credentials, or an assumed one
+ * @param changes what was written to a local project; only the text shows it
+ */
+public record DraftReport(
+    String read,
+    Starter draft,
+    Notes notes,
+    List<String> corrections,
+    List<SourceText> rules,
+    Optional<String> routing,
+    ProjectChanges changes) {
+
+  private static final int MAX_QUESTIONS_IN_TEXT = 6;
+
+  DraftReport with(ProjectChanges written) {
+    return new DraftReport(read, draft, notes, corrections, rules, routing, written);
+  }
+
+  public void writeJson(JsonObject json) {
+    byte[] archive = new ProjectArchive(draft, rules, routing, corrections).zip();
+    json.put("read", read)
+        .put("healthy", wasRun() ? draft.isHealthy() : null)
+        .put("parts", draft.graph().parts())
+        .putObjects("edges", draft.graph().edges(), DraftReport::writeEdge)
+        .put("findings", notes.findings())
+        .put("questions", notes.questions())
+        .put("notes", notes.sections())
+        .put("kinds", Corrections.kinds())
+        .put("corrections", corrections)
+        .put("scenario", draft.scenario())
+        .put("profile", draft.profile())
+        .put("rules", rules)
+        .put("builtInRules", Model.DEFAULT.ruleFiles().stream().map(RuleSource::name).toList())
+        .put("routing", routing.orElse(""))
+        .put("project", Base64.getEncoder().encodeToString(archive));
+  }
+
+  private static void writeEdge(JsonObject json, DraftGraph.Edge edge) {
+    json.put("from", edge.from())
+        .put("to", edge.to())
+        .put("optional", edge.isOptional())
+        .put("share", edge.share())
+        .put("evidence", edge.evidence());
+  }
+
+  /** The report as text. The lines quote the inputs, so they can contain control characters. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>(List.of("read " + read));
+    lines.addAll(changes.lines());
+    boolean hasOptional = draft.graph().edges().stream().anyMatch(DraftGraph.Edge::isOptional);
+    addSection(
+        lines,
+        hasOptional ? "Calls (? marks those that requests can do without)" : "Calls",
+        draft.graph().lines());
+    addSection(lines, "Findings", notes.findings());
+    addSection(lines, "Confirm these, or repeat the command with the correction", questionLines());
+    lines.add("");
+    lines.add(conclusion());
+    return lines;
+  }
+
+  private static void addSection(List<String> lines, String heading, List<String> items) {
+    if (!items.isEmpty()) {
+      lines.add("");
+      lines.add(heading);
+      items.forEach(item -> lines.add("  " + item));
+    }
+  }
+
+  private List<String> questionLines() {
+    List<Notes.Question> questions = notes.questions();
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < Math.min(MAX_QUESTIONS_IN_TEXT, questions.size()); i++) {
+      lines.add("%d. %s".formatted(i + 1, questions.get(i).text()));
+      lines.add("   " + questions.get(i).remedy());
+    }
+    return lines;
+  }
+
+  private String conclusion() {
+    String pointer =
+        "The end of " + Starter.SCENARIO_FILE + " lists all that it assumes and leaves out.";
+    if (!wasRun() || !draft.isHealthy()) {
+      return pointer;
+    }
+    String subject = changes.merges().isEmpty() ? "The draft" : "The draft, without your edits,";
+    return subject + " is healthy until its fault. " + pointer;
+  }
+
+  /** A draft from rules alone is a built-in system, which has no graph and is not run. */
+  private boolean wasRun() {
+    return !draft.graph().parts().isEmpty();
+  }
+}

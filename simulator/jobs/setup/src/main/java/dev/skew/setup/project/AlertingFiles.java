@@ -1,0 +1,148 @@
+package dev.skew.setup.project;
+
+import dev.skew.alerts.coverage.PresumedPages;
+import dev.skew.rehearse.init.Notes;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
+import dev.skew.runs.input.RuleDirectory;
+import dev.skew.setup.read.Documents;
+import dev.skew.setup.read.Inputs;
+import dev.skew.setup.read.SourceFile;
+import dev.skew.setup.source.Source;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How a local project gets the team's rules and routing. It refers to the input files where other
+ * commands can read them, so that later changes of those files count.
+ *
+ * @param rules the files and directories that it refers to
+ * @param copiedRules the rules of each input that other commands cannot read
+ * @param assumedRouting the text of a routing for a team that has none
+ */
+public record AlertingFiles(
+    List<Path> rules,
+    List<String> copiedRules,
+    Optional<Path> routing,
+    Optional<String> assumedRouting) {
+
+  static final String ROUTING = "alertmanager.yml";
+  static final String COPIED_RULES = "copied-rules.yml";
+
+  public static AlertingFiles of(
+      Inputs inputs, Optional<SourceFile> routing, List<Source> sources) {
+    List<Path> rules = new ArrayList<>();
+    List<String> copied = new ArrayList<>();
+    for (String name : inputs.ruleFiles()) {
+      if (canBeReadAgain(Path.of(name))) {
+        rules.add(Path.of(name));
+      } else {
+        copied.add(inputs.ruleText(name));
+      }
+    }
+    for (Source source : sources) {
+      if (source instanceof Source.Local local && Files.isDirectory(local.path())) {
+        replaceByDirectory(rules, local.path());
+      }
+    }
+    return new AlertingFiles(
+        rules, copied, routing.map(file -> Path.of(file.name())), assumedRouting(inputs));
+  }
+
+  /** A directory of nothing but rules is recorded whole, so that files added later count too. */
+  private static void replaceByDirectory(List<Path> rules, Path directory) {
+    List<Path> files = RuleDirectory.files(directory).stream().map(Path::normalize).toList();
+    if (!files.isEmpty() && rules.containsAll(files)) {
+      rules.removeAll(files);
+      rules.add(directory);
+    }
+  }
+
+  /** A routing in which the team's own severities page, if nothing would page without it. */
+  public static Optional<String> assumedRouting(Inputs inputs) {
+    return inputs.routingFiles().isEmpty()
+        ? Optional.of(PresumedPages.routingFile(inputs.rules())).filter(text -> !text.isEmpty())
+        : Optional.empty();
+  }
+
+  /** The Alertmanager configurations that a project can refer to. The others get a note. */
+  public static List<SourceFile> usableRouting(Inputs inputs, Notes notes) {
+    List<SourceFile> usable = new ArrayList<>();
+    for (SourceFile file : inputs.routingFiles()) {
+      if (canBeReadAgain(Path.of(file.name()))) {
+        usable.add(file);
+      } else {
+        notes.omit(
+            "Routing that the project lacks; save it as alertmanager.yml in plain UTF-8",
+            file.name());
+      }
+    }
+    return usable;
+  }
+
+  /** A pipe is gone afterward, and other commands read neither gzip, UTF-16 nor Helm's messages. */
+  private static boolean canBeReadAgain(Path file) {
+    try {
+      return Files.isRegularFile(file)
+          && !file.toString().matches("/dev/(stdin|fd/.*)|/proc/.*")
+          && Documents.isPlain(InputFiles.anyText(file));
+    } catch (BadInputException e) {
+      return false;
+    }
+  }
+
+  /** The texts of the files by their names, for a directory that need not exist. */
+  public Map<String, String> texts(Path directory) {
+    Map<String, String> files = new LinkedHashMap<>();
+    List<Path> paths =
+        new ArrayList<>(rules.stream().map(each -> relative(directory, each)).toList());
+    if (!copiedRules.isEmpty()) {
+      paths.add(Path.of(COPIED_RULES));
+      files.put(
+          COPIED_RULES, "# Copied by skew init from its inputs.\n" + String.join("", copiedRules));
+    }
+    if (assumedRouting.isPresent()
+        && Stream.of(ROUTING, "alertmanager.yaml")
+            .map(directory::resolve)
+            .noneMatch(Files::exists)) {
+      files.put(ROUTING, assumedRouting.get());
+    }
+    if (!paths.isEmpty() || routing.isPresent()) {
+      files.put(
+          Project.MANIFEST,
+          Project.manifest(paths, routing.map(each -> relative(directory, each))));
+    }
+    return files;
+  }
+
+  /** The real path of a directory whose last parts may not exist yet. */
+  private static Path real(Path directory) throws IOException {
+    Path parent = directory.getParent();
+    return parent == null || Files.exists(directory)
+        ? directory.toRealPath()
+        : real(parent).resolve(directory.getFileName()).normalize();
+  }
+
+  /** Keeps symbolic links, unless one makes {@code ..} lead elsewhere. */
+  private static Path relative(Path directory, Path file) {
+    Path plain =
+        directory.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize());
+    try {
+      Path reached = real(directory.toAbsolutePath()).resolve(plain).normalize();
+      Path path =
+          Files.exists(reached) && Files.isSameFile(reached, file)
+              ? plain
+              : real(directory.toAbsolutePath()).relativize(file.toRealPath());
+      return path.toString().isEmpty() ? Path.of(".") : path;
+    } catch (IOException e) {
+      throw new BadInputException(file + ": " + InputFiles.reason(file, e));
+    }
+  }
+}

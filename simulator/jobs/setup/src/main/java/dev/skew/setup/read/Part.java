@@ -1,0 +1,51 @@
+package dev.skew.setup.read;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Files of a repository that are deployed together.
+ *
+ * @param file the {@code Chart.yaml}, the kustomization, or the first of the plain files
+ * @param environment the one that its path names
+ * @param files the values of a chart, the resources of a kustomization, or the plain files
+ * @param applications their names; none for a chart, whose workloads are unknown until it is
+ *     rendered
+ * @param deploys false if it has only rules, dashboards or settings
+ */
+record Part(
+    Kind kind,
+    SourceFile file,
+    String environment,
+    List<SourceFile> files,
+    List<String> applications,
+    boolean deploys) {
+
+  enum Kind {
+    CHART,
+    KUSTOMIZATION,
+    /** The other files of one directory and one environment. */
+    PLAIN
+  }
+
+  /** Its directory, or its only file, for messages. */
+  String label() {
+    if (files.equals(List.of(file))) {
+      return file.name();
+    }
+    String directory = file.directory().replaceFirst("[/\\\\]$", "");
+    return directory.isEmpty() ? "." : directory;
+  }
+
+  /** The environments that the paths of its files name. */
+  List<String> namedEnvironments(Environments environments) {
+    return Stream.concat(Stream.of(file), files.stream())
+        .map(each -> environments.of(each.path()))
+        .distinct()
+        .toList();
+  }
+
+  boolean isTopLevelKustomization() {
+    return kind == Kind.KUSTOMIZATION && !file.path().contains("/");
+  }
+}

@@ -1,0 +1,85 @@
+package dev.skew.setup.read;
+
+import dev.skew.rehearse.init.Notes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Turns the parts of a deployment into plain files. What it cannot render is recorded as unread.
+ */
+record PartReader(
+    Documents documents, Charts charts, Optional<Renderer> renderer, Unread unread, Notes notes) {
+
+  private static final String SAVE_AND_ADD = " > manifests.yaml and add that file to --from";
+
+  /** Later values override earlier ones. */
+  List<SourceFile> chart(Part part, List<SourceFile> values) {
+    String label = part.label();
+    if (renderer.isPresent()) {
+      String text = renderer.get().chart(part.file(), values, charts.byName());
+      return List.of(new SourceFile.Rendered(label, text));
+    }
+    String name = charts.nameOf(part.file());
+    StringBuilder command = new StringBuilder();
+    if (!documents.dependencies(part.file()).isEmpty()) {
+      command.append("helm dependency build " + label + " && ");
+    }
+    command.append("helm template " + name + " " + label);
+    values.forEach(each -> command.append(" -f " + each.name()));
+    unread.add(
+        "the chart " + label,
+        Unread.canBeApplication(name),
+        "add --render, or run " + command + SAVE_AND_ADD);
+    return List.of();
+  }
+
+  List<SourceFile> kustomization(Part part) {
+    String label = part.label();
+    Kustomization kustomization = new Kustomization(part.file(), documents);
+    Optional<String> incomplete = kustomization.incompleteFile();
+    if (incomplete.isPresent()) {
+      String problem =
+          incomplete.get()
+              + " needs charts, or remote or missing files, which Skew does not download";
+      unread.addApplication(
+          label, problem + "; run kubectl kustomize --enable-helm " + label + SAVE_AND_ADD);
+      return List.of();
+    }
+    if (documents.objects(part.files()).stream().noneMatch(Manifests::hasImages)) {
+      return plain(part.files());
+    }
+    if (renderer.isPresent()) {
+      return List.of(new SourceFile.Rendered(label, renderer.get().kustomization(part.file())));
+    }
+    if (kustomization.onlyListsResources()) {
+      notes.omit("The namespaces, images and labels that kustomizations set; add --render", label);
+      return plain(part.files());
+    }
+    unread.add(
+        "the kustomization " + label,
+        !part.applications().isEmpty(),
+        "add --render, or run kubectl kustomize " + label + SAVE_AND_ADD);
+    return List.of();
+  }
+
+  /** The files that need no rendering. */
+  List<SourceFile> plain(List<SourceFile> files) {
+    List<SourceFile> readable = new ArrayList<>();
+    for (SourceFile file : files) {
+      if (Charts.isHelmfile(file)) {
+        unread.addApplication(file.name(), "run helmfile template" + SAVE_AND_ADD);
+      } else if (Inputs.isTemplate(file) && documents.deploys(file)) {
+        unread.addApplication(file.name(), Inputs.TEMPLATE);
+      } else if (documents.deploys(file) && documents.of(file).isEmpty()) {
+        unread.addApplication(
+            file.name(), "it is a template or invalid; render it, or name it to see the error");
+      } else if (Inputs.isTemplate(file)) {
+        notes.omit("Unrendered Helm templates; pass the output of helm template", file.name());
+      } else {
+        readable.add(file);
+      }
+    }
+    return readable;
+  }
+}

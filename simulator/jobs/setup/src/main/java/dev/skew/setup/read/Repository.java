@@ -1,0 +1,150 @@
+package dev.skew.setup.read;
+
+import dev.skew.rehearse.init.Notes;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The files found in all searched directories, sorted by what deploys them.
+ *
+ * @param valuesWithoutChart the values of an application whose chart is elsewhere
+ */
+record Repository(
+    List<Part> parts,
+    List<SourceFile> composeFiles,
+    Charts charts,
+    List<SourceFile> valuesWithoutChart) {
+
+  private static final Pattern AUXILIARY_DIRECTORY =
+      Pattern.compile(
+          "(?i)(?<![^/])(_*(tests?|testdata|testing|fixtures?|e2e|ci|examples?|samples?|docs?|hack"
+              + "|vendor|third.party|(integration|e2e|load|smoke).tests?)_*)/");
+
+  static Repository of(
+      List<SourceFile> files, Documents documents, Environments environments, Notes notes) {
+    Sorter sorter = new Sorter(files, documents, environments);
+    sorter.dropAuxiliaryFiles(notes);
+    return sorter.sort();
+  }
+
+  /** Each step takes its files out of the unsorted ones, so that later steps do not see them. */
+  private static final class Sorter {
+    private final List<SourceFile> unsorted;
+    private final Documents documents;
+    private final Environments environments;
+
+    Sorter(List<SourceFile> files, Documents documents, Environments environments) {
+      this.unsorted = new ArrayList<>(files);
+      this.documents = documents;
+      this.environments = environments;
+    }
+
+    /** Tests and examples are kept if nothing else deploys anything. */
+    void dropAuxiliaryFiles(Notes notes) {
+      boolean hasOtherDeployment =
+          unsorted.stream()
+              .filter(file -> !isAuxiliary(file))
+              .anyMatch(
+                  file ->
+                      Charts.isChart(file) || documents.isCompose(file) || documents.deploys(file));
+      if (hasOtherDeployment) {
+        for (SourceFile file : take(this::isAuxiliary)) {
+          String directory = file.path().replaceFirst(AUXILIARY_DIRECTORY.pattern() + ".*", "$1");
+          notes.omit("Tests, examples and documentation", directory);
+        }
+      }
+    }
+
+    /** A directory such as {@code test} is an environment if the user asks for that. */
+    private boolean isAuxiliary(SourceFile file) {
+      return AUXILIARY_DIRECTORY
+          .matcher(file.path())
+          .results()
+          .anyMatch(directory -> !environments.isWanted(directory.group(1)));
+    }
+
+    Repository sort() {
+      Charts charts = new Charts(unsorted, documents, environments);
+      for (String directory : charts.internalDirectories()) {
+        unsorted.removeIf(file -> file.name().startsWith(directory));
+      }
+      List<SourceFile> deployedCharts = charts.roots().stream().filter(unsorted::contains).toList();
+      List<SourceFile> values = take(charts::isValues);
+      unsorted.removeIf(Charts::isChart);
+
+      List<Part> parts = new ArrayList<>();
+      for (SourceFile chart : deployedCharts) {
+        List<SourceFile> own = values.stream().filter(each -> charts.areFor(each, chart)).toList();
+        parts.add(part(Part.Kind.CHART, chart, own, true));
+      }
+      parts.addAll(takeKustomizations());
+      List<SourceFile> composeFiles = take(documents::isCompose);
+      parts.addAll(plainParts());
+      return new Repository(
+          parts, composeFiles, charts, values.stream().filter(charts::lacksChartFor).toList());
+    }
+
+    /**
+     * The kustomizations that no other one includes. A component applies only where it is listed.
+     */
+    private List<Part> takeKustomizations() {
+      Set<String> included = new HashSet<>();
+      Set<String> directories = new HashSet<>();
+      List<Part> parts = new ArrayList<>();
+      for (SourceFile file : take(Kustomization::is)) {
+        Kustomization each = new Kustomization(file, documents);
+        each.includedNames().stream()
+            .filter(name -> !name.equals(file.name()))
+            .forEach(included::add);
+        directories.add(file.directory());
+        if (!documents.text(file, "kind").equals("Component")) {
+          boolean deploys = anyDeploys(each.resources()) || each.incompleteFile().isPresent();
+          parts.add(part(Part.Kind.KUSTOMIZATION, file, each.resources(), deploys));
+        }
+      }
+      parts.removeIf(part -> included.contains(part.file().name()));
+      unsorted.removeIf(file -> included.contains(file.name()) || isUnlisted(file, directories));
+      return parts;
+    }
+
+    /** Patches, and the manifests beside a kustomization, are not deployed unless it lists them. */
+    private boolean isUnlisted(SourceFile file, Set<String> kustomizedDirectories) {
+      boolean isPatch = !kustomizedDirectories.isEmpty() && file.path().matches("(.*/)?patches/.*");
+      boolean isManifest = !documents.objects(List.of(file)).isEmpty() && !documents.hasRules(file);
+      return isPatch || (isManifest && kustomizedDirectories.contains(file.directory()));
+    }
+
+    private List<Part> plainParts() {
+      record Place(String directory, String environment) {}
+      Map<Place, List<SourceFile>> groups = new LinkedHashMap<>();
+      for (SourceFile file : unsorted) {
+        Place place = new Place(file.directory(), environments.of(file.path()));
+        groups.computeIfAbsent(place, key -> new ArrayList<>()).add(file);
+      }
+      return groups.values().stream()
+          .map(files -> part(Part.Kind.PLAIN, files.get(0), files, anyDeploys(files)))
+          .toList();
+    }
+
+    private Part part(Part.Kind kind, SourceFile file, List<SourceFile> files, boolean deploys) {
+      return new Part(
+          kind, file, environments.of(file.path()), files, documents.applications(files), deploys);
+    }
+
+    private boolean anyDeploys(List<SourceFile> files) {
+      return files.stream().anyMatch(documents::deploys);
+    }
+
+    private List<SourceFile> take(Predicate<SourceFile> filter) {
+      List<SourceFile> taken = unsorted.stream().filter(filter).toList();
+      unsorted.removeAll(Set.copyOf(taken));
+      return taken;
+    }
+  }
+}

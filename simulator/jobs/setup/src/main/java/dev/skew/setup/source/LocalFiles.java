@@ -1,0 +1,156 @@
+package dev.skew.setup.source;
+
+import dev.skew.kernel.text.YamlTree;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.InputFiles;
+import dev.skew.setup.read.SourceFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Opens the local input files of one draft, and limits the size of those that stay in memory. */
+final class LocalFiles {
+
+  private final MetricsFiles metrics;
+  private final List<Path> directories = new ArrayList<>();
+  private final Map<Path, SourceFile> kept = new HashMap<>(); // never iterated
+  private long keptCharacters;
+
+  LocalFiles(MetricsFiles metrics) {
+    this.metrics = metrics;
+  }
+
+  /** The same path for the relative and the absolute name of a file. */
+  static Path key(Path file) {
+    return file.toAbsolutePath().normalize();
+  }
+
+  void addDirectory(Path directory) {
+    directories.add(directory);
+  }
+
+  /** The directories to search. */
+  List<Path> directories() {
+    return List.copyOf(directories);
+  }
+
+  /** Reads a file. Returns its text, or nothing if it has metrics, which are summarized instead. */
+  Optional<SourceFile> read(Path file) throws UnreadableFileException {
+    try (InputStream bytes = Files.newInputStream(file);
+        BufferedReader reader = Decoding.reader(bytes)) {
+      if (!MetricsFiles.hasMetrics(reader)) {
+        return Optional.of(new LocalFile(file, textOf(reader)));
+      }
+      if (Files.isRegularFile(file)) {
+        Decoding.requireWithinLimit(Files.size(file));
+      }
+      metrics.add(file.toString(), reader);
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new UnreadableFileException(problem(file, e), e);
+    }
+  }
+
+  /** The same for a file that the user has named, which must be readable, and is kept. */
+  Optional<SourceFile> readNamed(Path file) {
+    SourceFile known = kept.get(key(file));
+    try {
+      return known != null ? Optional.of(known) : read(file).map(text -> keep(file, text));
+    } catch (UnreadableFileException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** A file that another one refers to, such as {@code .env}, is never taken for metrics. */
+  private SourceFile readReferenced(Path file) {
+    SourceFile known = kept.get(key(file));
+    if (known != null) {
+      return known;
+    }
+    try (InputStream bytes = Files.newInputStream(file);
+        BufferedReader reader = Decoding.reader(bytes)) {
+      return keep(file, new LocalFile(file, textOf(reader)));
+    } catch (IOException e) {
+      throw new BadInputException(problem(file, e));
+    }
+  }
+
+  /** Keeps a text, so that every reference to its file leads to the same object. */
+  SourceFile keep(Path file, SourceFile text) {
+    keptCharacters += text.text().length();
+    if (keptCharacters > InputFiles.MAX_TOTAL_CHARACTERS) {
+      throw new BadInputException(
+          "%s: the files exceed %d characters in total; name fewer files"
+              .formatted(file, InputFiles.MAX_TOTAL_CHARACTERS));
+    }
+    kept.put(key(file), text);
+    return text;
+  }
+
+  private static String textOf(BufferedReader reader) throws IOException {
+    String text = Decoding.read(reader, YamlTree.MAX_STREAM_CHARACTERS + 1);
+    if (text.length() > YamlTree.MAX_STREAM_CHARACTERS) {
+      throw new IOException("larger than 8 MiB; split the file");
+    }
+    return text;
+  }
+
+  private static String problem(Path file, IOException e) {
+    return e instanceof CharacterCodingException
+        ? file + ": not UTF-8 text; save the file as UTF-8"
+        : file + ": " + InputFiles.reason(file, e);
+  }
+
+  private final class LocalFile implements SourceFile {
+    private final Path path;
+    private final String text;
+
+    LocalFile(Path path, String text) {
+      this.path = path;
+      this.text = text;
+    }
+
+    @Override
+    public String name() {
+      return path.toString();
+    }
+
+    @Override
+    public String path() {
+      Path file = key(path);
+      Path searched =
+          directories.stream()
+              .map(LocalFiles::key)
+              .filter(file::startsWith)
+              .findFirst()
+              .orElse(file.resolveSibling(""));
+      boolean isEnvironment = SourceFile.isEnvironment(String.valueOf(searched.getFileName()));
+      Path root = isEnvironment ? searched.resolveSibling("") : searched;
+      return root.relativize(file).toString().replace('\\', '/');
+    }
+
+    @Override
+    public String text() {
+      return text;
+    }
+
+    @Override
+    public Optional<SourceFile> sibling(String other) {
+      try {
+        Path file = path.resolveSibling(other).normalize();
+        return Files.isRegularFile(file) ? Optional.of(readReferenced(file)) : Optional.empty();
+      } catch (InvalidPathException e) {
+        return Optional.empty();
+      }
+    }
+  }
+}

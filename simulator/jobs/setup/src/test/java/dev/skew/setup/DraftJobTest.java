@@ -1,0 +1,84 @@
+package dev.skew.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.setup.project.Project;
+import dev.skew.setup.source.Rendering;
+import dev.skew.setup.source.Uploads;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DraftJobTest {
+
+  private static final String COMPOSE =
+      """
+      services:
+        web: { build: ., ports: ["80:80"], environment: { STOCK_URL: "http://stock" } }
+        stock: { build: . }
+      """;
+
+  @Test
+  void aComposeFileBecomesAHealthyProject(@TempDir Path directory) throws IOException {
+    InitProject project = new InitProject(directory);
+
+    DraftReport report =
+        project.corrected("web:stock=optional").draft(project.write("compose.yaml", COMPOSE));
+
+    assertThat(InitProject.text(report))
+        .contains("read 1 Compose file", "web -> stock?", "The draft is healthy");
+    assertThat(json(report).get("healthy").asBoolean()).isTrue();
+    assertThat(json(report).get("scenario").asText()).isEqualTo(project.scenario());
+    assertThat(Project.find(directory.resolve("out"))).isPresent();
+  }
+
+  @Test
+  void uploadsAreReadLikeADirectory(@TempDir Path directory) throws Exception {
+    InitRepository repository = new InitRepository(directory);
+    List<SourceText> files =
+        List.of(
+            new SourceText("staging/web-api/all.yaml", InitRepository.app("web-api", 1)),
+            new SourceText("staging/web/all.yaml", InitRepository.app("web", 1)),
+            new SourceText("staging/web.prom", ""));
+    for (SourceText file : files) {
+      repository.write(file.name(), file.text());
+    }
+
+    DraftReport uploaded =
+        DraftJob.run(upload(files, Optional.empty(), Optional.empty()), InitRepository.BRIEF_RUN);
+    DraftReport local = repository.read(repository.path("staging")).report();
+
+    assertThat(uploaded.draft().graph()).isEqualTo(local.draft().graph());
+    assertThat(InitProject.text(uploaded))
+        .contains("2 manifest files (staging)", "Empty files were skipped")
+        .isEqualTo(InitProject.text(local).replace(directory + "/", ""));
+  }
+
+  @Test
+  void uploadsAreNeitherRenderedNorWritten(@TempDir Path directory) {
+    List<SourceText> files = List.of(new SourceText("compose.yaml", COMPOSE));
+    Rendering rendering = new Rendering("", List.of(), Optional.empty());
+
+    assertThatThrownBy(() -> upload(files, Optional.of(rendering), Optional.empty()))
+        .hasMessageContaining("neither rendered nor written");
+    assertThatThrownBy(() -> upload(files, Optional.empty(), Optional.of(directory)))
+        .hasMessageContaining("neither rendered nor written");
+  }
+
+  private static DraftRequest upload(
+      List<SourceText> files, Optional<Rendering> rendering, Optional<Path> project) {
+    return new DraftRequest(
+        List.of(new Uploads(files)), Optional.empty(), List.of(), List.of(), rendering, project);
+  }
+
+  private static JsonNode json(DraftReport report) {
+    return JsonText.tree(report::writeJson);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.skew.serve.cli.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.serve.cli.Terminal;
+import dev.skew.serve.cli.console.Console;
+import dev.skew.setup.InitProject;
+import dev.skew.setup.source.Rendering;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** The options and exit codes of {@code skew init --from}. The setup job tests the drafts. */
+class InitCommandIT {
+
+  private final InitProject project;
+
+  InitCommandIT(@TempDir Path directory) {
+    this.project = new InitProject(directory);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --from web.prom --header A:b   | the options for a connection require --from with a URL
+          --from chart --values a.yaml   | --values and --namespace require --render
+          --from a.yaml --set db=toaster | 'db=toaster' is invalid
+          --from missing.yaml            | missing.yaml: no such file
+          --set db=mysql                 | --set requires --from
+          --format json                  | requires --from
+          """)
+  void badInputWritesNothing(String options, String message) {
+    Terminal.Answer answer = init(options.split(" "));
+
+    assertThat(answer.exitCode()).isEqualTo(2);
+    assertThat(answer.err()).contains(message);
+    assertThat(project.directory().resolve("out")).doesNotExist();
+  }
+
+  @Test
+  void anUnhealthyDraftIsWrittenAndFails() throws IOException {
+    String compose =
+        """
+        services:
+          web: { build: ., scale: 12, environment: [SPRING_PROFILES_ACTIVE=a], depends_on: [db] }
+          db: { image: postgres, command: -c max_connections=25 }
+        """;
+
+    Terminal.Answer answer = init("--from", project.write("compose.yaml", compose));
+
+    assertThat(answer.exitCode()).as(answer.out() + answer.err()).isOne();
+    assertThat(answer.out())
+        .contains("created ", "not healthy", "Next steps", "put your alerts in rules.yml");
+  }
+
+  @Test
+  void theOptionsOfAChartReachTheRequest() {
+    InitInputs options =
+        CommandLine.populateCommand(
+            new InitInputs(), "--from=chart", "--render", "--values=a.yaml", "--namespace=live");
+    Console console = new Console(System.in, System.out, System.err, false, false, false, 0);
+
+    Rendering rendering =
+        options.request(Path.of("out"), List.of(), console).rendering().orElseThrow();
+
+    assertThat(rendering.values()).containsExactly(Path.of("a.yaml"));
+    assertThat(rendering.namespace()).contains("live");
+  }
+
+  private Terminal.Answer init(String... options) {
+    Stream<String> command = Stream.of("init", project.directory().resolve("out").toString());
+    return Terminal.real().type(Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+  }
+}
