@@ -3,9 +3,11 @@ package dev.skew.setup.draft;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
+import dev.skew.setup.question.Weights;
 import dev.skew.world.application.Application;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -28,10 +29,8 @@ final class CallTree {
   /** With more applications, a guess at the users of a data store is mostly wrong. */
   private static final int MAX_GUESSED_CALLERS = 3;
 
-  /** The edges to the queues of one broker. */
+  /** The most edges from the publishers of one broker to its queues. */
   private static final int MAX_PUBLICATIONS = 300;
-
-  private static final String OUTSIDE = "stands in for other systems";
 
   private final Nodes nodes;
   private final Notes notes;
@@ -39,7 +38,10 @@ final class CallTree {
   /** The calls that have been neither accepted nor rejected. */
   private final Map<Node, List<Node.Call>> pending = new LinkedHashMap<>();
 
+  /** The nodes whose calls have been followed. The accepted calls never form a cycle. */
   private final Set<Node> reached = new LinkedHashSet<>();
+
+  private final Set<Node> addedPublishers = new HashSet<>(); // never iterated
 
   private CallTree(Nodes nodes, Notes notes) {
     this.nodes = nodes;
@@ -51,18 +53,14 @@ final class CallTree {
       List<Node> ingresses, Nodes nodes, CorrectedCalls corrected, Notes notes) {
     CallTree tree = new CallTree(nodes, notes);
     tree.assumeDataUsers();
-    for (Node node : nodes.all()) {
-      node.calls.removeIf(each -> node.subscriptions.contains(each.to) && !each.isCertain());
-      tree.pending.put(node, new ArrayList<>(node.calls));
-      node.calls.clear();
-    }
+    nodes.all().forEach(tree::makeCallsPending);
     ingresses.forEach(tree::follow);
     tree.followListedCalls();
     tree.connectQueues();
     tree.followBackground();
     tree.followListedCalls();
-    corrected.apply(false);
-    nodes.with(Node.Role.STAND_IN).forEach(tree::settle);
+    corrected.applyToExistingCalls();
+    nodes.with(Node.Role.STAND_IN).forEach(tree::decideWhetherCache);
     tree.explain();
     return tree.sorted(ingresses);
   }
@@ -101,6 +99,13 @@ final class CallTree {
         owners.forEach(each -> each.call(data, Node.Basis.ASSUMED, "assumed"));
       }
     }
+  }
+
+  /** A consumer has the address of its broker, which does not show that it also publishes. */
+  private void makeCallsPending(Node node) {
+    node.calls.removeIf(each -> node.subscriptions.contains(each.to) && !each.isCertain());
+    pending.put(node, new ArrayList<>(node.calls));
+    node.calls.clear();
   }
 
   private List<Node.Call> pending(Node node) {
@@ -146,23 +151,20 @@ final class CallTree {
   /** The users of a broker that requests reach publish, and the others consume. */
   private void connectQueues() {
     Set<Node> done = new HashSet<>(); // never iterated
-    while (true) {
-      Optional<Node> next =
-          Stream.concat(
-                  reached.stream(),
-                  nodes.all().stream().flatMap(each -> each.subscriptions.stream()))
-              .filter(
-                  each ->
-                      each.carriesMessages()
-                          && each.role != Node.Role.QUEUE
-                          && !done.contains(each))
-              .min(Comparator.comparing(each -> !each.is(Product.Kind.BROKER)));
-      if (next.isEmpty()) {
-        return;
-      }
+    // The calls of a consumer can reach further brokers.
+    for (Optional<Node> next = nextBroker(done); next.isPresent(); next = nextBroker(done)) {
       done.add(next.get());
       connect(next.get());
     }
+  }
+
+  /** Real brokers come first, so that a worker that also uses Redis consumes from them. */
+  private Optional<Node> nextBroker(Set<Node> done) {
+    Stream<Node> subscribed = nodes.all().stream().flatMap(each -> each.subscriptions.stream());
+    return Stream.concat(reached.stream(), subscribed)
+        .filter(each -> each.carriesMessages() && each.role != Node.Role.QUEUE)
+        .filter(each -> !done.contains(each))
+        .min(Comparator.comparing(each -> !each.is(Product.Kind.BROKER)));
   }
 
   /** A program that only has the address of a cache must look like a worker to consume from it. */
@@ -179,38 +181,21 @@ final class CallTree {
   /** Each message goes to one of the consumers, which has a queue of its own. */
   private void connect(Node broker) {
     List<Node> producers = new ArrayList<>(nodes.callersOf(broker));
-    List<Node> consumers =
-        nodes.with(Node.Role.APPLICATION).stream()
-            .filter(
-                each ->
-                    consumes(each, broker) && producers.stream().noneMatch(each.reach()::contains))
-            .limit(
-                1
-                    + Math.min(
-                        Application.MAX_SERVICES - nodes.all().size(),
-                        MAX_PUBLICATIONS / (1 + producers.size())))
-            .toList();
+    List<Node> consumers = consumersOf(broker, producers);
     if (producers.isEmpty() && !consumers.isEmpty()) {
       producers.add(outsidePublishers(broker));
     }
     for (Node consumer : consumers) {
       pending(consumer).removeIf(call -> call.to == broker);
-      Node queue =
-          consumer == consumers.get(0)
-              ? broker
-              : nodes.add(
-                  Component.named(broker.name + "-" + consumer.name, 1),
-                  broker.product,
-                  Node.Role.QUEUE);
+      Node queue = consumer == consumers.get(0) ? broker : addQueue(broker, consumer);
       queue.role = Node.Role.QUEUE;
       queue.broker = broker;
-
       queue.call(consumer, Node.Basis.ADDRESS, "");
       reached.add(queue);
       producers.forEach(each -> publish(each, broker, queue, consumers.size()));
       if (!consumer.subscriptions.contains(broker)) {
         notes.ask(
-            40,
+            Weights.ASSUMED_CONSUMER,
             "Consumers of queues, which no request reaches",
             "--set %s=none".formatted(broker.pair(consumer)),
             broker.arrow(consumer));
@@ -220,7 +205,7 @@ final class CallTree {
     for (Node node : nodes.all()) {
       if (node.subscriptions.contains(broker) && !consumers.contains(node)) {
         notes.ask(
-            66,
+            Weights.CONSUMER_IN_CYCLE,
             "Left out, because the consumer's calls lead back to a publisher",
             "edit " + Starter.SCENARIO_FILE,
             broker.arrow(node));
@@ -228,7 +213,22 @@ final class CallTree {
     }
   }
 
-  /** They are no users, and keep publishing while the consumer is down. */
+  /** The consumers that would close no cycle, as far as a scenario has room for their queues. */
+  private List<Node> consumersOf(Node broker, List<Node> producers) {
+    int freeServices = Application.MAX_SERVICES - nodes.all().size();
+    int furtherQueues = Math.min(freeServices, MAX_PUBLICATIONS / (1 + producers.size()));
+    return nodes.with(Node.Role.APPLICATION).stream()
+        .filter(each -> consumes(each, broker) && Collections.disjoint(each.reach(), producers))
+        .limit(1 + furtherQueues)
+        .toList();
+  }
+
+  private Node addQueue(Node broker, Node consumer) {
+    Component queue = Component.named(broker.name + "-" + consumer.name, 1);
+    return nodes.add(queue, broker.product, Node.Role.QUEUE);
+  }
+
+  /** A service for the publishers outside the inputs. Unlike users, they notice no outage. */
   private Node outsidePublishers(Node broker) {
     Node node =
         nodes.add(
@@ -236,12 +236,14 @@ final class CallTree {
             Optional.empty(),
             Node.Role.APPLICATION);
     node.isBackground = true;
-    node.call(broker, Node.Basis.ADDRESS, OUTSIDE);
+    node.call(broker, Node.Basis.ADDRESS, "stands in for other systems");
+    addedPublishers.add(node);
     reached.add(node);
     notes.assume("Added for the other systems that publish to a queue", node.name);
     return node;
   }
 
+  /** The first queue is the broker itself, whose share is divided. The others copy that share. */
   private static void publish(Node producer, Node broker, Node queue, int queues) {
     Node.Call first = producer.call(broker, Node.Basis.ASSUMED, "");
     Node.Call call = producer.call(queue, first.basis, "as " + broker.name);
@@ -263,14 +265,9 @@ final class CallTree {
   }
 
   /** A cache needs an origin, so it stays a plain service if any caller has no database. */
-  private void settle(Node node) {
+  private void decideWhetherCache(Node node) {
     List<Node> callers = nodes.callersOf(node);
-    Function<Node, Optional<Node.Call>> origin =
-        caller ->
-            caller.calls.stream()
-                .filter(each -> each.to.isDatabase() && each.cache == null)
-                .filter(each -> each.basis != Node.Basis.ASSUMED && !caller.isBackground)
-                .min(Comparator.comparing(each -> each.to.role != Node.Role.SYSTEM));
+
     boolean isRequired =
         callers.stream()
             .flatMap(each -> each.calls.stream())
@@ -279,14 +276,14 @@ final class CallTree {
     if (node.is(Product.Kind.CACHE)
         && !isRequired
         && !callers.isEmpty()
-        && callers.stream().allMatch(each -> origin.apply(each).isPresent())) {
+        && callers.stream().allMatch(each -> cacheableCall(each).isPresent())) {
       node.role = Node.Role.CACHE;
       for (Node caller : callers) {
-        origin.apply(caller).orElseThrow().cache = node;
+        cacheableCall(caller).orElseThrow().cache = node;
         caller.calls.removeIf(each -> each.to == node);
       }
       notes.ask(
-          50,
+          Weights.ASSUMED_CACHE,
           "Caches that answer 90% of reads, and that requests can do without",
           "--set %s=required if it holds sessions or locks".formatted(callers.get(0).pair(node)),
           node.name);
@@ -295,6 +292,16 @@ final class CallTree {
           "Protocols, replication and exporters of products for which a plain service stands in",
           "%s (%s)".formatted(node.name, node.product.orElseThrow().title()));
     }
+  }
+
+  /**
+   * A stated call that requests make to a database, preferably a simulated one, without a cache.
+   */
+  private static Optional<Node.Call> cacheableCall(Node caller) {
+    return caller.calls.stream()
+        .filter(each -> each.to.isDatabase() && each.cache == null)
+        .filter(each -> each.basis != Node.Basis.ASSUMED && !caller.isBackground)
+        .min(Comparator.comparing(each -> each.to.role != Node.Role.SYSTEM));
   }
 
   private void explain() {
@@ -308,10 +315,9 @@ final class CallTree {
         notes.omit(
             "Possible calls, whose address is in a list of all services", node.arrow(call.to));
       }
-      if (node.isBackground
-          && node.calls.stream().noneMatch(each -> each.evidence.equals(OUTSIDE))) {
+      if (node.isBackground && !addedPublishers.contains(node)) {
         notes.ask(
-            45,
+            Weights.ASSUMED_SCHEDULE,
             "No request reaches them, so they make their calls on a schedule",
             "--set CALLER:%s=required".formatted(node.name),
             node.name);
@@ -319,7 +325,7 @@ final class CallTree {
           && !node.isAuxiliary()
           && (!reached.contains(node) || isIdle(node))) {
         notes.ask(
-            node.holdsData() ? 78 : 48,
+            node.holdsData() ? Weights.UNCALLED_DATA_STORE : Weights.UNCALLED_SERVICE,
             "No input names a caller, so nothing calls",
             "--set CALLER:%s=required, or --set %1$s=none".formatted(node.name),
             node.name);
@@ -330,18 +336,19 @@ final class CallTree {
   private void explain(Node node, Node.Call call) {
     String set = "--set " + node.pair(call.to);
     if (call.isOptional) {
-      notes.ask(25, "Requests succeed without", set + "=required", call.to.name);
+      notes.ask(Weights.OPTIONAL_CALL, "Requests succeed without", set + "=required", call.to.name);
     } else if (call.basis == Node.Basis.ASSUMED) {
-      notes.ask(80, "Calls that no input states", set + "=none", node.arrow(call.to));
+      notes.ask(
+          Weights.ASSUMED_CALL, "Calls that no input states", set + "=none", node.arrow(call.to));
     } else if (call.to.role == Node.Role.EXTERNAL) {
       notes.ask(
-          70,
+          Weights.REQUIRED_OUTSIDE_SERVICE,
           "Requests fail without these outside services",
           set + "=optional, or a share such as 5%",
           call.to.name);
     } else if (call.basis == Node.Basis.START_ORDER && call.to.role == Node.Role.APPLICATION) {
       notes.ask(
-          65,
+          Weights.CALL_FROM_START_ORDER,
           "Required calls that only a start order suggests",
           set + "=none, or =optional",
           node.arrow(call.to));
@@ -364,7 +371,7 @@ final class CallTree {
           open.stream()
               .filter(node -> open.stream().noneMatch(other -> other.calls(node)))
               .findFirst()
-              .orElseThrow();
+              .orElseThrow(() -> new IllegalStateException("the calls form a cycle"));
       open.remove(next);
       order.add(next);
     }

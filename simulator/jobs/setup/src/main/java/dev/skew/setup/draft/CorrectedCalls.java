@@ -1,8 +1,10 @@
 package dev.skew.setup.draft;
 
+import dev.skew.setup.draft.Corrections.Use;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** Applies the corrections of calls, each as soon as drafting has added both of its ends. */
 final class CorrectedCalls {
@@ -15,67 +17,102 @@ final class CorrectedCalls {
     this.open = new ArrayList<>(corrections.calls());
   }
 
-  /**
-   * Applies those that it can.
-   *
-   * @param canAdd false once the graph has been ordered
-   */
-  void apply(boolean canAdd) {
+  /** Applies the corrections whose ends exist, which can add calls and subscriptions. */
+  void apply() {
     open.removeIf(
         each ->
-            nodes
-                .find(each.from())
-                .flatMap(
-                    from ->
-                        nodes
-                            .find(each.to())
-                            .filter(to -> to != from && apply(from, to, each.use(), canAdd)))
-                .isPresent());
+            resolve(each)
+                .map(edge -> edge.correctSubscription() || edge.correctCall())
+                .orElse(false));
   }
 
-  /** The subjects of those that fit nothing. */
+  /** Only changes or removes calls. Once cycles have been broken, a new call could close one. */
+  void applyToExistingCalls() {
+    open.removeIf(
+        each ->
+            resolve(each)
+                .map(edge -> edge.from.calls(edge.to) && edge.correctCall())
+                .orElse(false));
+  }
+
+  /** The subjects of the corrections that fit nothing. */
   List<String> unused() {
     return open.stream().map(each -> each.from() + ":" + each.to()).toList();
   }
 
-  private static boolean apply(Node from, Node to, String use, boolean canAdd) {
-    boolean isNone = use.equals(Corrections.NONE);
-    boolean isIngress = from.role == Node.Role.INGRESS;
-    if (canAdd && from.carriesMessages() && to.role == Node.Role.APPLICATION) {
-      if (isNone) {
+  private Optional<Edge> resolve(Corrections.Call correction) {
+    Optional<Node> from = nodes.find(correction.from());
+    Optional<Node> to = nodes.find(correction.to());
+    if (from.isEmpty() || to.isEmpty() || from.equals(to)) {
+      return Optional.empty();
+    }
+    return Optional.of(new Edge(from.get(), to.get(), correction.use(), correction.share()));
+  }
+
+  /** A correction with its nodes. */
+  private record Edge(Node from, Node to, Use use, OptionalDouble share) {
+
+    /** Returns false unless the edge leads from a broker to an application. */
+    boolean correctSubscription() {
+      if (!from.carriesMessages() || to.role != Node.Role.APPLICATION) {
+        return false;
+      }
+      if (use == Use.NONE) {
         from.excluded.add(to);
       } else {
         to.subscriptions.add(from);
       }
       return true;
     }
-    if ((from.role != Node.Role.APPLICATION && !isIngress)
-        || (!canAdd && !from.calls(to))
-        || (isIngress
-            && (isNone
-                ? from.calls.size() == 1
-                : to.role != Node.Role.APPLICATION || use.equals(Corrections.OPTIONAL)))) {
-      return false;
-    }
-    if (isNone) {
-      from.excluded.add(to);
-      from.calls.removeIf(each -> each.to == to);
+
+    /** Returns false if a scenario cannot express the correction. */
+    boolean correctCall() {
+      if (from.role != Node.Role.APPLICATION && !isValidRoute()) {
+        return false;
+      }
+      if (use == Use.NONE) {
+        from.excluded.add(to);
+        from.calls.removeIf(each -> each.to == to);
+      } else {
+        replaceCall();
+      }
       return true;
     }
-    Optional<Node.Call> old = from.calls.stream().filter(each -> each.to == to).findFirst();
-    Node.Call call = from.call(to, Node.Basis.CORRECTION, "corrected");
-    old.ifPresent(each -> call.paths.putAll(each.paths));
-    old.filter(
-            each -> !use.endsWith("%") && (each.isMeasured() || use.equals(Corrections.OPTIONAL)))
-        .ifPresent(each -> call.take(each, 1));
-    call.hasShare = use.endsWith("%");
-    if (call.hasShare) {
-      call.share = Double.parseDouble(use.replace("%", "")) / 100;
-      call.isOptional = old.map(each -> each.isOptional).orElse(call.isOptional);
-    } else {
-      call.isOptional = use.equals(Corrections.OPTIONAL);
-      call.share = call.isOptional ? call.share : 1;
+
+    /**
+     * An ingress keeps at least one route. Its routes lead to applications, and are never optional.
+     */
+    private boolean isValidRoute() {
+      return from.role == Node.Role.INGRESS
+          && switch (use) {
+            case NONE -> from.calls.size() != 1;
+            case OPTIONAL -> false;
+            case REQUIRED, SHARE -> to.role == Node.Role.APPLICATION;
+          };
     }
-    return true;
+
+    /** The new call keeps what the correction does not contradict. */
+    private void replaceCall() {
+      Optional<Node.Call> old = from.calls.stream().filter(each -> each.to == to).findFirst();
+      Node.Call call = from.call(to, Node.Basis.CORRECTION, "corrected");
+      old.ifPresent(each -> call.paths.putAll(each.paths));
+      switch (use) {
+        case REQUIRED -> {
+          old.filter(Node.Call::isMeasured).ifPresent(each -> call.take(each, 1));
+          call.isOptional = false;
+          call.share = 1;
+        }
+        case OPTIONAL -> {
+          old.ifPresent(each -> call.take(each, 1));
+          call.isOptional = true;
+        }
+        case SHARE -> {
+          old.ifPresent(each -> call.isOptional = each.isOptional);
+          call.share = share.orElseThrow();
+        }
+        case NONE -> throw new IllegalStateException("a removed call is not replaced");
+      }
+      call.hasShare = use == Use.SHARE;
+    }
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
@@ -18,20 +19,48 @@ import java.util.stream.Stream;
  */
 public final class Corrections {
 
-  static final String NONE = "none";
-  static final String APPLICATION = "application";
-  static final String ENTRY = "entry";
-  static final String EXTERNAL = "external";
-  static final String OPTIONAL = "optional";
   private static final String USERS = "users";
   private static final String NAME = "[a-z][a-z0-9-]{0,62}";
-  private static final String NUMBER = "(?=.*[1-9])\\d{1,%d}(\\.\\d{1,3})?";
+  private static final String NOT_ZERO = "(?=.*[1-9])";
+  private static final String PERCENTAGE = "100%|" + NOT_ZERO + "\\d{1,2}(\\.\\d{1,3})?%";
+  private static final String RATE = NOT_ZERO + "\\d{1,6}(\\.\\d{1,3})?/s";
   private static final int MAX_LINES = 1_000;
+  private static final int MAX_QUOTED_LENGTH = 200;
 
-  /** A correction of a call: {@code required}, {@code optional}, {@code none} or a percentage. */
-  record Call(String from, String to, String use) {}
+  /** What a component is. */
+  enum Kind {
+    APPLICATION,
+    /** An application that users call. */
+    ENTRY,
+    /** A service of another organization. */
+    EXTERNAL,
+    /** It is left out. */
+    NONE,
+    PRODUCT
+  }
 
-  private final Map<String, String> values = new LinkedHashMap<>();
+  /** How a caller uses a callee. */
+  enum Use {
+    REQUIRED,
+    OPTIONAL,
+    NONE,
+    /** A stated share of the requests make the call. */
+    SHARE
+  }
+
+  private sealed interface Correction {}
+
+  /** A correction of a component. Only the kind {@code PRODUCT} has a product. */
+  record Name(String name, Kind kind, Optional<Product> product) implements Correction {}
+
+  /** A correction of a call. Only the use {@code SHARE} has a share, from 0 to 1. */
+  record Call(String from, String to, Use use, OptionalDouble share) implements Correction {}
+
+  private record Rate(double perSecond) implements Correction {}
+
+  private record Line(String text, Correction correction) {}
+
+  private final Map<String, Line> bySubject = new LinkedHashMap<>();
 
   private Corrections() {}
 
@@ -49,19 +78,12 @@ public final class Corrections {
     Corrections all = new Corrections();
     List<String> problems = new ArrayList<>();
     for (String line : lines) {
-      String[] parts = line.toLowerCase(Locale.ROOT).replaceAll("\\s", "").split("=", 2);
-      Optional<String> problem =
-          parts.length < 2
-              ? Optional.of("NAME=KIND, CALLER:CALLEE=USE or users=RATE")
-              : expected(parts[0], parts[1]);
-      if (problem.isPresent()) {
+      try {
+        all.add(line.toLowerCase(Locale.ROOT).replaceAll("\\s", ""));
+      } catch (InitException e) {
         problems.add(
-            "the correction '%s' is invalid; expected %s"
-                .formatted(YamlWriter.oneLine(line, 200), problem.get()));
-      } else if (parts[1].isEmpty()) {
-        all.values.remove(parts[0]);
-      } else {
-        all.values.put(parts[0], parts[1]);
+            "the correction '%s' is invalid; %s"
+                .formatted(YamlWriter.oneLine(line, MAX_QUOTED_LENGTH), e.getMessage()));
       }
     }
     if (!problems.isEmpty()) {
@@ -70,26 +92,67 @@ public final class Corrections {
     return all;
   }
 
-  private static Optional<String> expected(String key, String value) {
-    if (key.matches(NAME + ":" + NAME)) {
-      return Optional.of("required, optional, none, or a share of the requests such as 20%")
-          .filter(
-              any -> !value.matches("|required|optional|none|100%|" + NUMBER.formatted(2) + "%"));
+  private void add(String text) {
+    int equals = text.indexOf('=');
+    if (equals < 0) {
+      throw new InitException("expected NAME=KIND, CALLER:CALLEE=USE or users=RATE");
     }
-    if (!key.matches(NAME)) {
-      return Optional.of("a name as the draft has it, or two of them with a colon between");
+    String subject = text.substring(0, equals);
+    String value = text.substring(equals + 1);
+    if (!subject.matches(NAME + "(:" + NAME + ")?")) {
+      throw new InitException(
+          "expected a name as the draft has it, or two of them with a colon between");
     }
-    boolean isRate = key.equals(USERS) && value.matches(NUMBER.formatted(6) + "/s");
-    return Optional.of(
-            (key.equals(USERS) ? "a rate such as 200/s, or " : "")
-                + "one of "
-                + String.join(", ", kinds()))
-        .filter(
-            any ->
-                !value.isEmpty()
-                    && !isRate
-                    && !kinds().contains(value)
-                    && product(value).isEmpty());
+    if (value.isEmpty()) {
+      bySubject.remove(subject);
+    } else {
+      bySubject.put(subject, new Line(text, read(subject, value)));
+    }
+  }
+
+  private static Correction read(String subject, String value) {
+    int colon = subject.indexOf(':');
+    if (colon >= 0) {
+      return readCall(subject.substring(0, colon), subject.substring(colon + 1), value);
+    }
+    if (subject.equals(USERS) && value.matches(RATE)) {
+      return new Rate(Double.parseDouble(value.replace("/s", "")));
+    }
+    return readName(subject, value);
+  }
+
+  private static Call readCall(String from, String to, String value) {
+    if (value.matches(PERCENTAGE)) {
+      double share = Double.parseDouble(value.replace("%", "")) / 100;
+      return new Call(from, to, Use.SHARE, OptionalDouble.of(share));
+    }
+    Use use =
+        switch (value) {
+          case "required" -> Use.REQUIRED;
+          case "optional" -> Use.OPTIONAL;
+          case "none" -> Use.NONE;
+          default ->
+              throw new InitException(
+                  "expected required, optional, none, or a share of the requests such as 20%");
+        };
+    return new Call(from, to, use, OptionalDouble.empty());
+  }
+
+  private static Name readName(String name, String value) {
+    Kind kind =
+        switch (value) {
+          case "application" -> Kind.APPLICATION;
+          case "entry" -> Kind.ENTRY;
+          case "external" -> Kind.EXTERNAL;
+          case "none" -> Kind.NONE;
+          default -> Kind.PRODUCT;
+        };
+    Optional<Product> product = product(value);
+    if (kind == Kind.PRODUCT && product.isEmpty()) {
+      String rate = name.equals(USERS) ? "a rate such as 200/s, or " : "";
+      throw new InitException("expected " + rate + "one of " + String.join(", ", kinds()));
+    }
+    return new Name(name, kind, product);
   }
 
   /** What a correction is about, such as {@code web:stock}. */
@@ -100,7 +163,7 @@ public final class Corrections {
   /** The values of {@code NAME=KIND}. */
   public static List<String> kinds() {
     return Stream.concat(
-            Stream.of(APPLICATION, ENTRY, EXTERNAL, NONE),
+            Stream.of("application", "entry", "external", "none"),
             Products.dataStores().stream().map(each -> each.title().toLowerCase(Locale.ROOT)))
         .toList();
   }
@@ -114,34 +177,26 @@ public final class Corrections {
 
   /** Each correction that holds, as it is written. */
   public List<String> lines() {
-    return values.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
+    return bySubject.values().stream().map(Line::text).toList();
   }
 
-  /** The kind of each corrected name. */
-  Map<String, String> names() {
-    Map<String, String> names = new LinkedHashMap<>(values);
-    names
-        .entrySet()
-        .removeIf(each -> each.getKey().contains(":") || each.getValue().endsWith("/s"));
-    return names;
+  List<Name> names() {
+    return ofType(Name.class).toList();
   }
 
   List<Call> calls() {
-    return values.entrySet().stream()
-        .filter(each -> each.getKey().contains(":"))
-        .map(
-            each ->
-                new Call(
-                    each.getKey().replaceFirst(":.*", ""),
-                    each.getKey().replaceFirst(".*:", ""),
-                    each.getValue()))
-        .toList();
+    return ofType(Call.class).toList();
   }
 
   /** The requests per second of all users. */
   Optional<Double> rate() {
-    return Optional.ofNullable(values.get(USERS))
-        .filter(each -> each.endsWith("/s"))
-        .map(each -> Double.valueOf(each.replace("/s", "")));
+    return ofType(Rate.class).map(Rate::perSecond).findFirst();
+  }
+
+  private <T extends Correction> Stream<T> ofType(Class<T> type) {
+    return bySubject.values().stream()
+        .map(Line::correction)
+        .filter(type::isInstance)
+        .map(type::cast);
   }
 }

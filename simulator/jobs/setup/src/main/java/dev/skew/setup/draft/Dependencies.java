@@ -13,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,25 +28,33 @@ final class Dependencies {
   private final IdentityHashMap<Component, Node> nodeOf = new IdentityHashMap<>(); // never iterated
   private final List<Component> generators = new ArrayList<>();
 
-  /** If the inputs have nothing but telemetry and tools, those are the applications. */
   Dependencies(Inventory inventory, Nodes nodes, Notes notes) {
     this.inventory = inventory;
     this.nodes = nodes;
     this.notes = notes;
     this.references = new References(inventory, notes);
     this.outside = new OutsideHosts(inventory, nodes, notes);
-    boolean hasOnlySupport =
-        inventory.components().stream()
-            .allMatch(
-                each ->
-                    references
-                        .productOf(each)
-                        .flatMap(own -> reasonToLeaveOut(own.kind()))
-                        .isPresent());
-    inventory.components().stream()
-        .sorted(Comparator.comparingLong(this::rank))
-        .forEach(
-            each -> addNode(each, hasOnlySupport ? Optional.empty() : references.productOf(each)));
+    addNodes();
+    addStatedCalls();
+  }
+
+  /** If the inputs have nothing but telemetry and tools, those are the applications. */
+  private void addNodes() {
+    boolean hasOnlySupport = inventory.components().stream().allMatch(this::isSupport);
+    for (Component component : simulatedFirst()) {
+      addNode(component, hasOnlySupport ? Optional.empty() : references.productOf(component));
+    }
+  }
+
+  private boolean isSupport(Component component) {
+    return references
+        .productOf(component)
+        .flatMap(each -> reasonToLeaveOut(each.kind()))
+        .isPresent();
+  }
+
+  /** From the strongest evidence to the weakest, since each step looks at the calls so far. */
+  private void addStatedCalls() {
     List<Node> callers =
         nodesOf(inventory.components()).stream()
             .filter(each -> each.role == Node.Role.APPLICATION && !each.isAuxiliary())
@@ -54,7 +63,7 @@ final class Dependencies {
     callers.forEach(this::addStartOrder);
     callers.stream()
         .sorted(Comparator.comparing(each -> !each.isServer()))
-        .forEach(outside::addUnaddressed);
+        .forEach(new UnaddressedStores(nodes, outside, notes)::addFor);
     for (Node caller : callers) {
       // A proxy often gets the variables of the application, without using them.
       caller.calls.removeIf(each -> caller.is(Product.Kind.PROXY) && each.to.isDatabase());
@@ -63,20 +72,31 @@ final class Dependencies {
   }
 
   /**
-   * The first database of a product is simulated: the one with most users, or the plainest name.
+   * Only the first database of a product is simulated: the one with most users, or else the
+   * shortest name.
    */
-  private long rank(Component component) {
-    long users =
-        inventory.components().stream()
-            .filter(
-                each ->
-                    each.dependsOn().contains(component.name())
-                        || references.to(component).stream()
-                            .anyMatch(own -> own.from().equals(each)))
-            .count();
-    return Nodes.roleOf(references.productOf(component)) == Node.Role.SYSTEM
-        ? component.name().length() - 1_000 * (users + 1)
-        : 0;
+  private List<Component> simulatedFirst() {
+    Comparator<Component> order = Comparator.comparing(this::rank, Rank.BEST_FIRST);
+    return inventory.components().stream().sorted(order).toList();
+  }
+
+  private record Rank(long users, int nameLength) {
+    static final Rank NOT_SIMULATED = new Rank(-1, 0);
+    static final Comparator<Rank> BEST_FIRST =
+        Comparator.comparingLong(Rank::users).reversed().thenComparingInt(Rank::nameLength);
+  }
+
+  private Rank rank(Component component) {
+    if (Nodes.roleOf(references.productOf(component)) != Node.Role.SYSTEM) {
+      return Rank.NOT_SIMULATED;
+    }
+    long users = inventory.components().stream().filter(each -> uses(each, component)).count();
+    return new Rank(users, component.name().length());
+  }
+
+  private boolean uses(Component user, Component used) {
+    return user.dependsOn().contains(used.name())
+        || references.to(used).stream().anyMatch(each -> each.from().equals(user));
   }
 
   OutsideHosts outside() {
@@ -137,55 +157,83 @@ final class Dependencies {
   }
 
   private void addCalls(Node caller) {
-    List<Reference> own = references.from(caller.component);
-    Set<String> directories =
-        own.stream()
-            .filter(each -> nodesOf(each.targets()).contains(caller))
-            .map(each -> each.setting().bundle())
-            .distinct()
-            .filter(bundle -> isShared(bundle, caller.component))
-            .collect(Collectors.toSet()); // never iterated
-    for (Reference reference : own) {
+    Set<String> directories = directoriesOf(caller);
+    for (Reference reference : references.from(caller.component)) {
       Setting setting = reference.setting();
-      if (setting.origin() != Setting.Origin.FILE
-          && Products.byWord(setting.key())
-              .filter(each -> each.kind() == Product.Kind.TELEMETRY)
-              .isPresent()) {
+      if (isForTelemetry(setting)) {
         continue;
       }
-      List<Node> callees =
-          reference.targets().isEmpty()
-              ? outside
-                  .behind(caller, reference, each -> !references.to(each.component).isEmpty())
-                  .stream()
-                  .toList()
-              : nodesOf(reference.targets());
+      List<Node> callees = calleesOf(caller, reference);
       for (Node callee : callees) {
-        if (FrontEnds.isNamedFront(callee)
-            && Words.LINK.areIn(setting.key())
-            && !caller.is(Product.Kind.PROXY)) {
+        if (isLink(caller, callee, setting)) {
           notes.assume("Links for browsers, and no calls", setting.key());
-          continue;
-        }
-        boolean isExternal = callee.role == Node.Role.EXTERNAL && !callee.isAuxiliary();
-        boolean isListed =
-            !setting.bundle().isEmpty()
-                && (isExternal
-                    || (directories.contains(setting.bundle())
-                        && callee.role == Node.Role.APPLICATION));
-        boolean isFirst = !caller.calls(callee);
-        Node.Call call =
-            caller.call(
-                callee, isListed ? Node.Basis.DIRECTORY : Node.Basis.ADDRESS, setting.key());
-        if (isFirst) {
-          boolean isOccasional = isExternal && Words.OCCASIONAL.areIn(setting.key());
-          call.isOptional |= isOccasional;
-          call.share = (isOccasional ? Node.OCCASIONAL_SHARE : call.share) / callees.size();
-        }
-        if (setting.origin() == Setting.Origin.VARIABLE && !reference.address().isPrivate()) {
-          caller.addresses.putIfAbsent(setting.key(), reference.address().plain());
+        } else {
+          addCall(caller, callee, reference, basisOf(setting, callee, directories), callees.size());
         }
       }
+    }
+  }
+
+  /** The shared sets of variables that have the caller's own address, and so list all services. */
+  private Set<String> directoriesOf(Node caller) {
+    return references.from(caller.component).stream()
+        .filter(each -> nodesOf(each.targets()).contains(caller))
+        .map(each -> each.setting().bundle())
+        .distinct()
+        .filter(bundle -> isShared(bundle, caller.component))
+        .collect(Collectors.toSet()); // never iterated
+  }
+
+  private static boolean isForTelemetry(Setting setting) {
+    return setting.origin() != Setting.Origin.FILE
+        && Products.byWord(setting.key())
+            .filter(each -> each.kind() == Product.Kind.TELEMETRY)
+            .isPresent();
+  }
+
+  private List<Node> calleesOf(Node caller, Reference reference) {
+    if (!reference.targets().isEmpty()) {
+      return nodesOf(reference.targets());
+    }
+    Predicate<Node> isAddressed = node -> !references.to(node.component).isEmpty();
+    return outside.behind(caller, reference, isAddressed).stream().toList();
+  }
+
+  private static boolean isLink(Node caller, Node callee, Setting setting) {
+    return FrontEnds.isNamedFront(callee)
+        && Words.LINK.areIn(setting.key())
+        && !caller.is(Product.Kind.PROXY);
+  }
+
+  /** An address in a set of variables can be meant for another workload that gets the same set. */
+  private static Node.Basis basisOf(Setting setting, Node callee, Set<String> directories) {
+    if (setting.bundle().isEmpty()) {
+      return Node.Basis.ADDRESS;
+    }
+    boolean isListedService =
+        callee.role == Node.Role.APPLICATION && directories.contains(setting.bundle());
+    return isOutsideService(callee) || isListedService ? Node.Basis.DIRECTORY : Node.Basis.ADDRESS;
+  }
+
+  private static boolean isOutsideService(Node node) {
+    return node.role == Node.Role.EXTERNAL && !node.isAuxiliary();
+  }
+
+  /** The workloads behind one address share its calls equally. */
+  private static void addCall(
+      Node caller, Node callee, Reference reference, Node.Basis basis, int workloads) {
+    Setting setting = reference.setting();
+    boolean isFirst = !caller.calls(callee);
+    Node.Call call = caller.call(callee, basis, setting.key());
+    if (isFirst) {
+      if (isOutsideService(callee) && Words.OCCASIONAL.areIn(setting.key())) {
+        call.isOptional = true;
+        call.share = Node.OCCASIONAL_SHARE;
+      }
+      call.share /= workloads;
+    }
+    if (setting.origin() == Setting.Origin.VARIABLE && !reference.address().isPrivate()) {
+      caller.addresses.putIfAbsent(setting.key(), reference.address().plain());
     }
   }
 
@@ -230,10 +278,11 @@ final class Dependencies {
    * the addresses of its callees may wait for others only because those call them.
    */
   private boolean onlyWaits(Node caller, Node callee, boolean hasAddresses) {
-    if (callee.role != Node.Role.APPLICATION
-        || callee.isAuxiliary()
-        || caller.is(Product.Kind.PROXY)) {
-      return callee.role == Node.Role.APPLICATION && !callee.isAuxiliary() && !callee.isServer();
+    if (callee.role != Node.Role.APPLICATION || callee.isAuxiliary()) {
+      return false;
+    }
+    if (caller.is(Product.Kind.PROXY)) {
+      return !callee.isServer();
     }
     boolean isAddressed =
         nodes.all().stream()

@@ -5,6 +5,7 @@ import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
+import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -78,7 +79,7 @@ final class FrontEnds {
         route(first, "/", entry, "");
       }
     }
-    corrected.apply(true);
+    corrected.apply();
     front.ingresses.values().forEach(FrontEnds::divide);
     return List.copyOf(front.ingresses.values());
   }
@@ -155,7 +156,7 @@ final class FrontEnds {
       backends.forEach(
           each ->
               notes.ask(
-                  55,
+                  Weights.ASSUMED_ROUTES,
                   "No input has the routes of the ingress, so users call",
                   "--set %s=none, or a share such as 20%%"
                       .formatted(ingress.pair(backends.get(backends.size() - 1))),
@@ -201,7 +202,12 @@ final class FrontEnds {
     List<Node> named = roots.stream().filter(FrontEnds::isNamedFront).toList();
     List<Node> fronts = named.isEmpty() ? roots : named;
     fronts.forEach(
-        each -> notes.ask(75, "Nothing is exposed, so users call", "--set NAME=entry", each.name));
+        each ->
+            notes.ask(
+                Weights.ASSUMED_ENTRY,
+                "Nothing is exposed, so users call",
+                "--set NAME=entry",
+                each.name));
     return fronts;
   }
 

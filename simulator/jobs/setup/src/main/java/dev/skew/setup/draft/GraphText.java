@@ -8,6 +8,7 @@ import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.QueueProduct;
 import dev.skew.setup.metrics.Traffic;
+import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,15 @@ import org.jspecify.annotations.Nullable;
 final class GraphText {
 
   private static final double MIN_WORK_SECONDS = 1e-6;
+
+  private static final int MIN_TIMEOUT_SECONDS = 3;
+  private static final int MAX_TIMEOUT_SECONDS = 1_000;
+
+  /** A smaller share of errors is written as none. */
+  private static final double MIN_ERROR_SHARE = 1e-5;
+
+  /** A larger share of requests is written as all of them. */
+  private static final double MAX_PARTIAL_SHARE = 0.999;
 
   private static final int DEFAULT_WORKERS = 200;
   private static final int MAX_WORKERS = 100_000;
@@ -45,7 +55,9 @@ final class GraphText {
             .flatMap(each -> load.work(each).stream())
             .mapToDouble(Traffic.Latency::p99Seconds)
             .sum();
-    return (int) Math.min(1_000, Math.max(3, Math.ceil(Load.HEADROOM * slowest)));
+    return (int)
+        Math.min(
+            MAX_TIMEOUT_SECONDS, Math.max(MIN_TIMEOUT_SECONDS, Math.ceil(Load.HEADROOM * slowest)));
   }
 
   void write(YamlWriter yaml) {
@@ -57,9 +69,15 @@ final class GraphText {
     yaml.comment("Without work, a service takes 2ms for a request, besides its calls.");
     Map<String, Object> defaults = ServiceGraph.defaultEdge(timeoutSeconds() + "s");
     if (hasRuntimes()) {
-      defaults.remove("timeout"); // it would override theirs
+      defaults.remove("timeout"); // it would override the timeouts of the runtimes
     }
     yaml.source(YamlText.compact(Entries.of("defaultEdge", defaults)));
+    writeServices(yaml);
+    writeEdges(yaml);
+    yaml.end();
+  }
+
+  private void writeServices(YamlWriter yaml) {
     yaml.comment("A service can call only those after it.").begin("graph");
     for (Node node : order) {
       if (node.role != Node.Role.SYSTEM) {
@@ -76,6 +94,9 @@ final class GraphText {
       }
     }
     yaml.end();
+  }
+
+  private void writeEdges(YamlWriter yaml) {
     List<Node> callers =
         order.stream()
             .filter(each -> each.role == Node.Role.APPLICATION && !each.calls.isEmpty())
@@ -92,14 +113,16 @@ final class GraphText {
       }
       yaml.end();
     }
-    yaml.end();
   }
 
   private boolean hasRuntimes() {
     return order.stream().anyMatch(each -> each.runtime.isPresent());
   }
 
-  /** Null for the default. A runtime keeps its own unless that is one, or too few for the load. */
+  /**
+   * The concurrency of an instance, or null for the default. A runtime's default is replaced if it
+   * is a single process, or too small for the load.
+   */
   private @Nullable Integer workers(Node node) {
     double busy = load.rate(node) * load.seconds(node) / node.instances();
     if (node.runtime.isEmpty()) {
@@ -116,7 +139,7 @@ final class GraphText {
     }
     if (stated.isEmpty()) {
       notes.ask(
-          35,
+          Weights.ASSUMED_WORKERS,
           "Workers per instance, which the inputs do not state",
           "edit concurrency in " + Starter.SCENARIO_FILE,
           "%s (%d)".formatted(node.name, workers));
@@ -137,7 +160,7 @@ final class GraphText {
             "work",
             load.work(node).map(GraphText::distribution).orElse(null),
             "errors",
-            load.errors(node) < 1e-5 ? null : Units.percent(load.errors(node)),
+            load.errors(node) < MIN_ERROR_SHARE ? null : Units.percent(load.errors(node)),
             "concurrency",
             workers(node),
             "workerTimeout",
@@ -167,7 +190,7 @@ final class GraphText {
         : Entries.of("percentiles", Entries.of("p50", median, "p99", tail));
   }
 
-  /** The first takes the share that the others leave. */
+  /** The first endpoint takes the share that the others leave. */
   private List<Object> endpoints(Node node, List<String> callees) {
     List<Object> endpoints = new ArrayList<>();
     for (var each : load.endpoints(node).entrySet()) {
@@ -211,7 +234,7 @@ final class GraphText {
         "to",
         call.to.name,
         "share",
-        call.share > 0.999 ? null : Units.percent(call.share),
+        call.share > MAX_PARTIAL_SHARE ? null : Units.percent(call.share),
         "optional",
         call.isOptional ? true : null,
         "cachedIn",

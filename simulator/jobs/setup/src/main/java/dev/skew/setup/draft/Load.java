@@ -3,6 +3,7 @@ package dev.skew.setup.draft;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.setup.metrics.Traffic;
+import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -72,7 +73,7 @@ final class Load {
     ingresses.forEach(each -> rates.put(each, scale * rate(each)));
     if (stated.isEmpty() && order.stream().allMatch(each -> measuredRate(each).isEmpty())) {
       notes.ask(
-          60,
+          Weights.ASSUMED_LOAD,
           "Users send 10 requests per second, a fifth of which write",
           "--set users=200/s, or add your Prometheus to --from");
     }

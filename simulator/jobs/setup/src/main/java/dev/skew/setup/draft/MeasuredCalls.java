@@ -6,6 +6,7 @@ import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.setup.metrics.ObservedCall;
 import dev.skew.setup.metrics.Traffic;
+import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Replaces the calls that addresses suggest by those that real metrics show. */
 final class MeasuredCalls {
@@ -44,7 +46,9 @@ final class MeasuredCalls {
             .ifPresent(each -> enter(each, call));
       } else if (caller.filter(each -> each.role == Node.Role.APPLICATION).isPresent()) {
         add(caller.get(), call);
-        caller.filter(any -> call.kind() == ObservedCall.Kind.REQUEST).ifPresent(measured::add);
+        if (call.kind() == ObservedCall.Kind.REQUEST) {
+          measured.add(caller.get());
+        }
       } else if (!call.caller().isEmpty()) {
         notes.omit("Measured calls from programs that are not in the scenario", call.caller());
       }
@@ -76,58 +80,52 @@ final class MeasuredCalls {
     if (observed.kind() == ObservedCall.Kind.MESSAGE
         && callee.filter(each -> each.role == Node.Role.APPLICATION).isPresent()) {
       Node consumer = callee.get();
-      callee =
-          consumer.calls.stream()
-              .map(each -> each.to)
-              .filter(Node::carriesMessages)
-              .findFirst()
-              .or(
-                  () ->
-                      Optional.of(
-                          outside.add(
-                              caller,
-                              "broker",
-                              product.or(() -> Corrections.product("broker")),
-                              "",
-                              observed.evidence())));
-      consumer.subscriptions.add(callee.orElseThrow());
+      Node broker =
+          firstCallee(consumer, Node::carriesMessages)
+              .orElseGet(() -> addBroker(caller, observed, product));
+      consumer.subscriptions.add(broker);
+      addTraffic(caller, broker, observed);
+      return;
     }
-    // Metrics may name a database by its schema, and the inputs by its host.
+    if (callee.isEmpty() && product.isPresent()) {
+      // Metrics may name a database by its schema, and the inputs by its host.
+      callee = firstCallee(caller, each -> each.product.equals(product));
+    }
     callee
-        .or(
-            () ->
-                caller.calls.stream()
-                    .map(each -> each.to)
-                    .filter(each -> product.isPresent() && each.product.equals(product))
-                    .findFirst())
-        .or(() -> unknown(caller, observed, product))
-        .ifPresent(
-            each -> {
-              Node.Call call = caller.call(each, Node.Basis.TRAFFIC, observed.evidence());
-              if (!call.evidence.equals(observed.evidence())) {
-                return; // another source has shown it under another name
-              }
-              call.perSecond += observed.traffic().perSecond().orElse(0);
-              observed
-                  .perRequest()
-                  .ifPresent(own -> call.perRequest += Math.max(own, Double.MIN_NORMAL));
-              if (!each.holdsData()) {
-                received.computeIfAbsent(each, key -> new ArrayList<>()).add(observed.traffic());
-              }
-            });
+        .or(() -> addOutside(caller, observed, product))
+        .ifPresent(each -> addTraffic(caller, each, observed));
+  }
+
+  private static Optional<Node> firstCallee(Node caller, Predicate<Node> filter) {
+    return caller.calls.stream().map(each -> each.to).filter(filter).findFirst();
+  }
+
+  private Node addBroker(Node publisher, ObservedCall observed, Optional<Product> product) {
+    Optional<Product> broker = product.or(() -> Corrections.product("broker"));
+    return outside.add(publisher, "broker", broker, "", observed.evidence());
+  }
+
+  private void addTraffic(Node caller, Node callee, ObservedCall observed) {
+    Node.Call call = caller.call(callee, Node.Basis.TRAFFIC, observed.evidence());
+    if (!call.evidence.equals(observed.evidence())) {
+      return; // another metric has shown this call, under another name of the callee
+    }
+    call.perSecond += observed.traffic().perSecond().orElse(0);
+    // A measured ratio stays above 0, which would mean that it is unknown.
+    observed.perRequest().ifPresent(ratio -> call.perRequest += Math.max(ratio, Double.MIN_NORMAL));
+    if (!callee.holdsData()) {
+      received.computeIfAbsent(callee, key -> new ArrayList<>()).add(observed.traffic());
+    }
   }
 
   /** Empty for telemetry, and for a component that has been left out. */
-  private Optional<Node> unknown(Node caller, ObservedCall call, Optional<Product> product) {
+  private Optional<Node> addOutside(Node caller, ObservedCall call, Optional<Product> product) {
     String host = call.callee();
     String name = OutsideHosts.nameOf(host);
-    Optional<Product> known =
-        product
-            .or(() -> Products.byName(name))
-            .or(
-                () ->
-                    Products.byName("database")
-                        .filter(any -> call.kind() == ObservedCall.Kind.QUERY));
+    Optional<Product> known = product.or(() -> Products.byName(name));
+    if (known.isEmpty() && call.kind() == ObservedCall.Kind.QUERY) {
+      known = Products.byName("database");
+    }
     boolean isLeftOut =
         !inventory.resolve(host, caller.component.namespace()).isEmpty()
             || known
@@ -150,7 +148,7 @@ final class MeasuredCalls {
         caller.calls.remove(call);
         caller.excluded.add(call.to);
         notes.ask(
-            40,
+            Weights.UNOBSERVED_CALL,
             "Left out, because the metrics show no such call",
             "--set %s=required".formatted(caller.pair(call.to)),
             caller.arrow(call.to));

@@ -6,6 +6,7 @@ import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
+import dev.skew.setup.question.Weights;
 import dev.skew.world.application.Application;
 import dev.skew.world.plugin.Plugin;
 import dev.skew.world.plugin.Plugins;
@@ -33,20 +34,23 @@ final class Nodes {
   /** The stem of the name of the simulated database, by the title of its product. */
   private final Map<String, String> simulated = new HashMap<>();
 
-  private final Map<String, String> corrected;
-  private final Set<String> unused;
+  private final Map<String, Corrections.Name> corrected = new LinkedHashMap<>();
+
+  /** The corrections of names that no node has matched yet. */
+  private final Set<Corrections.Name> unused;
+
   private final Notes notes;
 
   /** A database that the user names is the simulated one of its product. */
   Nodes(Corrections corrections, Notes notes) {
-    this.corrected = corrections.names();
-    this.unused = new LinkedHashSet<>(corrected.keySet());
+    this.unused = new LinkedHashSet<>(corrections.names());
     this.notes = notes;
-    corrected.forEach(
-        (name, kind) ->
-            Corrections.product(kind)
-                .filter(each -> Products.bySystem(name).isEmpty())
-                .ifPresent(each -> simulated.put(each.title(), Words.stem(name))));
+    for (Corrections.Name each : corrections.names()) {
+      corrected.put(each.name(), each);
+      if (each.product().isPresent() && Products.bySystem(each.name()).isEmpty()) {
+        simulated.put(each.product().get().title(), Words.stem(each.name()));
+      }
+    }
   }
 
   static Node.Role roleOf(Optional<Product> product) {
@@ -61,7 +65,6 @@ final class Nodes {
   }
 
   Node add(Component component, Optional<Product> product, Node.Role role) {
-
     String name =
         product.filter(Product::namesMembers).map(Product::title).orElse(component.name());
     return add(component, product, role, Words.stem(name + "." + component.namespace()));
@@ -76,27 +79,27 @@ final class Nodes {
   Node add(Component component, Optional<Product> product, Node.Role role, String identity) {
     String own = plain(component.name());
     String subject = corrected.containsKey(own) ? own : nameOf(component, product, role, identity);
-    String kind =
-        role == Node.Role.INGRESS || role == Node.Role.QUEUE ? null : corrected.get(subject);
-    if (kind == null) {
+    Corrections.Name correction = corrected.get(subject);
+    if (correction == null || role == Node.Role.INGRESS || role == Node.Role.QUEUE) {
       return register(component, product, role, identity);
     }
-    unused.remove(subject);
-    if (kind.equals(Corrections.NONE)) {
+    unused.remove(correction);
+    Corrections.Kind kind = correction.kind();
+    if (kind == Corrections.Kind.NONE) {
       Node removed = new Node(subject, component, product, role);
       removed.isRemoved = true;
       return removed;
     }
-    Optional<Product> named = Corrections.product(kind);
+    // A proxy that users call stays a proxy, so that it can become the ingress.
+    Optional<Product> newProduct =
+        kind == Corrections.Kind.ENTRY
+            ? product.filter(each -> each.kind() == Product.Kind.PROXY)
+            : correction.product();
+    Node.Role newRole =
+        kind == Corrections.Kind.EXTERNAL ? Node.Role.EXTERNAL : roleOf(correction.product());
     Node node =
-        register(
-            component,
-            kind.equals(Corrections.ENTRY)
-                ? product.filter(each -> each.kind() == Product.Kind.PROXY)
-                : named,
-            kind.equals(Corrections.EXTERNAL) ? Node.Role.EXTERNAL : roleOf(named),
-            subject.equals(own) ? Words.stem(own) : identity);
-    node.isEntry = kind.equals(Corrections.ENTRY);
+        register(component, newProduct, newRole, subject.equals(own) ? Words.stem(own) : identity);
+    node.isEntry = kind == Corrections.Kind.ENTRY;
     byComponent.put(subject, node);
     return node;
   }
@@ -105,18 +108,18 @@ final class Nodes {
    * Adds what the corrections name and the inputs lack, and returns the names that mean nothing.
    */
   List<String> addCorrected() {
-    for (String name : List.copyOf(unused)) {
-      if (!Corrections.NONE.equals(corrected.get(name))
-          && !Corrections.ENTRY.equals(corrected.get(name))) {
+    for (Corrections.Name each : List.copyOf(unused)) {
+      if (each.kind() != Corrections.Kind.NONE && each.kind() != Corrections.Kind.ENTRY) {
+        String name = each.name();
         add(Component.named(name, 1), Optional.empty(), Node.Role.APPLICATION);
         notes.ask(
-            59,
+            Weights.NAME_ADDED_BY_CORRECTION,
             "Added by a correction, although the inputs have no such name",
             "--set %s= withdraws it".formatted(name),
             name);
       }
     }
-    return List.copyOf(unused);
+    return unused.stream().map(Corrections.Name::name).toList();
   }
 
   private String nameOf(
@@ -134,7 +137,7 @@ final class Nodes {
     if (isSeparate) {
       String title = product.orElseThrow().title();
       notes.ask(
-          50,
+          Weights.SECOND_DATABASE,
           "Only one database of a product is simulated, and plain services stand in for",
           "--set %s=%s simulates this one instead".formatted(name, title.toLowerCase(Locale.ROOT)),
           "%s (%s)".formatted(name, title));
@@ -166,22 +169,22 @@ final class Nodes {
           Plugins.named(InitSupport.class, node.name).orElseThrow().servers(node.products);
       node.replicas = servers.count();
       node.sections = servers.sections();
-      new TreeMap<>(servers.uses())
-          .forEach(
-              (system, count) -> {
-                if (!byName.containsKey(system)) {
-                  register(
-                      Component.named(system, count),
-                      Products.bySystem(system),
-                      Node.Role.SYSTEM,
-                      Words.stem(system));
-                  notes.assume(
-                      "Added, because the simulated servers need them",
-                      "%s for %s".formatted(system, node.name));
-                }
-                Objects.requireNonNull(byName.get(system)).isUsedBySystem = true;
-              });
+      new TreeMap<>(servers.uses()).forEach((system, count) -> addUsedSystem(node, system, count));
     }
+  }
+
+  private void addUsedSystem(Node user, String system, int servers) {
+    if (!byName.containsKey(system)) {
+      register(
+          Component.named(system, servers),
+          Products.bySystem(system),
+          Node.Role.SYSTEM,
+          Words.stem(system));
+      notes.assume(
+          "Added, because the simulated servers need them",
+          "%s for %s".formatted(system, user.name));
+    }
+    Objects.requireNonNull(byName.get(system)).isUsedBySystem = true;
   }
 
   /** By its name in the draft, or that of one of its components. */

@@ -4,6 +4,7 @@ import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Setting;
+import dev.skew.setup.question.Weights;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +26,12 @@ final class Pools {
   /** Connections for administrators, exporters and replication. */
   private static final int RESERVED = 10;
 
+  /** Most libraries open further connections only when they need them. */
+  private static final int IDLE = 2;
+
+  /** An assumed limit is rounded up to a multiple of this. */
+  private static final int LIMIT_STEP = 100;
+
   private static final Pattern STATED =
       Pattern.compile("(?i)(\\w+_)?(db|database|postgres|pg|mysql|sql)_(max_)?pool(_?size|_max)?");
 
@@ -36,6 +42,20 @@ final class Pools {
    * @param isAssumed whether neither the inputs nor a runtime say so
    */
   private record Pool(Node caller, Node.Call call, int open, boolean isAssumed) {}
+
+  /**
+   * The connections that pools can open to one database. At the peak, autoscalers and rollouts have
+   * added all the instances that they can.
+   */
+  private record Demand(long stated, long statedAtPeak, long allAtPeak) {
+    static Demand of(List<Pool> pools) {
+      List<Pool> stated = pools.stream().filter(each -> !each.isAssumed).toList();
+      return new Demand(
+          total(stated, Node::instances),
+          total(stated, Node::mostInstances),
+          total(pools, Node::mostInstances));
+    }
+  }
 
   private final Load load;
   private final Notes notes;
@@ -80,41 +100,45 @@ final class Pools {
   private Pool pool(Node caller, Node.Call call, ToIntFunction<Node> workers) {
     double busy = load.rate(caller) * call.share * load.seconds(call.to) / caller.instances();
     int needed = Load.size(busy, MIN_SIZE, MAX_SIZE);
-    RuntimeDraft runtime = caller.runtime.filter(any -> isPooled(call.to.name)).orElse(null);
-    Optional<Integer> stated = runtime == null ? Optional.empty() : runtime.pool();
-    if (runtime != null
-        && (stated.isPresent()
-            || runtime.stack().pool() == 0
-            || runtime.hasProcesses()
-            || needed <= runtime.stack().pool())) {
-      stated.ifPresent(size -> written.put(call, size));
+    boolean isSql = isPooled(call.to.name);
+    if (isSql && caller.runtime.isPresent() && decidesPool(caller.runtime.get(), needed)) {
+      RuntimeDraft runtime = caller.runtime.get();
+      runtime.pool().ifPresent(size -> written.put(call, size));
       // A process uses one connection for each of its threads.
-      return new Pool(
-          caller,
-          call,
+      int open =
           runtime.hasProcesses()
               ? workers.applyAsInt(caller)
-              : stated.orElse(runtime.stack().pool()),
-          false);
+              : runtime.pool().orElse(runtime.stack().pool());
+      return new Pool(caller, call, open, false);
     }
-    stated =
-        caller.settings.stream()
-            .filter(each -> each.origin() == Setting.Origin.VARIABLE && isPooled(call.to.name))
-            .filter(
-                each ->
-                    STATED.matcher(each.key()).matches() && each.value().matches("[1-9]\\d{0,3}"))
-            .map(each -> Integer.valueOf(each.value()))
-            .findFirst();
-    if (stated.isEmpty()) {
-      notes.assume("The sizes of the connection pools");
+    Optional<Integer> stated = isSql ? sizeInVariable(caller) : Optional.empty();
+    if (stated.isPresent()) {
+      int size = stated.get();
+      written.put(call, Entries.of("size", size, "idle", Math.min(size, IDLE)));
+      return new Pool(caller, call, size, false);
     }
-    // Most libraries open a connection only when they need it.
-    written.put(
-        call,
-        stated
-            .<Object>map(size -> Entries.of("size", size, "idle", Math.min(size, 2)))
-            .orElse(needed));
-    return new Pool(caller, call, stated.orElse(needed), stated.isEmpty());
+    notes.assume("The sizes of the connection pools");
+    written.put(call, needed);
+    return new Pool(caller, call, needed, true);
+  }
+
+  /**
+   * A runtime decides the size of a pool, unless that would be a default too small for the load.
+   */
+  private static boolean decidesPool(RuntimeDraft runtime, int needed) {
+    boolean hasFixedDefault = runtime.stack().pool() != 0 && !runtime.hasProcesses();
+    return runtime.pool().isPresent() || !hasFixedDefault || needed <= runtime.stack().pool();
+  }
+
+  private static Optional<Integer> sizeInVariable(Node caller) {
+    return caller.settings.stream()
+        .filter(
+            each ->
+                each.origin() == Setting.Origin.VARIABLE && STATED.matcher(each.key()).matches())
+        .map(Setting::value)
+        .filter(value -> value.matches("[1-9]\\d{0,3}"))
+        .map(Integer::valueOf)
+        .findFirst();
   }
 
   /** A copy of nested mappings in which the key at a path has a value. */
@@ -127,58 +151,68 @@ final class Pools {
     return copy;
   }
 
+  /** Changes what is assumed to fit what is stated, and reports stated sizes that do not fit. */
   private void fit(Node database, List<Pool> pools, InitSupport.ConnectionLimit limit) {
+    Demand demand = Demand.of(pools);
     Optional<Integer> stated = stated(database, limit.name());
-    long most = total(pools, each -> true, Node::mostInstances) + RESERVED;
-    if (stated.isEmpty() && most <= limit.usual()) {
-      return;
-    }
-    int value = stated.orElse((int) Math.min(MAX_SIZE, (most + 99) / 100 * 100));
-    database.sections = with(database.sections, limit.key(), value);
-    long known = total(pools, each -> !each.isAssumed, Node::instances);
-    if (stated.isEmpty()) {
-      notes.ask(
-          known > limit.usual() ? 80 : 30,
-          "%s of %s is %d instead of the default %d, because the pools of all instances can open %d connections"
-              .formatted(limit.name(), database.name, value, limit.usual(), most - RESERVED),
-          "edit " + String.join(".", limit.key()) + " in " + Starter.SCENARIO_FILE);
-      return;
-    }
-    long knownAtMost = total(pools, each -> !each.isAssumed, Node::mostInstances);
-    if (knownAtMost > value) {
-      notes.report(
-          "The pools of %s can open %d connections%s, but %s of %s is %d. Lower the pools or the replicas, or raise the limit."
-              .formatted(
-                  pools.stream()
-                      .filter(each -> !each.isAssumed)
-                      .map(each -> each.caller.name)
-                      .collect(Collectors.joining(", ")),
-                  known > value ? known : knownAtMost,
-                  known > value ? "" : " at the most replicas, with those of a rollout",
-                  limit.name(),
-                  database.name,
-                  value));
-    }
-    long assumed =
-        pools.stream().filter(Pool::isAssumed).mapToLong(each -> each.caller.mostInstances()).sum();
-    for (Pool pool : pools) {
-      if (pool.isAssumed && most > value) {
-        written.put(
-            pool.call,
-            (int) Math.max(1, Math.min(pool.open, (value - RESERVED - knownAtMost) / assumed)));
+    if (stated.isPresent()) {
+      int connections = stated.get();
+      database.sections = with(database.sections, limit.key(), connections);
+      if (demand.statedAtPeak > connections) {
+        reportExcess(pools, demand, limit.name() + " of " + database.name, connections);
       }
+      if (demand.allAtPeak + RESERVED > connections) {
+        shrinkAssumedPools(pools, connections - RESERVED - demand.statedAtPeak);
+      }
+    } else if (demand.allAtPeak + RESERVED > limit.usual()) {
+      raiseLimit(database, demand, limit);
     }
   }
 
-  private static long total(
-      List<Pool> pools, Predicate<Pool> filter, ToIntFunction<Node> instances) {
+  private void raiseLimit(Node database, Demand demand, InitSupport.ConnectionLimit limit) {
+    long steps = (demand.allAtPeak + RESERVED + LIMIT_STEP - 1) / LIMIT_STEP;
+    int connections = (int) Math.min(MAX_SIZE, steps * LIMIT_STEP);
+    database.sections = with(database.sections, limit.key(), connections);
+    notes.ask(
+        demand.stated > limit.usual()
+            ? Weights.LIMIT_RAISED_FOR_STATED_POOLS
+            : Weights.LIMIT_RAISED_FOR_ASSUMED_POOLS,
+        "%s of %s is %d instead of the default %d, because the pools of all instances can open %d connections"
+            .formatted(limit.name(), database.name, connections, limit.usual(), demand.allAtPeak),
+        "edit " + String.join(".", limit.key()) + " in " + Starter.SCENARIO_FILE);
+  }
+
+  private void reportExcess(List<Pool> pools, Demand demand, String setting, int limit) {
+    String callers =
+        pools.stream()
+            .filter(each -> !each.isAssumed)
+            .map(each -> each.caller.name)
+            .collect(Collectors.joining(", "));
+    String connections =
+        demand.stated > limit
+            ? demand.stated + " connections"
+            : demand.statedAtPeak + " connections at the most replicas, with those of a rollout";
+    notes.report(
+        "The pools of %s can open %s, but %s is %d. Lower the pools or the replicas, or raise the limit."
+            .formatted(callers, connections, setting, limit));
+  }
+
+  /** Divides the free connections equally among the instances, of which each keeps at least one. */
+  private void shrinkAssumedPools(List<Pool> pools, long freeConnections) {
+    List<Pool> assumed = pools.stream().filter(Pool::isAssumed).toList();
+    long instances = assumed.stream().mapToLong(each -> each.caller.mostInstances()).sum();
+    for (Pool pool : assumed) {
+      written.put(pool.call, (int) Math.max(1, Math.min(pool.open, freeConnections / instances)));
+    }
+  }
+
+  private static long total(List<Pool> pools, ToIntFunction<Node> instances) {
     return pools.stream()
-        .filter(filter)
         .mapToLong(each -> (long) each.open * instances.applyAsInt(each.caller))
         .sum();
   }
 
-  /** In a variable, an argument or a line of a configuration file that is no comment. */
+  /** The limit in a variable, an argument or a line of a configuration file that is no comment. */
   private static Optional<Integer> stated(Node database, String name) {
     Pattern pattern =
         Pattern.compile(

@@ -84,7 +84,9 @@ final class References {
   }
 
   /**
-   * An application can also listen on the port of a telemetry protocol, so only data ports count.
+   * The product that a component runs: by its image, else by the addresses that others have of it,
+   * else by its port or name. An application can also listen on the port of a telemetry protocol,
+   * so only data ports count.
    */
   Optional<Product> productOf(Component component) {
     Optional<Product> running =
@@ -133,18 +135,22 @@ final class References {
   static Optional<Product> shownBy(Reference reference) {
     Address address = reference.address;
     Optional<Product> byPort = Products.byPort(address.port());
-    String key = reference.setting.key().replaceFirst("(?i).*?([a-z0-9]+)[^a-z0-9]+[a-z]+$", "$1");
-    return Products.byScheme(address.scheme())
-        .map(each -> refined(each, byPort))
-        .or(
-            () ->
-                byPort
-                    .or(
-                        () ->
-                            Products.byWord(key)
-                                .filter(any -> Address.isAddressKey(reference.setting.key())))
-                    .filter(
-                        each -> each.kind().holdsData() && !address.scheme().startsWith("http")));
+    Optional<Product> byScheme = Products.byScheme(address.scheme());
+    if (byScheme.isPresent()) {
+      return Optional.of(refined(byScheme.get(), byPort));
+    }
+    if (address.scheme().startsWith("http")) {
+      return Optional.empty();
+    }
+    return byPort
+        .or(() -> namedByKey(reference.setting.key()))
+        .filter(each -> each.kind().holdsData());
+  }
+
+  /** By the last word but one, as in {@code ORDERS_REDIS_HOST}. */
+  private static Optional<Product> namedByKey(String key) {
+    String word = key.replaceFirst("(?i).*?([a-z0-9]+)[^a-z0-9]+[a-z]+$", "$1");
+    return Address.isAddressKey(key) ? Products.byWord(word) : Optional.empty();
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.skew.setup.draft;
 import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.monitor.Stack;
+import dev.skew.setup.question.Weights;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +118,7 @@ record SpringSettings(SpringProperties properties) {
 
   private static void askAboutThreadMetrics(String fact, String service, Notes notes) {
     notes.ask(
-        60,
+        Weights.METRIC_MISSING_IN_PRODUCTION,
         fact + " in production, although it can be simulated",
         "do not rely on alerts that read it",
         service);
@@ -127,7 +128,7 @@ record SpringSettings(SpringProperties properties) {
     String item = "%s (%s)".formatted(service, name);
     notes.omit("Spring settings", item);
     notes.ask(
-        40,
+        Weights.UNUSED_SETTING,
         "Stated Spring settings that the draft does not use",
         "edit the service in " + Starter.SCENARIO_FILE,
         item);

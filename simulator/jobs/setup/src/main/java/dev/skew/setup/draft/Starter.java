@@ -204,7 +204,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     List<String> unused = new ArrayList<>(nodes.addCorrected());
     nodes.completeSystems();
     CorrectedCalls corrected = new CorrectedCalls(corrections, nodes);
-    corrected.apply(true);
+    corrected.apply();
     List<Node> order =
         CallTree.build(
             FrontEnds.find(inventory, stated, nodes, corrected, notes), nodes, corrected, notes);

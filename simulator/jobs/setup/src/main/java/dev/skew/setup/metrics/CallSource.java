@@ -1,83 +1,118 @@
 package dev.skew.setup.metrics;
 
-import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.telemetry.Labels;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An entry of {@code call-metrics.txt}, which describes the fields. */
-record CallSource(Map<String, List<String>> fields) {
+/**
+ * Metrics that show the calls between programs, and how to read their labels. An absent value is
+ * empty, as in Prometheus.
+ */
+interface CallSource {
 
-  static final List<CallSource> ALL = read();
+  /**
+   * The labels that describe one end of a call.
+   *
+   * @param names the first that holds a host name counts, and the others are aliases
+   * @param namespaces the first that has a value counts
+   */
+  record Side(List<String> names, List<String> namespaces) {
 
-  private static List<CallSource> read() {
-    List<CallSource> all = new ArrayList<>();
-    for (String line : BundledText.lines(CallSource.class, "call-metrics.txt")) {
-      List<String> words = List.of(line.split(" +"));
-      if (words.get(0).equals("source")) {
-        all.add(new CallSource(new HashMap<>())); // the order of the fields does not matter
-      }
-      Map<String, List<String>> fields = all.get(all.size() - 1).fields;
-      fields.put(words.get(0), words.subList(1, words.size()));
-      all.stream()
-          .filter(each -> words.get(0).equals("like") && each.get("source").contains(words.get(1)))
-          .forEach(each -> each.fields.forEach(fields::putIfAbsent));
+    Stream<String> namesIn(Labels series) {
+      return valuesOf(series, names);
     }
-    return List.copyOf(all);
+
+    String namespaceIn(Labels series) {
+      return valuesOf(series, namespaces).findFirst().orElse("");
+    }
   }
 
-  /** The source that reads the series of this name. */
-  static Optional<CallSource> of(String sample) {
-    String stem = sample.replaceFirst("_(bucket|sum|count)$", "");
-    return ALL.stream()
-        .filter(
-            each ->
-                Stream.of("source", "count", "failures").anyMatch(f -> each.get(f).contains(stem)))
-        .findFirst();
+  /** Its counters, and its histograms without their suffixes. */
+  List<String> metrics();
+
+  /** The name of the series that count the calls. */
+  String counter();
+
+  /** Empty if the program that exports a series is the caller. */
+  default Optional<Side> caller() {
+    return Optional.empty();
   }
 
-  /** Whether a metric is that of a proxy or a collector, and about other programs. */
-  static boolean isThirdParty(String sample) {
-    return ALL.stream().flatMap(each -> each.get("prefix").stream()).anyMatch(sample::startsWith);
+  Side callee();
+
+  /** The name of the series among which the failed calls are. */
+  default String failureCounter() {
+    return counter();
   }
 
-  List<String> get(String field) {
-    return fields.getOrDefault(field, List.of());
+  /** Whether a series of the {@link #failureCounter} counts failed calls. */
+  boolean isFailed(Labels series);
+
+  /** The prefix of all metrics of a proxy or a collector, which reports the calls of others. */
+  default Optional<String> thirdPartyPrefix() {
+    return Optional.empty();
   }
 
-  boolean has(String field) {
-    return fields.containsKey(field);
+  /** Connections show that there is a call, but not its rate. */
+  default boolean countsConnections() {
+    return false;
   }
 
-  /** The name of the series that count its calls. */
-  String counter() {
-    return has("count") ? get("count").get(0) : get("source").get(0) + "_count";
+  default ObservedCall.Kind kind(Labels series) {
+    return ObservedCall.Kind.REQUEST;
   }
 
-  Stream<String> values(String field, Labels series) {
-    return get(field).stream().map(series::get).filter(each -> !each.isEmpty());
+  default String port(Labels series) {
+    return "";
   }
 
-  String value(String field, Labels series) {
-    return values(field, series).findFirst().orElse("");
+  /** The kind of a data store, such as {@code postgresql}. */
+  default String system(Labels series) {
+    return "";
   }
 
-  /** The position of the first condition that holds, or else their number. */
-  int rank(String field, Labels series) {
-    return (int) get(field).stream().takeWhile(each -> !holds(each, series)).count();
+  default String method(Labels series) {
+    return "";
   }
 
-  boolean is(String field, Labels series) {
-    return rank(field, series) < get(field).size();
+  default String route(Labels series) {
+    return "";
   }
 
-  private static boolean holds(String condition, Labels series) {
-    return Stream.of(condition.split("&"))
-        .map(each -> each.split("=", 2))
-        .allMatch(parts -> series.get(parts[0]).matches(parts[1]));
+  /** The service that was called, which gives the callee of a call that reached no workload. */
+  default String service(Labels series) {
+    return "";
+  }
+
+  /** If several parties count the same call, only those of the lowest rank are read. */
+  default int reporterRank(Labels series) {
+    return 0;
+  }
+
+  default boolean isReportedByCallee(Labels series) {
+    return false;
+  }
+
+  default boolean isFromUsers(Labels series) {
+    return false;
+  }
+
+  /** Whether a proxy refused to forward the calls, so that they show no dependency. */
+  default boolean isBlocked(Labels series) {
+    return false;
+  }
+
+  static String firstOf(Labels series, String... labels) {
+    return valuesOf(series, List.of(labels)).findFirst().orElse("");
+  }
+
+  /** Whether a gRPC status, as a number, blames the server. */
+  static boolean isGrpcServerError(String code) {
+    return code.matches("2|4|1[2-5]");
+  }
+
+  private static Stream<String> valuesOf(Labels series, List<String> labels) {
+    return labels.stream().map(series::get).filter(value -> !value.isEmpty());
   }
 }

@@ -33,10 +33,12 @@ final class Calls {
   /** A host and its port, alone or in a URL. IP addresses are not names. */
   private static final Pattern ADDRESS =
       Pattern.compile(
-          "(?:[a-z]+:///?(?:[^/?#]*@)?(?!.*@))?((?=[\\d.]*[a-z])\\w[\\w.-]{0,252})(?::(\\d{1,5}))?([/?][^@]*)?");
+          "(?:[a-z]+:///?(?:[^/?#]*@)?(?!.*@))?(?<host>(?=[\\d.]*[a-z])\\w[\\w.-]{0,252})(?::(?<port>\\d{1,5}))?([/?][^@]*)?");
 
   private static final Pattern NO_NAME =
       Pattern.compile("unknown(_service.*)?|none|localhost|(inbound)?passthroughcluster.*");
+
+  private static final int MAX_ADDRESS_LENGTH = 500;
 
   /** A series with its count or its rate, and the program that exports it. */
   record Series(Program program, Labels labels, double value) {}
@@ -55,24 +57,25 @@ final class Calls {
     this.isSelected = isSelected;
     this.all = series.stream().filter(each -> !CheckRequests.areCountedBy(each.labels)).toList();
     for (Series each : counts(all).sorted(Comparator.comparing(Series::value)).toList()) {
-      String workload = host(each.labels.get(source.get("callee").get(0)));
-      if (!workload.isEmpty() && !host(source.value("service", each.labels)).isEmpty()) {
-        workloads.put(source.value("service", each.labels), workload); // the busiest remains
+      String workload = reachedWorkload(each);
+      String service = source.service(each.labels);
+      if (!workload.isEmpty() && !host(service).isEmpty()) {
+        workloads.put(service, workload); // the busiest comes last, and remains
       }
     }
     this.incoming = counts(all).collect(groupingBy(this::callee)); // never iterated
   }
 
   /**
-   * Of the sources that show a call, takes the first.
+   * The calls in the series of all sources. If several show the same call, the first counts.
    *
-   * @param isSelected whether a namespace is
+   * @param isSelected whether the user has selected a namespace
    */
   static List<ObservedCall> of(Collection<Series> series, Predicate<String> isSelected) {
     Map<Optional<CallSource>, List<Series>> bySource = // never iterated
-        series.stream().collect(groupingBy(each -> CallSource.of(each.labels.metric())));
+        series.stream().collect(groupingBy(each -> CallSources.of(each.labels.metric())));
     List<Found> found = new ArrayList<>();
-    for (CallSource source : CallSource.ALL) {
+    for (CallSource source : CallSources.ALL) {
       Calls calls =
           new Calls(source, bySource.getOrDefault(Optional.of(source), List.of()), isSelected);
       List<Found> more = new ArrayList<>(calls.find());
@@ -87,21 +90,28 @@ final class Calls {
     return !Collections.disjoint(first.callers, next.callers)
         && !Collections.disjoint(first.callees, next.callees)
         && (first.call.kind() == next.call.kind()
-            || source.has("connections")
+            || source.countsConnections()
             || Products.byName(next.call.callee()).filter(p -> p.kind().holdsData()).isPresent());
   }
 
   private List<Found> find() {
-    Stream<Series> once =
-        group(all.stream(), each -> source.value("caller", each.labels) + " " + callee(each))
+    Stream<Series> countedOnce =
+        group(all.stream(), each -> callerLabels(each).findFirst().orElse("") + " " + callee(each))
             .flatMap(this::ofBestReporter)
-            .filter(each -> !callee(each).isEmpty() && !source.is("skip", each.labels))
-            .filter(each -> isFromOutside(each) ? entersSelection(each) : !caller(each).isEmpty())
-            .filter(each -> kind(each) != Kind.REQUEST || !caller(each).equals(callee(each)));
-    return group(once, each -> caller(each) + " " + callee(each) + " " + kind(each))
+            .filter(this::showsDependency);
+    return group(countedOnce, each -> caller(each) + " " + callee(each) + " " + kind(each))
         .filter(each -> counts(each).findAny().isPresent())
         .map(this::call)
         .toList();
+  }
+
+  private boolean showsDependency(Series series) {
+    if (callee(series).isEmpty() || source.isBlocked(series.labels)) {
+      return false;
+    }
+    boolean callsItself = kind(series) == Kind.REQUEST && caller(series).equals(callee(series));
+    return !callsItself
+        && (isFromOutside(series) ? entersSelection(series) : !caller(series).isEmpty());
   }
 
   private static Stream<List<Series>> group(Stream<Series> series, Function<Series, String> key) {
@@ -109,52 +119,54 @@ final class Calls {
   }
 
   private Stream<Series> ofBestReporter(List<Series> series) {
-    int best = counts(series).mapToInt(s -> source.rank("reporters", s.labels)).min().orElse(0);
-    return series.stream().filter(each -> source.rank("reporters", each.labels) == best);
+    int best = counts(series).mapToInt(each -> source.reporterRank(each.labels)).min().orElse(0);
+    return series.stream().filter(each -> source.reporterRank(each.labels) == best);
   }
 
   private Found call(List<Series> series) {
-    Series top = counts(series).max(Comparator.comparing(Series::value)).orElseThrow();
+    Series busiest = counts(series).max(Comparator.comparing(Series::value)).orElseThrow();
     Map<String, Map<Labels, Double>> samples = new TreeMap<>();
     for (Series each : series) {
       samples
           .computeIfAbsent(each.labels.metric(), key -> new LinkedHashMap<>())
           .merge(each.labels, each.value, Double::sum);
     }
-    boolean isCounted = !source.has("connections");
+    boolean isCounted = !source.countsConnections();
     boolean hasRates = isCounted && series.stream().allMatch(each -> each.program.hasRates);
-    double requests = requestsOf(top);
-    String port = source.value("port", top.labels);
-    String address =
-        source.values("callee", top.labels).filter(s -> !host(s).isEmpty()).findFirst().orElse("");
-    port = port.matches("\\d{1,5}") ? port : part(address, 2);
+    double requests = requestsOf(busiest);
+
     ObservedCall call =
         new ObservedCall(
-            caller(top),
-            callee(top),
-            port.isEmpty() ? 0 : Integer.parseInt(port),
-            kind(top),
-            host(source.value("system", top.labels)),
+            caller(busiest),
+            callee(busiest),
+            port(busiest),
+            kind(busiest),
+            host(source.system(busiest.labels)),
             Traffic.ofCalls(source, samples, hasRates),
             isCounted && requests > 0
                 ? OptionalDouble.of(sum(counts(series)) / requests)
                 : OptionalDouble.empty(),
             source.counter().replaceFirst("_count$", ""));
     return new Found(
-        call, names("caller", call.caller(), top), names("callee", call.callee(), top));
+        call,
+        aliases(call.caller(), callerLabels(busiest)),
+        aliases(call.callee(), calleeLabels(busiest)));
   }
 
   /** The requests that the caller answered, in the unit and the sample of its calls. */
   private double requestsOf(Series call) {
-    if (!source.has("caller")) {
+    if (source.caller().isEmpty()) {
       return Traffic.countOf(call.program.families());
     }
     List<Series> received =
         incoming.getOrDefault(caller(call), List.of()).stream()
             .filter(
-                each -> !caller(call).isEmpty() && isIn("callee", each) && kind(each) != Kind.QUERY)
+                each ->
+                    !caller(call).isEmpty()
+                        && isSelected.test(calleeNamespace(each))
+                        && kind(each) != Kind.QUERY)
             .toList();
-    double served = sum(received.stream().filter(each -> source.is("served", each.labels)));
+    double served = sum(received.stream().filter(each -> source.isReportedByCallee(each.labels)));
     return served > 0 ? served : sum(ofBestReporter(received));
   }
 
@@ -167,60 +179,95 @@ final class Calls {
     return series.mapToDouble(Series::value).sum();
   }
 
-  private boolean isIn(String side, Series series) {
-    return isSelected.test(source.value(side + "-namespace", series.labels));
-  }
-
   /** A virtual node has no namespace, and belongs to that of its caller. */
   private boolean entersSelection(Series series) {
-    return isIn(
-        source.value("callee-namespace", series.labels).isEmpty() ? "caller" : "callee", series);
+    String namespace = calleeNamespace(series);
+    return isSelected.test(namespace.isEmpty() ? callerNamespace(series) : namespace);
   }
 
   private boolean isFromOutside(Series series) {
-    return source.is("users", series.labels) || !isIn("caller", series);
+    return source.isFromUsers(series.labels) || !isSelected.test(callerNamespace(series));
   }
 
+  private String callerNamespace(Series series) {
+    return source.caller().map(side -> side.namespaceIn(series.labels)).orElse("");
+  }
+
+  private String calleeNamespace(Series series) {
+    return source.callee().namespaceIn(series.labels);
+  }
+
+  private Stream<String> callerLabels(Series series) {
+    return source.caller().stream().flatMap(side -> side.namesIn(series.labels));
+  }
+
+  private Stream<String> calleeLabels(Series series) {
+    return source.callee().namesIn(series.labels);
+  }
+
+  /** Empty for users, and for callers outside the selected namespaces. */
   private String caller(Series series) {
-    if (!source.has("caller")) {
+    if (source.caller().isEmpty()) {
       return series.program.name();
     }
-    return isFromOutside(series) ? "" : hosts("caller", series).findFirst().orElse("");
+    return isFromOutside(series) ? "" : hosts(callerLabels(series)).findFirst().orElse("");
   }
 
+  /** A call that reached no workload counts for the workload that usually answers its service. */
   private String callee(Series series) {
-    boolean isReached = !host(series.labels.get(source.get("callee").get(0))).isEmpty();
-    String name = hosts("callee", series).findFirst().orElse("");
-    return isReached ? name : workloads.getOrDefault(source.value("service", series.labels), name);
+    String name = hosts(calleeLabels(series)).findFirst().orElse("");
+    return reachedWorkload(series).isEmpty()
+        ? workloads.getOrDefault(source.service(series.labels), name)
+        : name;
+  }
+
+  private String reachedWorkload(Series series) {
+    return host(series.labels.get(source.callee().names().get(0)));
   }
 
   private Kind kind(Series series) {
-    Kind other = source.is("message", series.labels) ? Kind.MESSAGE : Kind.REQUEST;
-    return source.is("query", series.labels) ? Kind.QUERY : other;
+    return source.kind(series.labels);
   }
 
-  /** The names of one side, without the namespace and the domain of a cluster. */
-  private Set<String> names(String side, String name, Series series) {
-    return Stream.concat(Stream.of(name), hosts(side, series).filter(each -> !name.isEmpty()))
+  /** From its own label, or else from the callee's address; 0 if it is unknown. */
+  private int port(Series series) {
+    String port = source.port(series.labels);
+    if (port.matches("\\d{1,5}")) {
+      return Integer.parseInt(port);
+    }
+    return calleeLabels(series)
+        .filter(value -> !host(value).isEmpty())
+        .findFirst()
+        .flatMap(Calls::parse)
+        .map(address -> address.group("port"))
+        .map(Integer::valueOf)
+        .orElse(0);
+  }
+
+  /** All names of one side, without the namespace and the domain of a cluster. */
+  private static Set<String> aliases(String name, Stream<String> labels) {
+    return Stream.concat(Stream.of(name), name.isEmpty() ? Stream.empty() : hosts(labels))
         .map(each -> each.toLowerCase(Locale.ROOT))
         .map(each -> each.replaceFirst("^([^.]+)\\.[^.]+(\\.svc(\\..*)?)?$", "$1"))
         .collect(Collectors.toSet());
   }
 
-  private Stream<String> hosts(String side, Series series) {
-    return source.values(side, series.labels).map(Calls::host).filter(each -> !each.isEmpty());
+  private static Stream<String> hosts(Stream<String> labels) {
+    return labels.map(Calls::host).filter(each -> !each.isEmpty());
   }
 
   /** Empty unless the value of a label has a plain name. */
   private static String host(String value) {
-    String host = part(value, 1);
-    return NO_NAME.matcher(host).matches() ? "" : host;
+    return parse(value)
+        .map(address -> address.group("host"))
+        .filter(host -> !NO_NAME.matcher(host).matches())
+        .orElse("");
   }
 
-  private static String part(String address, int group) {
+  private static Optional<Matcher> parse(String address) {
     Matcher parts = ADDRESS.matcher(address.toLowerCase(Locale.ROOT));
-    return address.length() < 500 && parts.matches() && parts.group(group) != null
-        ? parts.group(group)
-        : "";
+    return address.length() < MAX_ADDRESS_LENGTH && parts.matches()
+        ? Optional.of(parts)
+        : Optional.empty();
   }
 }

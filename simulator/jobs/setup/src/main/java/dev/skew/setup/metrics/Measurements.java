@@ -151,9 +151,9 @@ public final class Measurements {
             new Use(
                 Labels.isLegacyName(name)
                     && Family.isOfInterest(name)
-                    && !CallSource.isThirdParty(name),
-                CallSource.of(name).isPresent(),
-                CallSource.isThirdParty(name),
+                    && !CallSources.isThirdParty(name),
+                CallSources.of(name).isPresent(),
+                CallSources.isThirdParty(name),
                 Products.byMetric(name),
                 Optional.ofNullable(Exporters.BY_METRIC.get(name))
                     .filter(job -> !Family.isOfInterest(name)),

@@ -15,6 +15,7 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.setup.question.Weights;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -107,7 +108,7 @@ public final class MetricsSurvey {
       String warning = client.endpoint().sanitize(each);
       warnings.add(warning);
       notes.ask(
-          100,
+          Weights.PARTIAL_METRICS,
           "The server's responses were partial, so services, instances and traffic may be missing",
           "run skew init again when all of its stores answer",
           warning);

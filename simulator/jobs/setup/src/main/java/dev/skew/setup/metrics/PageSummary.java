@@ -7,16 +7,26 @@ import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Reduces a page, a dump or the samples of a server to one rate or count for each series. */
 public final class PageSummary implements PageReader.Sink {
 
   /** Counts over a shorter time give no rate. */
   private static final double MIN_SECONDS = 10;
+
+  /** A program gets a note if it has samples for less than this share of the window. */
+  private static final double MIN_OBSERVED_SHARE = 0.85;
+
+  /** The targets of a program are counted this many times, at this interval before the end. */
+  private static final int TARGET_COUNTS = 9;
+
+  private static final int TARGET_COUNT_INTERVAL_SECONDS = 30;
 
   private static final List<String> TARGET = List.of("instance", "pod", "exported_instance");
 
@@ -65,31 +75,45 @@ public final class PageSummary implements PageReader.Sink {
   @Override
   public void sample(Labels series, double value, double seconds) {
     Entry entry = entries.get(series);
-    boolean isUp = series.metric().equals("up");
     if (entry == null) {
-      Program program = into.programOf(series, name).orElse(null);
-      if (program != null && (isUp || into.isKept(series.metric()))) {
-        Group group =
-            groups.computeIfAbsent(
-                program, key -> new Group(new LinkedHashMap<>(), new TreeMap<>()));
-        entry =
-            new Entry(
-                new Timeline(value, seconds),
-                group.targets.computeIfAbsent(
-                    series.keeping(TARGET), key -> new DoubleSummaryStatistics()));
-        if (!isUp) {
-          group.counters.put(series, entry.counter);
-        }
-        entries.put(series, entry);
-        Measurements.requireRoom(entries.size());
-      }
+      entry = startSeries(series, value, seconds);
     } else if (Double.isFinite(value)) {
       entry.counter.add(value, seconds);
     }
-    if (entry != null && !Double.isNaN(seconds) && !(isUp && value == 0)) {
+    boolean isFailedScrape = isUp(series) && value == 0;
+    if (entry != null && !Double.isNaN(seconds) && !isFailedScrape) {
       entry.target.accept(seconds);
       times.accept(seconds);
     }
+    readUptime(series, value);
+  }
+
+  /** Returns null for a series whose values do not matter. */
+  private @Nullable Entry startSeries(Labels series, double value, double seconds) {
+    Optional<Program> program = into.programOf(series, name);
+    if (program.isEmpty() || !(isUp(series) || into.isKept(series.metric()))) {
+      return null;
+    }
+    Group group =
+        groups.computeIfAbsent(
+            program.get(), key -> new Group(new LinkedHashMap<>(), new TreeMap<>()));
+    DoubleSummaryStatistics target =
+        group.targets.computeIfAbsent(series.keeping(TARGET), key -> new DoubleSummaryStatistics());
+    Entry entry = new Entry(new Timeline(value, seconds), target);
+    if (!isUp(series)) {
+      group.counters.put(series, entry.counter);
+    }
+    entries.put(series, entry);
+    Measurements.requireRoom(entries.size());
+    return entry;
+  }
+
+  private static boolean isUp(Labels series) {
+    return series.metric().equals("up");
+  }
+
+  /** Only the page of a single process, whose series have no instance, has one uptime. */
+  private void readUptime(Labels series, double value) {
     if (series.metric().equals("process_uptime_seconds") && !series.has("instance")) {
       uptimeSeconds = value;
     } else if (series.metric().equals("process_start_time_seconds") && !series.has("instance")) {
@@ -116,38 +140,44 @@ public final class PageSummary implements PageReader.Sink {
           if (seconds >= MIN_SECONDS) {
             addRates(program, group, observed, seconds);
           } else if (!group.counters.isEmpty()) {
-            program.hasRates &= uptimeSeconds >= MIN_SECONDS;
-            double divisor = uptimeSeconds >= MIN_SECONDS ? uptimeSeconds : 1;
-            group.counters.forEach(
-                (series, each) -> into.add(program, series, each.lastValue / divisor));
+            addRatesSinceStart(program, group);
           }
           if (!group.counters.isEmpty()
               && windowSeconds >= MIN_SECONDS
-              && seconds < 0.85 * windowSeconds) {
+              && seconds < MIN_OBSERVED_SHARE * windowSeconds) {
             into.shortTimes.put(program, seconds);
           }
         });
   }
 
+  /** Without the uptime, the values remain counts, which still give shares and latencies. */
+  private void addRatesSinceStart(Program program, Group group) {
+    boolean hasUptime = uptimeSeconds >= MIN_SECONDS;
+    program.hasRates &= hasUptime;
+    double divisor = hasUptime ? uptimeSeconds : 1;
+    group.counters.forEach((series, each) -> into.add(program, series, each.lastValue / divisor));
+  }
+
   private void addRates(Program program, Group group, List<Span> observed, double seconds) {
-    TreeSet<Double> ends = new TreeSet<>(List.of(Double.NEGATIVE_INFINITY));
-    group.targets.values().forEach(each -> ends.add(each.getMax()));
-    double all =
+    TreeSet<Double> targetEnds = new TreeSet<>(List.of(Double.NEGATIVE_INFINITY));
+    group.targets.values().forEach(each -> targetEnds.add(each.getMax()));
+    double totalIncrease =
         group.counters.values().stream().mapToDouble(each -> each.increase(observed)).sum();
     group.counters.forEach(
         (series, counter) -> {
           // A series that appears on a known target began at 0, unless its value is too large for
           // that. A new target counted before its first scrape, but not while its predecessor ran.
-          double known = group.targets.getOrDefault(series.keeping(TARGET), times).getMin();
-          boolean isBorn =
-              known < counter.start
+          double targetStart = group.targets.getOrDefault(series.keeping(TARGET), times).getMin();
+          boolean beganAtZero =
+              targetStart < counter.start
                   && Timeline.overlap(observed, counter.start - 1, counter.start) > 0
-                  && counter.firstValue <= all;
-          double since = isBorn ? counter.start : ends.headSet(counter.start, true).last();
+                  && counter.firstValue <= totalIncrease;
+          double since =
+              beganAtZero ? counter.start : targetEnds.headSet(counter.start, true).last();
           double count =
               counter.increase(observed)
                   + counter.margins(observed, since)
-                  + (isBorn ? counter.firstValue : 0);
+                  + (beganAtZero ? counter.firstValue : 0);
           into.add(program, series.without(TARGET), count / seconds);
         });
   }
@@ -156,17 +186,19 @@ public final class PageSummary implements PageReader.Sink {
   private static int concurrent(Group group) {
     double end = group.targets.values().stream().mapToDouble(each -> each.getMax()).max().orElse(0);
     int[] counts =
-        IntStream.rangeClosed(1, 9)
-            .mapToDouble(i -> end - 30 * i)
-            .mapToInt(
-                at ->
-                    (int)
-                        group.targets.values().stream()
-                            .filter(each -> each.getMin() <= at && at < each.getMax())
-                            .count())
+        IntStream.rangeClosed(1, TARGET_COUNTS)
+            .mapToDouble(i -> end - TARGET_COUNT_INTERVAL_SECONDS * i)
+            .mapToInt(at -> targetsAt(group, at))
             .filter(count -> count > 0)
             .sorted()
             .toArray();
     return counts.length == 0 ? 0 : counts[counts.length / 2];
+  }
+
+  private static int targetsAt(Group group, double seconds) {
+    return (int)
+        group.targets.values().stream()
+            .filter(seen -> seen.getMin() <= seconds && seconds < seen.getMax())
+            .count();
   }
 }

@@ -91,18 +91,14 @@ public record Traffic(
       CallSource source, Map<String, Map<Labels, Double>> samples, boolean hasRates) {
     Map<Labels, Double> counts = samples.getOrDefault(source.counter(), Map.of());
     double total = sum(counts, each -> true);
-    double failed =
-        source.has("failures")
-            ? sum(samples.getOrDefault(source.get("failures").get(0), Map.of()), each -> true)
-            : sum(counts, each -> source.is("failed", each));
+    double failed = sum(samples.getOrDefault(source.failureCounter(), Map.of()), source::isFailed);
     return new Traffic(
         hasRates && total > 0 ? OptionalDouble.of(total) : OptionalDouble.empty(),
         total > 0 ? Math.min(1, failed / total) : 0,
         Family.of(samples, Map.of()).stream()
             .flatMap(each -> latency(each, each.name().endsWith("_seconds")).stream())
             .findFirst(),
-        endpoints(
-            counts, each -> source.value("method", each), each -> source.value("route", each)));
+        endpoints(counts, source::method, source::route));
   }
 
   /** The number or the rate of the requests that a program answers. */
