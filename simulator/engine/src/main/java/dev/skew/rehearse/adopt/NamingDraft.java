@@ -296,18 +296,19 @@ final class NamingDraft {
         subject.groupCount() == 0
             ? wanted.constant()
             : wanted.withSuffix(subjects.stream().map(each -> each.group(1)).toList());
-    List<Source> renamed =
-        listed
-            .filter(each -> each.jobs().size() > 1)
-            .map(
-                each ->
-                    each.jobs().stream().map(job -> new Source(ScrapeJob.named(job), "")).toList())
-            .orElse(List.of(source));
-    for (Source each : renamed) {
+    for (Source each : sourcesToRename(source, listed)) {
       name.map(to -> new Naming.Step(each, false, label, subject, to))
           .filter(step -> isValid(listed, step))
           .ifPresent(this::add);
     }
+  }
+
+  /** An object that several exporters describe, such as a pod, gets its new name in all of them. */
+  private static List<Source> sourcesToRename(Source source, Optional<Subjects> listed) {
+    List<String> jobs = listed.map(Subjects::jobs).orElse(List.of());
+    return jobs.size() > 1
+        ? jobs.stream().map(job -> new Source(ScrapeJob.named(job), "")).toList()
+        : List.of(source);
   }
 
   /** A health check and a route of users never stand for each other. */
