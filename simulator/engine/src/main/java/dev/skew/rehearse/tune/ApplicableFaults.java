@@ -160,20 +160,7 @@ public final class ApplicableFaults {
   }
 
   private static PlannedFault renamed(PlannedFault fault, String suffix, long waitMillis) {
-    Optional<FaultUse> use =
-        fault
-            .use()
-            .map(
-                each ->
-                    new FaultUse(
-                        each.aims(),
-                        each.choice().isEmpty() ? "" : each.choice() + suffix,
-                        false,
-                        "",
-                        each.buildUpMillis() + waitMillis,
-                        "",
-                        each.isSmallest(),
-                        each.exhausts()));
+    Optional<FaultUse> use = fault.use().map(each -> each.onComponent(suffix, waitMillis));
     return new PlannedFault(
         shortened(fault.name() + suffix),
         fault.description(),

@@ -10,11 +10,13 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.rehearse.tune.rule.Trend;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
@@ -192,15 +194,25 @@ public final class FaultCatalog {
   }
 
   private FaultUse use() {
+    Set<FaultUse.Extreme> extremes = EnumSet.noneOf(FaultUse.Extreme.class);
+    if (isSet("smallest")) {
+      extremes.add(FaultUse.Extreme.SMALLEST);
+    }
+    if (isSet("exhausts")) {
+      extremes.add(FaultUse.Extreme.EXHAUSTING);
+    }
     return new FaultUse(
         entry.itemsAt("aims").stream().map(this::aim).toList(),
-        text("choice"),
-        isSet("always"),
-        text("blindSpotOf"),
+        optional("choice"),
+        isSet("always") ? FaultUse.Inclusion.ALWAYS : FaultUse.Inclusion.ON_DEMAND,
+        optional("blindSpotOf"),
         Durations.parse(values.getOrDefault("buildUp", "0s")),
-        text("runtime"),
-        isSet("smallest"),
-        isSet("exhausts"));
+        optional("runtime"),
+        extremes);
+  }
+
+  private Optional<String> optional(String key) {
+    return Optional.of(text(key)).filter(each -> !each.isEmpty());
   }
 
   private Aim aim(YamlValue aim) {

@@ -100,6 +100,10 @@ public record PlannedScenario(
         name, model, topology, timing.withFaultMillis(longest), kept, faultMillis, description);
   }
 
+  public PlannedScenario withTopology(String sections) {
+    return new PlannedScenario(name, model, sections, timing, faults, faultMillis, description);
+  }
+
   /** The same scenario with its topology and commands changed. */
   public PlannedScenario rewrite(UnaryOperator<String> change) {
     List<PlannedFault> changed =

@@ -6,6 +6,7 @@ import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.CheckRequests;
 import dev.skew.rehearse.adopt.Reading;
 import dev.skew.rehearse.tune.Aim;
+import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.rehearse.tune.FaultUse;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.PlannedSystem;
@@ -100,6 +101,19 @@ final class Aiming {
    */
   record Hit(PlannedFault fault, double seconds, double requests) {
 
+    /** A fault that moves the value at once. */
+    static Hit immediate(PlannedFault fault) {
+      return new Hit(fault, 0, 0);
+    }
+
+    /**
+     * The time from the injection until the value is at its limit, at a rate of requests per
+     * second.
+     */
+    long delayMillis(int rate) {
+      return FaultSelection.buildUpMillis(fault) + growthMillis(rate);
+    }
+
     long growthMillis(int rate) {
       return (long) (1_000 * Math.min(Math.max(seconds, requests / rate), Integer.MAX_VALUE));
     }
@@ -113,13 +127,18 @@ final class Aiming {
 
   private final List<Target> targets = new ArrayList<>();
 
-  private final String runtime;
+  private final Optional<String> runtime;
+
+  /** For a team's own system, whose faults do not depend on a runtime. */
+  Aiming(AdoptedAlert alert, List<Binding> bindings) {
+    this(alert, bindings, Optional.empty());
+  }
 
   /**
    * @param bindings those of all services
    * @param runtime that of the planned application; empty for none
    */
-  Aiming(AdoptedAlert alert, List<Binding> bindings, String runtime) {
+  Aiming(AdoptedAlert alert, List<Binding> bindings, Optional<String> runtime) {
     this.runtime = runtime;
     List<Trigger> triggers = Triggers.of(alert.rule(), alert.groups());
     for (Reading reading : alert.readings()) {
@@ -146,6 +165,13 @@ final class Aiming {
   /** The faults of a system that the alert may notice, whether they are aimed at it or not. */
   List<PlannedFault> noticed(PlannedSystem system) {
     return hits(system.faults(), true).stream().map(Hit::fault).toList();
+  }
+
+  /**
+   * Whether a routine event moves the series of the alert, and the alert is not meant to report it.
+   */
+  boolean isTestedBy(CatalogEvent event, PlannedFault occurrence) {
+    return !hits(List.of(occurrence)).isEmpty() && !fits(event.spares());
   }
 
   /** Whether any of some aims fits the alert. */
@@ -178,25 +204,27 @@ final class Aiming {
 
   private List<Hit> hits(List<PlannedFault> faults, boolean isFallback) {
     List<Hit> hits = new ArrayList<>();
-    Map<String, String> chosen = new HashMap<>(); // never iterated
+    Map<String, String> familyByGroup = new HashMap<>(); // never iterated
     for (PlannedFault fault : faults) {
       FaultUse use = fault.use().orElse(null);
       if (use == null) {
         if (targets.isEmpty()
             || targets.stream().anyMatch(each -> each.trigger.trend() != Trend.ABSENT)) {
-          hits.add(new Hit(fault, 0, 0));
+          hits.add(Hit.immediate(fault));
         }
         continue;
       }
-      hit(fault, use, isFallback)
-          .filter(hit -> use.runtime().isEmpty() || use.runtime().equals(runtime))
-          .filter(
-              hit ->
-                  use.choice().isEmpty()
-                      || chosen
-                          .computeIfAbsent(use.choice(), key -> fault.family())
-                          .equals(fault.family()))
-          .ifPresent(hits::add);
+      boolean suitsRuntime = use.runtime().isEmpty() || use.runtime().equals(runtime);
+      Optional<Hit> hit = hit(fault, use, isFallback);
+      if (suitsRuntime && hit.isPresent()) {
+        // The first family that fits takes its choice group.
+        Optional<String> chosen =
+            use.choiceGroup()
+                .map(group -> familyByGroup.computeIfAbsent(group, key -> fault.family()));
+        if (chosen.isEmpty() || chosen.get().equals(fault.family())) {
+          hits.add(hit.get());
+        }
+      }
     }
     return hits;
   }

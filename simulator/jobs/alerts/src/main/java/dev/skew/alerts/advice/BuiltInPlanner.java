@@ -28,13 +28,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Chooses built-in systems for rules, and aims their faults at them. */
 final class BuiltInPlanner implements Planner {
 
   private final Adoption adoption;
   private final Model model;
-  private final String runtime;
+  private final Optional<String> runtime;
   private final int rate;
   private final List<Binding> bindings;
   private final List<Placement> placements = new ArrayList<>();
@@ -61,7 +62,7 @@ final class BuiltInPlanner implements Planner {
   BuiltInPlanner(Adoption adoption, Model model, List<RuleSet> ruleSets) {
     this.adoption = adoption;
     this.model = model;
-    this.runtime = adoption.plannedStack().map(each -> each.stack().runtime()).orElse("");
+    this.runtime = adoption.plannedStack().map(each -> each.stack().runtime());
     this.bindings = adoption.profile().metrics().allBindings(model);
     for (RuleSet rules : ruleSets) {
       List<String> names = rules.names();
@@ -99,7 +100,7 @@ final class BuiltInPlanner implements Planner {
       untested.put(rule, new UntestedRule(name, Cause.NO_SERIES, reason));
     } else {
       List<PlannedSystem> monitored =
-          SystemChoice.monitored(alert, !runtime.isEmpty()).stream()
+          SystemChoice.monitored(alert, runtime.isPresent()).stream()
               .filter(possible::contains)
               .toList();
       placements.add(
@@ -194,20 +195,17 @@ final class BuiltInPlanner implements Planner {
         ? List.of()
         : placement.monitored.stream()
             .flatMap(system -> events.computeIfAbsent(system, this::eventsOf).stream())
-            .filter(each -> !placement.aiming.hits(List.of(each.fault())).isEmpty())
-            .filter(each -> !placement.aiming.fits(each.source().spares()))
+            .filter(each -> placement.aiming.isTestedBy(each.source(), each.fault()))
             .toList();
   }
 
   private List<AimedEvent> eventsOf(PlannedSystem system) {
-    List<AimedEvent> all = new ArrayList<>();
-    Map<CatalogEvent, PlannedFault> own = system.events();
-    List<PlannedFault> named = scenario(system, List.copyOf(own.values())).faults();
-    own.keySet()
-        .forEach(
-            each ->
-                all.add(new AimedEvent(system.label(), each, named.get(all.size()), List.of())));
-    return all;
+    Map<CatalogEvent, PlannedFault> occurrences = system.events();
+    List<CatalogEvent> sources = List.copyOf(occurrences.keySet());
+    List<PlannedFault> adapted = scenario(system, List.copyOf(occurrences.values())).faults();
+    return IntStream.range(0, sources.size())
+        .mapToObj(i -> new AimedEvent(system.label(), sources.get(i), adapted.get(i), List.of()))
+        .toList();
   }
 
   @Override
@@ -275,17 +273,16 @@ final class BuiltInPlanner implements Planner {
       return planned;
     }
     String topology =
-        Plugins.of(TuningSupport.class).stream()
-            .filter(each -> !runtime.isEmpty())
-            .flatMap(each -> each.withRuntime(planned.topology(), runtime, rate).stream())
-            .findFirst()
-            .orElse(planned.topology());
+        runtime.flatMap(name -> withRuntime(planned.topology(), name)).orElse(planned.topology());
     PlannedScenario named =
-        ServiceNames.adapt(
-            planned.rewrite(text -> text.equals(planned.topology()) ? topology : text),
-            adoption.profile(),
-            !runtime.isEmpty());
+        ServiceNames.adapt(planned.withTopology(topology), adoption.profile(), runtime.isPresent());
     QueueProducts queues = QueueProducts.plannedFor(named.only(List.of()).read(), adoption);
-    return named.rewrite(text -> text.equals(named.topology()) ? queues.writeInto(text) : text);
+    return named.withTopology(queues.writeInto(named.topology()));
+  }
+
+  private Optional<String> withRuntime(String topology, String name) {
+    return Plugins.of(TuningSupport.class).stream()
+        .flatMap(each -> each.withRuntime(topology, name, rate).stream())
+        .findFirst();
   }
 }

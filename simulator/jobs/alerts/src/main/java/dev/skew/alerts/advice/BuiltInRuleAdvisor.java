@@ -12,6 +12,7 @@ import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.tune.FaultUse;
 import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.rule.Candidates.Setting;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
@@ -173,7 +174,7 @@ final class BuiltInRuleAdvisor {
   static boolean concerns(PlannedFault fault, Set<String> aimed, List<String> named) {
     return named.contains(fault.name())
         || aimed.contains(fault.name())
-        || fault.use().filter(use -> aimed.contains(use.blindSpotOf())).isPresent();
+        || fault.use().flatMap(FaultUse::obviousFault).filter(aimed::contains).isPresent();
   }
 
   /** Whether only the size of a fault, or a defect that the report names, kept a rule silent. */

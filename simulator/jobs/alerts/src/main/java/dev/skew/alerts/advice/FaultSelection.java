@@ -52,8 +52,7 @@ final class FaultSelection {
     noticeable.forEach(each -> noticed.add(each.name()));
     List<Aiming.Hit> fitting = hits.stream().filter(each -> excess(rule, each).isEmpty()).toList();
     for (Aiming.Hit hit : fitting) {
-      long millis =
-          PlanTiming.faultMillis(rule, buildUpMillis(hit.fault()) + hit.growthMillis(rate));
+      long millis = PlanTiming.faultMillis(rule, hit.delayMillis(rate));
       aimedMillis.merge(hit.fault().name(), millis, Math::max);
     }
     isMonitored |= hits.isEmpty() || !fitting.isEmpty();
@@ -105,13 +104,13 @@ final class FaultSelection {
   }
 
   private boolean isAdded(PlannedFault fault, boolean showsGaps) {
-    return fault
-        .use()
-        .map(
-            use ->
-                (showsGaps && use.isAlways())
-                    || (isAimed(use.blindSpotOf()) && !noticed.contains(fault.name())))
-        .orElse(true);
+    if (fault.use().isEmpty()) {
+      return true;
+    }
+    FaultUse use = fault.use().get();
+    boolean isBlindSpot =
+        use.obviousFault().filter(this::isAimed).isPresent() && !noticed.contains(fault.name());
+    return isBlindSpot || (showsGaps && use.isAlways());
   }
 
   PlannedScenario scenario(Model model, List<PlannedFault> faults) {

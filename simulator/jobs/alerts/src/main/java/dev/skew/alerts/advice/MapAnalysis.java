@@ -36,35 +36,46 @@ record MapAnalysis(
     SystemPlanner planner,
     List<SymptomRule> symptoms,
     List<TrialOutcome> outcomes) {
-  /** The rules that could close a gap, with the labels of one of the team's that page. */
+
+  /** The rules that could close a gap, labeled so that the team's routing pages for them. */
   static List<SymptomRule> symptomRules(SystemPlanner planner, Adoption adoption, RuleSet team) {
-    List<Labels> paging =
-        team.alerts().stream()
-            .filter(planner::mayPage)
-            .map(each -> SelectorCoverage.staticLabels(each).with(AlertTransition.ALERT_NAME, ""))
-            .toList();
-    Map<String, String> labels =
-        new TreeMap<>(paging.isEmpty() ? Map.of("severity", "critical") : paging.get(0).toMap());
-    labels
-        .entrySet()
-        .removeIf(
-            label ->
-                !Severity.isLabel(label.getKey())
-                    && !paging.stream()
-                        .allMatch(each -> each.get(label.getKey()).equals(label.getValue())));
-    return SymptomRule.of(planner.system(), adoption, team, labels);
+    List<Rule.Alerting> paging = team.alerts().stream().filter(planner.rules()::mayPage).toList();
+    return SymptomRule.of(planner.system(), adoption, team, pagingLabels(paging));
   }
 
+  /** The severity of the first paging alert, and the other labels that all paging alerts share. */
+  private static Map<String, String> pagingLabels(List<Rule.Alerting> paging) {
+    if (paging.isEmpty()) {
+      return Map.of("severity", "critical");
+    }
+    List<Labels> all = paging.stream().map(SelectorCoverage::staticLabels).toList();
+    Map<String, String> labels = new TreeMap<>();
+    for (Map.Entry<String, String> label : all.get(0).toMap().entrySet()) {
+      boolean isShared =
+          all.stream().allMatch(each -> each.get(label.getKey()).equals(label.getValue()));
+      if (isShared || Severity.isLabel(label.getKey())) {
+        labels.put(label.getKey(), label.getValue());
+      }
+    }
+    labels.remove(AlertTransition.ALERT_NAME);
+    return labels;
+  }
+
+  /** Whether an alert that was not tested, or only in part, might page for an apparent gap. */
+  private boolean isUntestedPage(RuleRuns alert, Verdict verdict) {
+    boolean isPartlyTested = alert.isSimulated() && !alert.gaps().isEmpty();
+    return (verdict.kind() == Verdict.Kind.NOT_TESTED || isPartlyTested)
+        && planner.rules().mayPage(alert.rule())
+        && !ExpressionTraits.isHeartbeat(alert.rule());
+  }
+
+  /** The map of one version of the rules. */
   CoverageMap of(JudgedRules rules) {
     List<String> names = rules.ruleSet().names();
     List<String> untested = new ArrayList<>();
     Set<String> assumed = new TreeSet<>();
     for (int i = 0; i < names.size(); i++) {
-      Rule.Alerting rule = rules.ruleSet().alerts().get(i);
-      boolean isOpen =
-          rules.verdicts().get(i).kind() == Verdict.Kind.NOT_TESTED
-              || (!rules.runs().get(i).gaps().isEmpty() && rules.runs().get(i).isSimulated());
-      if (isOpen && planner.mayPage(rule) && !ExpressionTraits.isHeartbeat(rule)) {
+      if (isUntestedPage(rules.runs().get(i), rules.verdicts().get(i))) {
         untested.add(names.get(i));
       }
       if (!rules.facts().get(i).assumed().isEmpty()) {
@@ -80,21 +91,21 @@ record MapAnalysis(
             names,
             assumed,
             symptoms,
-            planner.presumed());
+            planner.rules().presumed());
     return new CoverageMap(
         planner.system().name(),
         planner.components(),
         new FaultAccounting(faults, planner.representatives(), reader).results(),
-        planner.applicable().size() - faults.size(),
+        planner.faults().all().size() - faults.size(),
         untested,
         reader.healthy(),
-        rules.ruleSet().alerts().stream().anyMatch(planner.presumed()::includes));
+        rules.ruleSet().alerts().stream().anyMatch(planner.rules().presumed()::includes));
   }
 
   /**
    * The rules on the team's own metrics that would page for the gaps.
    *
-   * @param runs those of the symptom rules
+   * @param runs the runs of the symptom rules, in the same order
    */
   List<Tuning.Addition> additions(CoverageMap map, List<RuleRuns> runs, RuleSet team) {
     List<Tuning.Addition> all = new ArrayList<>();

@@ -1,5 +1,7 @@
 package dev.skew.alerts.advice;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.alerts.coverage.Failure;
 import dev.skew.alerts.coverage.FailureReader;
 import dev.skew.alerts.coverage.FaultResult;
@@ -8,6 +10,7 @@ import dev.skew.alerts.coverage.Harm;
 import dev.skew.alerts.trial.RuleRuns;
 import dev.skew.alerts.trial.TrialOutcome;
 import dev.skew.alerts.trial.TuningTrial;
+import dev.skew.rehearse.tune.ApplicableFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,7 +19,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,16 +31,22 @@ final class MapRuns {
 
   private final SystemPlanner planner;
   private final RunOrder order;
+
+  /** Whether the user has named the faults, which then all run regardless of earlier outcomes. */
   private final boolean runsAll;
+
   private final long seeds;
 
-  /** By fault, the runs of those that have no final result yet. */
+  /** The runs of each fault that has no final result yet: at most one for each seed. */
   private final Map<String, List<FaultRun>> open = new LinkedHashMap<>();
 
   private final List<Failure> gaps = new ArrayList<>();
   private final Map<String, TuningTrial> examples = new TreeMap<>();
 
-  /** Replaced when it changes, because runs read it. Never iterated. */
+  /**
+   * The runs without a fault. Other threads read the map, so it is replaced instead of changed.
+   * Never iterated.
+   */
   private volatile Map<TrialOutcome.Key, TrialOutcome> idle = Map.of();
 
   MapRuns(TuningPlan plan, Tuning.Seeds seeds) {
@@ -61,9 +69,14 @@ final class MapRuns {
     remaining.stream()
         .filter(isDue.and(trial -> !trial.isIdle()))
         .sorted(Comparator.comparing(trial -> trial.fault().orElseThrow()))
-        .forEach(trial -> batch.add(trial.withDuration(planner.firstDuration(trial.label()))));
+        .forEach(trial -> batch.add(asFirstRun(trial)));
     remaining.removeIf(isDue);
     return batch;
+  }
+
+  private TuningTrial asFirstRun(TuningTrial trial) {
+    ApplicableFault fault = planner.faults().named(trial.label());
+    return trial.withDuration(planner.timing().firstRunDuration(fault));
   }
 
   /** For each seed with an alert after the end of its idle run, an idle run that is long enough. */
@@ -84,7 +97,7 @@ final class MapRuns {
   }
 
   private boolean needsLongerIdleRun(FaultRun run) {
-    return planner.ruleSets().keySet().stream()
+    return planner.rules().versions().keySet().stream()
         .anyMatch(set -> run.firesAfter(set, run.idleAmong(idle)));
   }
 
@@ -102,7 +115,8 @@ final class MapRuns {
     if (outcome.isIdle()) {
       idle = TrialOutcome.idleRuns(outcomes);
     } else if (outcome.fault().isPresent()) {
-      FaultRun run = new FaultRun(outcome, planner.presumed());
+      FaultRun run = new FaultRun(outcome, planner.rules().presumed());
+      check(!examples.containsKey(run.name()), "%s ran after its result was final", run.name());
       open.computeIfAbsent(run.name(), name -> new ArrayList<>()).add(run);
     }
     for (List<FaultRun> runs : List.copyOf(open.values())) {
@@ -112,11 +126,14 @@ final class MapRuns {
     }
   }
 
-  /** Assumed bindings and suggested rules are known only at the end, and change no outcome. */
+  /**
+   * Records the final result of a fault. It is read without assumed bindings and suggested rules,
+   * which are known only at the end and do not decide whether the fault is a gap.
+   */
   private void settle(List<FaultRun> runs, List<TrialOutcome> outcomes) {
     String name = runs.get(0).name();
     open.remove(name);
-    List<String> rules = Objects.requireNonNull(planner.ruleSets().get(RuleRuns.TUNED)).names();
+    List<String> rules = planner.rules().current().names();
     FailureReader reader =
         new FailureReader(
             planner.components(),
@@ -125,8 +142,8 @@ final class MapRuns {
             rules,
             Set.of(),
             List.of(),
-            planner.presumed());
-    FaultResult result = reader.read(planner.fault(name), runs, List.of());
+            planner.rules().presumed());
+    FaultResult result = reader.read(planner.faults().named(name), runs, List.of());
     if (result.outcome() == FaultResult.Outcome.GAP) {
       gaps.add(result.failure().orElseThrow());
     }

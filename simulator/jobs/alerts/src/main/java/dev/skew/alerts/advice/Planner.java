@@ -17,7 +17,7 @@ sealed interface Planner permits BuiltInPlanner, SystemPlanner {
   /**
    * The faults that a user has named.
    *
-   * @param planned those that would run otherwise
+   * @param planned the faults that would run otherwise
    * @throws IllegalArgumentException if a name is unknown
    */
   List<String> resolve(List<String> names, List<String> planned);
@@ -25,7 +25,7 @@ sealed interface Planner permits BuiltInPlanner, SystemPlanner {
   /** The names of the faults that are aimed at a rule, whether they run or not. */
   List<String> aimedAt(Rule.Alerting rule);
 
-  /** The routine events of the catalogs that a rule is held to. */
+  /** The routine events of the catalogs that test a rule. */
   List<AimedEvent> eventsFor(Rule.Alerting rule);
 
   /** The names of the faults that would run if these were the only rules. */
@@ -33,6 +33,10 @@ sealed interface Planner permits BuiltInPlanner, SystemPlanner {
 
   Optional<UntestedRule> untested(Rule.Alerting rule, List<PlannedScenario> scenarios);
 
-  /** Whether the routine runs, or else the other runs, of a scenario do not evaluate a rule. */
+  /**
+   * Whether a run of a scenario skips a rule.
+   *
+   * @param isRoutine whether the run has a routine event
+   */
   boolean isLeftOut(Rule.Alerting rule, String scenario, boolean isRoutine);
 }

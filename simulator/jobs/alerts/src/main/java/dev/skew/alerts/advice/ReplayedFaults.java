@@ -11,26 +11,26 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.ApplicableFaults;
-import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Judges which alerts a finished run has exercised, by the catalog faults in its timeline. */
+/**
+ * Judges which alerts the replay of an incident has exercised. An alert that stayed silent has
+ * missed the incident only if a replayed fault is aimed at each of its selectors, and the value
+ * that it watches has moved.
+ *
+ * @param faults the catalog faults that are in the timeline of the replay
+ */
 public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableFault> faults) {
   private static final long MIN_STEP_MILLIS = 5_000;
 
-  /** Few enough for the limit of a range query. */
+  /** Keeps a range query below its limit of points. */
   private static final int MAX_STEPS = 10_000;
-
-  /** Smaller differences are rounding errors. */
-  private static final double EPSILON = 1e-9;
 
   /** Takes the scenario of the run without the routine entries of its timeline. */
   public static ReplayedFaults of(Monitoring run, Scenario replay) {
@@ -51,9 +51,7 @@ public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableF
   /** Why the silence of an alert between two times proves nothing; empty if it was exercised. */
   public Optional<String> whyUntested(Rule.Alerting rule, long faultNanos, long endNanos) {
     AdoptedAlert alert = adoption.of(rule);
-    List<PlannedFault> candidates =
-        faults.stream().filter(SystemAims.canAimAt(alert)).map(ApplicableFault::fault).toList();
-    Set<String> unaimed = aiming(rule).unaimed(candidates);
+    Set<String> unaimed = aiming(rule).unaimed(SystemAims.candidatesFor(alert, faults));
     if (!unaimed.isEmpty()) {
       return Optional.of(
           "not exercised: no replayed fault is aimed at " + String.join(", ", unaimed));
@@ -73,7 +71,7 @@ public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableF
 
   private Aiming aiming(Rule.Alerting rule) {
     return new Aiming(
-        adoption.of(rule), adoption.profile().metrics().allBindings(run.scenario().model()), "");
+        adoption.of(rule), adoption.profile().metrics().allBindings(run.scenario().model()));
   }
 
   /** What an alert compares with its threshold or, if it has none, the metrics that it reads. */
@@ -91,36 +89,24 @@ public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableF
 
   /** Compares the whole run with an equally long time before the fault, which may be history. */
   private boolean moves(Expr value, long faultMillis, long endMillis) throws PromqlException {
-    long runMillis = endMillis - run.millisAt(0);
-    Map<Labels, Extremes> before = extremes(value, faultMillis - runMillis, faultMillis);
-    return extremes(value, endMillis - runMillis, endMillis).entrySet().stream()
-        .anyMatch(each -> each.getValue().exceeds(before.get(each.getKey())));
+    long startMillis = run.millisAt(0);
+    long lengthMillis = endMillis - startMillis;
+    Map<Labels, ValueRange> healthy =
+        rangesBySeries(value, faultMillis - lengthMillis, faultMillis);
+    Map<Labels, ValueRange> replayed = rangesBySeries(value, startMillis, endMillis);
+    return replayed.entrySet().stream()
+        .anyMatch(series -> series.getValue().hasMovedFrom(healthy.get(series.getKey())));
   }
 
-  /** By series, without those that are never a number. */
-  private Map<Labels, Extremes> extremes(Expr value, long fromMillis, long toMillis)
+  private Map<Labels, ValueRange> rangesBySeries(Expr value, long fromMillis, long toMillis)
       throws PromqlException {
-    long step = Math.max(MIN_STEP_MILLIS, (toMillis - fromMillis) / MAX_STEPS);
-    Map<Labels, Extremes> all = new LinkedHashMap<>();
+    long stepMillis = Math.max(MIN_STEP_MILLIS, (toMillis - fromMillis) / MAX_STEPS);
+    Map<Labels, ValueRange> ranges = new LinkedHashMap<>();
     for (PromqlResult.Points series :
-        run.engine().range(value, run.series(), fromMillis, toMillis, step).series()) {
-      DoubleSummaryStatistics values =
-          series.samples().values().filter(each -> !Double.isNaN(each)).summaryStatistics();
-      if (values.getCount() > 0) {
-        all.put(series.labels(), new Extremes(values.getMin(), values.getMax()));
-      }
+        run.engine().range(value, run.series(), fromMillis, toMillis, stepMillis).series()) {
+      ValueRange.of(series.samples().values())
+          .ifPresent(range -> ranges.put(series.labels(), range));
     }
-    return all;
-  }
-
-  private record Extremes(double min, double max) {
-
-    /** Whether the series is new and not always zero, or its spread has more than doubled. */
-    boolean exceeds(@Nullable Extremes before) {
-      if (before == null) {
-        return min != 0 || max != 0;
-      }
-      return max - min > 2 * (before.max - before.min) + EPSILON;
-    }
+    return ranges;
   }
 }

@@ -1,119 +1,122 @@
 package dev.skew.alerts.advice;
 
 import dev.skew.alerts.coverage.Components;
+import dev.skew.observe.alert.Rule;
 import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.tune.ApplicableFault;
-import dev.skew.rehearse.tune.PlanTiming;
+import dev.skew.rehearse.tune.PlannedFault;
 import dev.skew.rehearse.tune.Targets;
 import dev.skew.rehearse.tune.rule.RuleInputs;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.TreeMap;
 
 /**
- * A testable alert with the faults of a team's system that are aimed at it. Of each kind of fault,
- * that is the one on the component which it watches and users depend on most.
+ * The faults of a team's system that move the series of one alert.
  *
- * @param watched the components whose failures its series show
- * @param hits those faults, in the order of the catalogs
- * @param others the remaining faults whose aims fit it, on any component
+ * <p>An alert on the errors of all services could be tested with an outage of any of them. One is
+ * enough: each kind of fault is aimed at the watched component that users depend on most.
+ *
+ * @param watched the components whose failures show in the alert's series
+ * @param aimed the faults that test the alert, in the order of the catalogs
+ * @param others the remaining faults that may move its series, on any component
  */
 record SystemAims(
-    AdoptedAlert alert,
+    Rule.Alerting rule,
     RuleInputs inputs,
     Set<String> watched,
-    List<Aiming.Hit> hits,
+    List<Aiming.Hit> aimed,
     List<Aiming.Hit> others) {
+
+  /** A fault whose aims fit the alert. */
+  private record Match(ApplicableFault fault, Aiming.Hit hit) {
+    String component() {
+      return fault.component();
+    }
+
+    String family() {
+      return hit.fault().family();
+    }
+  }
+
   static SystemAims of(
       AdoptedAlert alert,
       List<Binding> bindings,
       List<ApplicableFault> faults,
       Components components) {
     Set<String> watched = components.withConsumers(components.readBy(alert));
-    Map<String, ApplicableFault> byName = new LinkedHashMap<>();
-    faults.stream().filter(canAimAt(alert)).forEach(each -> byName.put(each.name(), each));
-    Function<Aiming.Hit, ApplicableFault> faultOf =
-        hit -> Objects.requireNonNull(byName.get(hit.fault().name()));
-    List<Aiming.Hit> all =
-        new Aiming(alert, bindings, "")
-            .hits(byName.values().stream().map(ApplicableFault::fault).toList());
-    Predicate<Aiming.Hit> isWatched = hit -> watched.contains(faultOf.apply(hit).component());
-    List<Aiming.Hit> near =
-        all.stream().noneMatch(isWatched)
-            ? all
-            : all.stream()
-                .filter(isWatched.or(hit -> faultOf.apply(hit).component().equals(Targets.SYSTEM)))
-                .toList();
-    Map<String, ApplicableFault> chosen = new HashMap<>(); // by kind; never iterated
-    near.stream()
-        .map(faultOf)
-        .forEach(
-            fault ->
-                chosen.merge(
-                    fault.kind(),
-                    fault,
-                    (one, next) ->
-                        components.share(next.component()) > components.share(one.component())
-                            ? next
-                            : one));
-    Predicate<Aiming.Hit> isChosen =
-        hit ->
-            Objects.requireNonNull(chosen.get(faultOf.apply(hit).kind()))
-                .fault()
-                .family()
-                .equals(hit.fault().family());
-    return new SystemAims(
-        alert,
-        new RuleInputs.Resolver(alert.groups()).of(alert.rule()),
-        watched,
-        near.stream().filter(isChosen).toList(),
-        all.stream().filter(hit -> !near.contains(hit) || !isChosen.test(hit)).toList());
+    List<Match> matches = matches(alert, bindings, faults);
+    List<Aiming.Hit> aimed = oneFamilyOfEachKind(preferWatched(matches, watched), components);
+    List<Aiming.Hit> others =
+        matches.stream().map(Match::hit).filter(hit -> !aimed.contains(hit)).toList();
+    RuleInputs inputs = new RuleInputs.Resolver(alert.groups()).of(alert.rule());
+    return new SystemAims(alert.rule(), inputs, watched, aimed, others);
   }
 
-  /** A fault without aims is for the rules on the exporter of its data store, or else on clocks. */
-  static Predicate<ApplicableFault> canAimAt(AdoptedAlert alert) {
-    Set<String> jobs = new TreeSet<>();
-    alert.readings().forEach(each -> jobs.add(each.job()));
-    boolean readsClocks =
-        alert.metrics().stream().anyMatch(each -> each.matches(SystemChoice.OF_CLOCKS));
-    return each ->
-        each.fault().use().isPresent()
-            || ((each.target().kind().equals(each.component())
-                    && !each.component().equals(Targets.SYSTEM))
-                ? jobs.contains(each.component())
-                : readsClocks);
-  }
-
-  /** How long a fault must last for the alert to fire and notify; 0 if no run can be that long. */
-  long millisFor(Aiming.Hit hit, int rate) {
-    return FaultSelection.excess(inputs, hit, rate).isPresent()
-        ? 0
-        : PlanTiming.faultMillis(
-            inputs, FaultSelection.buildUpMillis(hit.fault()) + hit.growthMillis(rate));
-  }
-
-  /** The same for any fault of a watched component, if the alert waits for a value to grow. */
-  long growthMillis(String component, int rate) {
+  private static List<Match> matches(
+      AdoptedAlert alert, List<Binding> bindings, List<ApplicableFault> faults) {
+    Map<String, ApplicableFault> byName = new HashMap<>(); // never iterated
+    faults.forEach(each -> byName.put(each.name(), each));
+    List<Aiming.Hit> hits = new Aiming(alert, bindings).hits(candidatesFor(alert, faults));
     return hits.stream()
-        .filter(hit -> watched.contains(component) && hit.growthMillis(rate) > 0)
-        .mapToLong(hit -> millisFor(hit, rate))
-        .max()
-        .orElse(0);
+        .map(hit -> new Match(Objects.requireNonNull(byName.get(hit.fault().name())), hit))
+        .toList();
   }
 
-  /** The same for a fault by name; 0 if it is not among some hits. */
-  long millisFor(String fault, List<Aiming.Hit> among, int rate) {
-    return among.stream()
-        .filter(hit -> hit.fault().name().equals(fault))
-        .mapToLong(hit -> millisFor(hit, rate))
-        .max()
-        .orElse(0);
+  /** The faults that {@link Aiming} may consider for an alert. */
+  static List<PlannedFault> candidatesFor(AdoptedAlert alert, List<ApplicableFault> faults) {
+    return faults.stream()
+        .filter(each -> each.fault().use().isPresent() || readsSubjectOf(each, alert))
+        .map(ApplicableFault::fault)
+        .toList();
+  }
+
+  /**
+   * The catalogs of some data stores and of clocks state no aims. Their faults test every alert
+   * that reads the exporter of that store, or the metrics of clocks.
+   */
+  private static boolean readsSubjectOf(ApplicableFault fault, AdoptedAlert alert) {
+    String component = fault.component();
+    boolean hitsDataStore =
+        fault.target().kind().equals(component) && !component.equals(Targets.SYSTEM);
+    return hitsDataStore
+        ? alert.readings().stream().anyMatch(each -> each.job().equals(component))
+        : alert.metrics().stream().anyMatch(each -> each.matches(SystemChoice.OF_CLOCKS));
+  }
+
+  /** Drops the faults of unwatched components, provided that a watched component has a fault. */
+  private static List<Match> preferWatched(List<Match> matches, Set<String> watched) {
+    if (matches.stream().noneMatch(each -> watched.contains(each.component()))) {
+      return matches;
+    }
+    return matches.stream()
+        .filter(
+            each -> watched.contains(each.component()) || each.component().equals(Targets.SYSTEM))
+        .toList();
+  }
+
+  /** Keeps all sizes on the component with the largest share of requests. The first wins a tie. */
+  private static List<Aiming.Hit> oneFamilyOfEachKind(List<Match> matches, Components components) {
+    Map<String, Match> busiestByKind = new TreeMap<>();
+    for (Match match : matches) {
+      Match busiest = busiestByKind.get(match.fault.kind());
+      if (busiest == null
+          || components.share(match.component()) > components.share(busiest.component())) {
+        busiestByKind.put(match.fault.kind(), match);
+      }
+    }
+    List<Aiming.Hit> chosen = new ArrayList<>();
+    for (Match match : matches) {
+      Match busiest = Objects.requireNonNull(busiestByKind.get(match.fault.kind()));
+      if (match.family().equals(busiest.family())) {
+        chosen.add(match.hit);
+      }
+    }
+    return List.copyOf(chosen);
   }
 }

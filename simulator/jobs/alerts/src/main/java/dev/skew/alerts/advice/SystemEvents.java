@@ -8,54 +8,76 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.ApplicableFaults;
 import dev.skew.rehearse.tune.CatalogEvent;
+import dev.skew.rehearse.tune.RoutineEvent;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
-/** The routine events of the catalogs that a team's own system does not rule out. */
+/** The routine events that can happen in a team's own system. */
 final class SystemEvents {
+
+  /**
+   * An event of a catalog, with its command for each component that can have it. There is at least
+   * one.
+   */
+  private record PossibleEvent(CatalogEvent event, List<ApplicableFault> occurrences) {
+
+    /** All occurrences have the same aims, so the first stands for all. */
+    boolean tests(Aiming alert) {
+      return alert.isTestedBy(event, occurrences.get(0).fault());
+    }
+  }
 
   private final String scenario;
   private final List<Binding> bindings;
   private final Components components;
-  private final Map<CatalogEvent, List<ApplicableFault>> targets = new LinkedHashMap<>();
+  private final List<RoutineEvent> operations;
+  private final List<PossibleEvent> possible = new ArrayList<>();
 
   SystemEvents(Scenario system, List<Binding> bindings, Components components) {
     this.scenario = system.name();
     this.bindings = bindings;
     this.components = components;
-    List<CatalogEvent> own =
+    List<CatalogEvent> events =
         CatalogEvent.all().stream().filter(CatalogEvent::isOnOwnSystems).toList();
-    List<ApplicableFault> all =
-        ApplicableFaults.of(system, own.stream().map(CatalogEvent::entry).toList()).faults();
-    for (CatalogEvent event : own) {
-      targets.put(
-          event,
-          all.stream()
-              .filter(each -> each.entry().equals(event.entry()) && each.isTimely())
-              .toList());
+    ApplicableFaults applicable =
+        ApplicableFaults.of(system, events.stream().map(CatalogEvent::entry).toList());
+    this.operations = applicable.events();
+
+    List<ApplicableFault> timely =
+        applicable.faults().stream().filter(ApplicableFault::isTimely).toList();
+    for (CatalogEvent event : events) {
+      List<ApplicableFault> occurrences =
+          timely.stream().filter(each -> each.entry().equals(event.entry())).toList();
+      if (!occurrences.isEmpty()) {
+        possible.add(new PossibleEvent(event, occurrences));
+      }
     }
-    targets.values().removeIf(List::isEmpty);
   }
 
+  /**
+   * The operations that test all alerts, such as a rolling restart, and then the events of the
+   * catalogs.
+   */
   List<String> names() {
-    return targets.keySet().stream().map(CatalogEvent::name).distinct().toList();
+    return Stream.concat(
+            operations.stream().map(RoutineEvent::label),
+            possible.stream().map(each -> each.event.name()).distinct())
+        .toList();
   }
 
-  /** Each event that an alert is held to, on the component that it watches and users need most. */
+  /** The events of the catalogs that test an alert. Their components are chosen as for faults. */
   List<AimedEvent> aimedAt(AdoptedAlert alert) {
-    Aiming aiming = new Aiming(alert, bindings, "");
+    Aiming aiming = new Aiming(alert, bindings);
     List<AimedEvent> aimed = new ArrayList<>();
-    targets.forEach(
-        (event, possible) -> {
-          if (!aiming.hits(List.of(possible.get(0).fault())).isEmpty()
-              && !aiming.fits(event.spares())) {
-            SystemAims.of(alert, bindings, possible, components)
-                .hits()
-                .forEach(hit -> aimed.add(new AimedEvent(scenario, event, hit.fault(), List.of())));
-          }
-        });
+    for (PossibleEvent each : possible) {
+      if (each.tests(aiming)) {
+        for (Aiming.Hit hit :
+            SystemAims.of(alert, bindings, each.occurrences, components).aimed()) {
+          aimed.add(new AimedEvent(scenario, each.event, hit.fault(), List.of()));
+        }
+      }
+    }
     return aimed;
   }
 }

@@ -31,7 +31,7 @@ public final class TuningPlan {
   /** Every seed runs every fault: two seeds select settings, and two validate them. */
   public static final int DEFAULT_SEEDS = 4;
 
-  /** The same on a team's own system, which has many more faults. */
+  /** The number of seeds on a team's own system, which has many more faults. */
   public static final int SYSTEM_SEEDS = 2;
 
   private final Planner planner;
@@ -62,7 +62,7 @@ public final class TuningPlan {
   }
 
   /**
-   * The same.
+   * Plans the runs on the built-in systems.
    *
    * @param adopts whether the names that the rules select are adopted
    */
@@ -88,7 +88,7 @@ public final class TuningPlan {
   /**
    * Plans the runs on a team's own system.
    *
-   * @param sections those of its file
+   * @param sections the sections of the system's file
    * @param system read from that file, with the team's monitoring profile
    */
   public static TuningPlan onSystem(
@@ -100,11 +100,12 @@ public final class TuningPlan {
     Adoption adoption =
         Adoption.onSystem(
             ruleSet.groups(), against.map(RuleSet::groups).orElse(List.of()), system, adopts);
+    TeamRules rules = new TeamRules(adoption, ruleSet, against);
     return new TuningPlan(
-        new SystemPlanner(adoption, sections.system(), ruleSet, against), adoption, List.of());
+        SystemPlanner.of(adoption, sections.system(), rules), adoption, List.of());
   }
 
-  /** Whether it is for a team's own system, and so gives a coverage map. */
+  /** Whether the plan is for a team's own system, and so gives a coverage map. */
   public boolean hasSystem() {
     return systemPlanner().isPresent();
   }
@@ -129,9 +130,9 @@ public final class TuningPlan {
     Set<String> names = new HashSet<>(named); // never iterated
     faults().forEach(each -> names.add(each.name()));
     if (named.isEmpty()) {
-      own.mapped().forEach(each -> names.add(each.name()));
+      own.faults().standard().forEach(each -> names.add(each.name()));
     }
-    return own.applicable().stream().filter(each -> names.contains(each.name())).toList();
+    return own.faults().all().stream().filter(each -> names.contains(each.name())).toList();
   }
 
   /**
@@ -146,7 +147,7 @@ public final class TuningPlan {
   public TuningPlan asBaselineOf(TuningPlan later) {
     Set<String> wanted = later.faults().map(PlannedFault::name).collect(Collectors.toSet());
     List<String> shared =
-        systemPlanner().orElseThrow().applicable().stream()
+        systemPlanner().orElseThrow().faults().all().stream()
             .map(ApplicableFault::name)
             .filter(wanted::contains)
             .toList();
@@ -159,7 +160,7 @@ public final class TuningPlan {
 
   /** The routine events that apply to the team's system. */
   public List<String> events() {
-    return systemPlanner().map(SystemPlanner::events).orElse(List.of());
+    return systemPlanner().map(own -> own.events().names()).orElse(List.of());
   }
 
   /**
@@ -177,7 +178,9 @@ public final class TuningPlan {
               .formatted(fault, String.join(", ", names)));
     }
     Optional<String> profile = adoption.profileText(Optional.empty());
-    Scenario scenario = own.longest(fault);
+    ApplicableFault replayed = own.faults().named(fault);
+    Scenario scenario =
+        own.builder().withFault(replayed, own.timing().longestFaultMillis(replayed));
     return profile.isEmpty()
         ? scenario
         : scenario.withMonitoring(MonitoringProfile.read("profile.yml", profile.get()));
@@ -221,7 +224,8 @@ public final class TuningPlan {
   }
 
   /**
-   * The faults of the systems that a group of alerts is aimed at, if they would run for it alone.
+   * The faults that a group of alerts answers for: those that would run if it were the only group,
+   * in the scenarios that have a fault aimed at it.
    */
   Set<String> relevantTo(List<Rule.Alerting> group) {
     Set<String> aimed =
@@ -236,23 +240,27 @@ public final class TuningPlan {
   }
 
   /**
-   * The profile under which a run shows an error to the rules as they are written, if it needs one.
+   * The monitoring profile that a user needs to reproduce a detection error with the rules as
+   * written; empty if none is needed.
    */
   public Optional<String> profileFor(Tuning.DetectionError error, Tuning tuning) {
     return adoption.profileText(
         tuning.rules().stream()
-            .filter(
-                each ->
-                    error.alarms().contains(each.name())
-                        || error
-                            .fault()
-                            .filter(fault -> planner.aimedAt(each.rule()).contains(fault.label()))
-                            .isPresent())
+            .filter(each -> isInvolved(each, error))
             .map(Tuning.RuleTuning::rule)
             .findFirst());
   }
 
-  /** The routine events of the catalogs that some rules are held to. */
+  private boolean isInvolved(Tuning.RuleTuning alert, Tuning.DetectionError error) {
+    List<String> aimed = planner.aimedAt(alert.rule());
+    return error.alarms().contains(alert.name())
+        || error.fault().filter(fault -> aimed.contains(fault.label())).isPresent();
+  }
+
+  /**
+   * The routine events of the catalogs that test any of the rules, each with the alerts that it
+   * tests.
+   */
   List<AimedEvent> eventsFor(List<RuleSet> ruleSets) {
     Map<AimedEvent, List<Rule.Alerting>> held = new LinkedHashMap<>();
     for (RuleSet rules : ruleSets) {
@@ -260,9 +268,7 @@ public final class TuningPlan {
       for (int i = 0; i < shapes.size(); i++) {
         Rule.Alerting rule = rules.alerts().get(i);
         for (AimedEvent each : planner.eventsFor(rule)) {
-          boolean cannotFail =
-              each.source().blame() == CatalogEvent.Blame.ERRORS && !shapes.get(i).hasMatch();
-          if (!cannotFail && !isMatterOfSize(each.source(), shapes.get(i))) {
+          if (canShowDefect(each.source(), shapes.get(i))) {
             held.computeIfAbsent(each, key -> new ArrayList<>()).add(rule);
           }
         }
@@ -271,13 +277,24 @@ public final class TuningPlan {
     return held.entrySet().stream().map(each -> each.getKey().with(each.getValue())).toList();
   }
 
+  private boolean canShowDefect(CatalogEvent event, RuleShape rule) {
+    return switch (event.blame()) {
+      case SETTINGS -> true;
+      case LOGIC -> !isMatterOfSize(event, rule);
+      case ERRORS -> rule.hasMatch(); // duplicate series break only vector matching
+    };
+  }
+
   /**
-   * An object more or less says nothing about a limit on all objects of a system of another size.
+   * Whether an alert could fire only because the event changes the size of the system. For example,
+   * an added pod can cross a limit on the number of all pods, which is no error in the logic of
+   * that alert.
    */
   private boolean isMatterOfSize(CatalogEvent event, RuleShape rule) {
-    return event.blame() == CatalogEvent.Blame.LOGIC
-        && ((event.isStanding() && rule.dependsOnSize())
-            || (rule.countsObjects() && (event.isStanding() || !hasSystem())));
+    if (event.isStanding()) {
+      return rule.dependsOnSize() || rule.countsObjects();
+    }
+    return rule.countsObjects() && !hasSystem();
   }
 
   Stream<PlannedFault> faults() {
@@ -295,7 +312,7 @@ public final class TuningPlan {
         .planned(this);
   }
 
-  /** Whether the routine runs, or else the other runs, of a scenario do not evaluate a rule. */
+  /** See {@link Planner#isLeftOut}. */
   boolean isLeftOut(Rule.Alerting rule, String scenario, boolean isRoutine) {
     return planner.isLeftOut(rule, scenario, isRoutine);
   }

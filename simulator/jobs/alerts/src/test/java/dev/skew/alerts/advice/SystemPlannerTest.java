@@ -171,9 +171,11 @@ class SystemPlannerTest {
     assertThat(plan.aimedAt(rules.alerts().get(0)))
         .extracting(PlannedFault::name)
         .doesNotContain("host-disk-filling-worker");
-    assertThat(planner.pagingMillis("host-disk-filling-worker", false))
-        .isEqualTo(planner.pagingMillis("app-consumer-down-worker", false));
-    assertThat(planner.pagingMillis("app-outage-c", false)).isZero();
+    SystemTiming timing = planner.timing();
+    SystemFaults faults = planner.faults();
+    assertThat(timing.millisForRelatedAlerts(faults.named("host-disk-filling-worker")))
+        .isEqualTo(timing.millisForRelatedAlerts(faults.named("app-consumer-down-worker")));
+    assertThat(timing.millisForRelatedAlerts(faults.named("app-outage-c"))).isZero();
   }
 
   @Test

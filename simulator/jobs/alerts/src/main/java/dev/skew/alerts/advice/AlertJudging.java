@@ -1,0 +1,142 @@
+package dev.skew.alerts.advice;
+
+import dev.skew.alerts.trial.RuleRuns;
+import dev.skew.alerts.verdict.AlertFacts;
+import dev.skew.alerts.verdict.Judge;
+import dev.skew.alerts.verdict.RuleShape;
+import dev.skew.alerts.verdict.Verdict;
+import dev.skew.observe.lint.LintContext;
+import dev.skew.observe.lint.RuleLint;
+import dev.skew.rehearse.adopt.AdoptedAlert;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.Basis;
+import dev.skew.rehearse.adopt.Reading;
+import dev.skew.rehearse.monitor.ReferenceSeries;
+import dev.skew.rehearse.tune.PlannedFault;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.world.meter.Signal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Gives each alert of a rule set its verdict: that of {@link Judge}, corrected by what the plan
+ * knows.
+ */
+final class AlertJudging {
+
+  /** A verdict, and the facts on which it rests. */
+  record Judgment(AlertFacts facts, Verdict verdict) {}
+
+  private final Tuner.Setup setup;
+  private final Adoption adoption;
+  private final Runtimes runtimes;
+  private final LintContext lintContext;
+
+  AlertJudging(RuleSet ruleSet, Tuner.Setup setup, Adoption adoption, Runtimes runtimes) {
+    this.setup = setup;
+    this.adoption = adoption;
+    this.runtimes = runtimes;
+    this.lintContext = ReferenceSeries.lintContext(ruleSet.groups(), adoption.declared());
+  }
+
+  Judgment judge(RuleRuns runs, RuleShape shape) {
+    AdoptedAlert alert = adoption.of(runs.rule());
+    AlertFacts facts = facts(runs, alert);
+    Judgment judgment = new Judgment(facts, Judge.of(runs, facts, shape));
+    if (adoption.system().isPresent()) {
+      judgment = withDetectionsElsewhere(judgment, runs, shape);
+      judgment = withMissingName(judgment, alert);
+    }
+    return withAssumptions(judgment, alert);
+  }
+
+  /** Nothing is assumed or adopted for an alert that the runs did not evaluate. */
+  private AlertFacts facts(RuleRuns runs, AdoptedAlert alert) {
+    Optional<TuningPlan> plan = setup.plan();
+    boolean isSimulated = runs.isSimulated();
+    boolean isOnOwnSystem = plan.filter(TuningPlan::hasSystem).isPresent();
+    return new AlertFacts(
+        isOnOwnSystem ? "" : alert.group(),
+        alert.basis(),
+        isSimulated ? alert.names() : List.of(),
+        isSimulated ? alert.assumed() : List.of(),
+        isSimulated ? signalsByMetric(alert) : Map.of(),
+        RuleLint.affecting(runs.rule(), lintContext),
+        plan.isPresent(),
+        isOnOwnSystem,
+        isSimulated && plan.isPresent() ? plan.get().aimedAt(runs.rule()) : List.of());
+  }
+
+  private static Map<String, Signal> signalsByMetric(AdoptedAlert alert) {
+    Map<String, Signal> signals = new TreeMap<>();
+    for (Reading reading : alert.readings()) {
+      reading.signal().ifPresent(signal -> signals.put(reading.selector().metric(), signal));
+    }
+    return signals;
+  }
+
+  /**
+   * Credits an alert for faults that were not aimed at it. In a team's system, the failure of one
+   * component shows in the series of others in ways that the catalogs do not foresee. This never
+   * worsens a verdict.
+   */
+  private Judgment withDetectionsElsewhere(Judgment judgment, RuleRuns runs, RuleShape shape) {
+    if (judgment.verdict.kind() == Verdict.Kind.DETECTS) {
+      return judgment;
+    }
+    AlertFacts wider = judgment.facts.withAimed(creditableFaults(runs, judgment.verdict));
+    Verdict verdict = Judge.of(runs, wider, shape);
+    return verdict.kind() == Verdict.Kind.DETECTS ? new Judgment(wider, verdict) : judgment;
+  }
+
+  /**
+   * The aimed faults, and the families for which the alert fired. If the aimed faults did not reach
+   * the alert, any family counts. Otherwise, only the same kinds of fault on other components do.
+   */
+  private List<PlannedFault> creditableFaults(RuleRuns runs, Verdict verdict) {
+    TuningPlan plan = setup.plan().orElseThrow();
+    SystemPlanner planner = plan.systemPlanner().orElseThrow();
+    SystemFaults faults = planner.faults();
+    List<String> aimed = planner.aimedAt(runs.rule());
+    Set<String> aimedKinds =
+        aimed.stream().map(name -> faults.named(name).kind()).collect(Collectors.toSet());
+    Set<String> noticedFamilies =
+        runs.score().detections().entrySet().stream()
+            .filter(each -> each.getValue().detectedCount() > 0)
+            .map(each -> faults.named(each.getKey().label()).fault().family())
+            .collect(Collectors.toSet());
+    boolean anyKindCounts = verdict.kind() == Verdict.Kind.NOT_REACHED;
+    return plan.faults()
+        .filter(each -> aimed.contains(each.name()) || noticedFamilies.contains(each.family()))
+        .filter(each -> anyKindCounts || aimedKinds.contains(faults.named(each.name()).kind()))
+        .toList();
+  }
+
+  /** An alert cannot fire if it selects a name that the team's system does not have. */
+  private static Judgment withMissingName(Judgment judgment, AdoptedAlert alert) {
+    return alert
+        .missingName()
+        .map(reason -> new Judgment(judgment.facts, Verdict.of(Verdict.Kind.CANNOT_FIRE, reason)))
+        .orElse(judgment);
+  }
+
+  /**
+   * Marks a verdict as assumed if a runtime or a queue setting that the scenario lacks could change
+   * it.
+   */
+  private Judgment withAssumptions(Judgment judgment, AdoptedAlert alert) {
+    Verdict verdict = judgment.verdict;
+    AlertFacts assumed = judgment.facts.withBasis(Basis.ASSUMED);
+    if (verdict.kind() == Verdict.Kind.NOT_REACHED && runtimes.leavesOpen(alert)) {
+      String reason = verdict.reason() + "; a runtime could change this";
+      return new Judgment(assumed, verdict.as(verdict.kind(), reason));
+    }
+    return QueueProducts.misleads(setup, adoption, alert)
+        ? new Judgment(assumed, verdict)
+        : judgment;
+  }
+}
