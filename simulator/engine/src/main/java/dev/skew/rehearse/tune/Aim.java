@@ -14,9 +14,9 @@ import java.util.Optional;
  * @param when the change that must make the rule fire; empty for any change of a value
  * @param selects the selector must match a series with these labels or, for a signal, attributes
  * @param rejects the selector must match no such series; empty for no condition
- * @param isFallback whether it applies only to rules at which nothing else is aimed
+ * @param isFallback whether the aim applies only to rules at which nothing else is aimed
  * @param growsPerSecond how fast the fault moves the value; 0 if it does so at once
- * @param growsPerRequest the same, for each request that the plan sends
+ * @param growsPerRequest how far each request that the plan sends moves the value
  * @param unless matches the metrics that the rule must not read; empty for no condition
  * @param form how the rule must use the series; the key {@code as}
  */
@@ -31,7 +31,7 @@ public record Aim(
     boolean isFallback,
     double growsPerSecond,
     double growsPerRequest,
-    String unless,
+    Optional<String> unless,
     Form form) {
 
   public Aim(
@@ -56,16 +56,16 @@ public record Aim(
         isFallback,
         growsPerSecond,
         growsPerRequest,
-        "",
+        Optional.empty(),
         Form.ANY);
   }
 
   /** How a rule uses a series. */
   public enum Form implements Keyword {
     ANY,
-    /** It divides it by other series of its signal, as errors by all requests. */
+    /** The rule divides the series by others of the same signal, such as errors by all requests. */
     SHARE,
-    /** It compares it with 0, so a single event should fire it. */
+    /** The rule compares the series with 0, so a single event should fire it. */
     NONZERO
   }
 

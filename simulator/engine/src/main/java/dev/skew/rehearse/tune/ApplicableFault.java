@@ -1,12 +1,19 @@
 package dev.skew.rehearse.tune;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /**
  * A fault of a catalog, aimed at one component of a system.
  *
  * @param fault with a name and a family that include the component
- * @param entry where it comes from
+ * @param entry the entry of the catalog, whose texts still have their variables
  */
 public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTarget target) {
+
+  /** No run waits longer than this for the next start of a job. */
+  private static final Duration LONGEST_PERIOD = Duration.ofHours(1);
+
   /** Unique in its system, such as {@code app-outage-payments}. */
   public String name() {
     return fault.name();
@@ -24,17 +31,19 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
 
   /** The damage that requests do not show; empty for none. */
   public String risk() {
-    return entry.risk().isEmpty() && fault.hurtsUsers()
-        ? target.values().getOrDefault(IncidentTarget.LOSS, "")
-        : entry.risk();
+    Optional<String> loss = fault.hurtsUsers() ? target.loss() : Optional.empty();
+    return entry.risk().or(() -> loss).orElse("");
   }
 
   /** Whether it has its effect within a run, unlike the failure of a nightly job. */
   public boolean isTimely() {
-    return Long.parseLong(target.values().getOrDefault(IncidentTarget.PERIOD, "0")) <= 3_600;
+    return target.period().compareTo(LONGEST_PERIOD) <= 0;
   }
 
-  /** Of two that do the same, the first, unless only the other has a story and a repair. */
+  /**
+   * Chooses between two faults with the same command: this one, unless only the other has an
+   * incident.
+   */
   public ApplicableFault orIncidentOf(ApplicableFault other) {
     return fault.incident().isEmpty() && other.fault.incident().isPresent() ? other : this;
   }

@@ -8,6 +8,7 @@ import dev.skew.world.fault.FaultScript;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import dev.skew.world.fault.nemesis.Feasibility;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -19,13 +20,19 @@ import java.util.stream.Stream;
 
 /** The faults of the catalogs and the routine events that apply to a system. */
 public final class ApplicableFaults {
-  /** That of the ID of a timeline entry. */
+  /** The name of a fault becomes the ID of a timeline entry, which has this limit. */
   private static final int MAX_NAME_LENGTH = 63;
+
+  /** The build-up times in the catalogs allow for a job with this period. */
+  private static final Duration ASSUMED_JOB_PERIOD = Duration.ofMinutes(5);
 
   private final Scenario system;
   private final Names scope;
-  private final List<ApplicableFault> hits = new ArrayList<>();
-  private final Map<String, String> commands = new HashMap<>(); // by name; never iterated
+
+  /** Every entry on every target that it can hit, including duplicates and infeasible commands. */
+  private final List<ApplicableFault> candidates = new ArrayList<>();
+
+  private final Map<String, String> commandByName = new HashMap<>(); // never iterated
 
   private ApplicableFaults(Scenario system, List<CatalogEntry> catalog) {
     this.system = system;
@@ -51,12 +58,12 @@ public final class ApplicableFaults {
     List<IncidentTarget> targets = Targets.of(system);
     List<PlannedFault> faults = new ArrayList<>();
     for (CatalogEntry entry : catalog) {
-      if (entry.kinds().isEmpty()) {
+      if (entry.hasFixedTarget()) {
         faults.add(entry.fault());
-      } else if (!entry.at().isEmpty()) {
+      } else if (entry.builtInTarget().isPresent()) {
         faults.add(
             targets.stream()
-                .filter(each -> entry.canHit(each) && each.isAt(entry.at()))
+                .filter(each -> entry.canHit(each) && each.isAt(entry.builtInTarget().get()))
                 .findFirst()
                 .map(entry::at)
                 .orElseThrow(() -> new IllegalStateException("no target for " + entry)));
@@ -68,7 +75,7 @@ public final class ApplicableFaults {
   /** Each fault once, in the order of the catalogs. */
   public List<ApplicableFault> faults() {
     Map<String, ApplicableFault> byName = new LinkedHashMap<>();
-    for (ApplicableFault each : hits) {
+    for (ApplicableFault each : candidates) {
       if (isFeasible(each.fault().command())) {
         byName.merge(each.name(), each, ApplicableFault::orIncidentOf);
       }
@@ -77,12 +84,12 @@ public final class ApplicableFaults {
   }
 
   /**
-   * Those with a story and a repair that a seed can select. A dependency has them once for each of
-   * its callers.
+   * The faults from which a drill can be generated, because they have a story and a repair. A
+   * dependency has them once for each of its callers.
    */
   public List<ApplicableFault> incidents() {
     boolean hasAdded = ModelFeature.ADDED_INCIDENTS.isIn(system.model());
-    return hits.stream()
+    return candidates.stream()
         .filter(each -> hasAdded || !each.entry().isAddedAt(each.target()))
         .filter(each -> each.fault().incident().filter(it -> isFeasible(it.command())).isPresent())
         .toList();
@@ -90,29 +97,10 @@ public final class ApplicableFaults {
 
   /** The faults whose commands and targets are in the timeline of a scenario, at any size. */
   public static List<ApplicableFault> injectedBy(Scenario run) {
-    return of(run).faults().stream().filter(each -> isInjected(each, run)).toList();
-  }
-
-  /** Only a run knows the nodes of a selector such as {@code leader}, so that fits any target. */
-  private static boolean isInjected(ApplicableFault fault, Scenario run) {
-    String elsewhere = ".*--nodes (?!(\\S+,)?\\Q" + fault.component() + "\\E-\\d)\\S+-\\d.*";
-    List<String> injected =
-        run.timeline().stream()
-            .flatMap(entry -> Stream.of(FaultGrammar.render(entry.script()).split(" && ")))
-            .filter(command -> !command.matches(elsewhere))
-            .map(ApplicableFaults::kind)
-            .toList();
-    String line = PlannedFault.lasting(fault.fault().command(), PlanTiming.MIN_FAULT_MILLIS);
-    return RoutineScript.entry("line", 0, line).script().steps().stream()
-        .allMatch(step -> injected.contains(kind(FaultGrammar.render(step.command()))));
-  }
-
-  /** A command without sizes, nodes and the kind of a crash. A release stands for its effect. */
-  private static String kind(String command) {
-    return command
-        .replaceFirst("(release|configure)( .*) --(fail|slow|leak-\\w+) \\S+", "$3$2")
-        .replaceAll(
-            " --(version|set|kind|nodes|role|region|require) \\S+| --(?!status)\\S+ -?\\d\\S*", "");
+    InjectedCommands injected = new InjectedCommands(run.timeline());
+    return of(run).faults().stream()
+        .filter(each -> injected.include(each.fault().command(), each.component()))
+        .toList();
   }
 
   /** The routine events that fit the topology, whatever their rates. */
@@ -123,20 +111,28 @@ public final class ApplicableFaults {
   }
 
   private void add(CatalogEntry entry, IncidentTarget target) {
-    if (!target.values().keySet().containsAll(entry.needs())) {
+    if (!target.hasAll(entry.needs())) {
       return;
     }
     PlannedFault fault = entry.at(target);
     String suffix = suffix(fault.family(), target);
-    while (!commands
-        .computeIfAbsent(shortened(fault.name() + suffix), name -> fault.command())
-        .equals(fault.command())) {
-      suffix += "-x"; // two targets have the same letters, as /a/b and /a-b do
+    while (isTaken(shortened(fault.name() + suffix), fault.command())) {
+      suffix += "-x"; // two targets can give the same suffix, as /a/b and /a-b do
     }
-    hits.add(new ApplicableFault(renamed(fault, suffix, waitMillis(target)), entry, target));
+    PlannedFault named = renamed(fault, suffix, waitMillis(target));
+    commandByName.put(named.name(), named.command());
+    candidates.add(new ApplicableFault(named, entry, target));
   }
 
-  /** Leaves out a component that the fault is named after. */
+  /** Faults may share a name only if they have the same command. */
+  private boolean isTaken(String name, String command) {
+    return !commandByName.getOrDefault(name, command).equals(command);
+  }
+
+  /**
+   * Names a target, as in {@code -web-get-items}. It omits a component that the family is named
+   * after.
+   */
   private static String suffix(String family, IncidentTarget target) {
     boolean isImplied =
         target.kind().equals(Targets.SYSTEM)
@@ -152,11 +148,9 @@ public final class ApplicableFaults {
         : name.substring(0, MAX_NAME_LENGTH - hash.length()) + hash;
   }
 
-  /** The catalogs allow for a job that runs every five minutes. */
+  /** How much longer than the catalogs assume a fault must wait for the next run of its job. */
   private static long waitMillis(IncidentTarget target) {
-    return 1_000
-        * Math.max(
-            0, Long.parseLong(target.values().getOrDefault(IncidentTarget.PERIOD, "0")) - 300);
+    return Math.max(0, target.period().minus(ASSUMED_JOB_PERIOD).toMillis());
   }
 
   private static PlannedFault renamed(PlannedFault fault, String suffix, long waitMillis) {
@@ -174,11 +168,14 @@ public final class ApplicableFaults {
         fault.incident());
   }
 
-  /** A command keeps the variables that its target lacks, and some names do not fit a command. */
+  /**
+   * Whether the system accepts a command. The target may lack one of its variables, or have a name
+   * that is not valid in it.
+   */
   private boolean isFeasible(String command) {
     String line = PlannedFault.lasting(command, PlanTiming.MIN_FAULT_MILLIS);
     try {
-      if (line.contains("${")) {
+      if (CatalogVariables.remainIn(line)) {
         return false;
       }
       FaultScript script = FaultGrammar.parse(line);
@@ -192,7 +189,10 @@ public final class ApplicableFaults {
     }
   }
 
-  /** Validation does not see scrape targets, and frozen models accept such a command. */
+  /**
+   * Whether a step would lose the telemetry of no scrape target. {@link Feasibility} does not check
+   * that.
+   */
   private boolean lacksTargets(FaultScript.Step step) {
     return step.command().fault() instanceof LostTelemetry lost && !lost.hasTargetsIn(system);
   }

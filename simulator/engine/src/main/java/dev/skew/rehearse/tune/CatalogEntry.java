@@ -7,25 +7,45 @@ import java.util.stream.Stream;
 /**
  * A fault of a catalog, whose texts still have the variables of its target.
  *
- * @param kinds the kinds of {@link IncidentTarget} that it can hit. Without any, the fault is
- *     written for the built-in system, and only its incident can hit another.
- * @param at its target in the built-in system; empty if that does not run it
+ * @param kinds the kinds of {@link IncidentTarget} that the fault can hit. Without any, its command
+ *     names the nodes of the built-in system, and only its incident can hit another system.
+ * @param builtInTarget where the built-in system runs the fault, as {@code PLACE} or {@code
+ *     PLACE:PART}
  * @param needs variables that a target must have, besides those in the command
- * @param mapped whether every coverage map has it: {@code true}, or a variable of the target
- * @param risk the damage that requests do not show; empty for none
- * @param added the incidents that no seed of model 3 selects, one for each kind of target
+ * @param mapping present if coverage maps run the fault even when it is aimed at no alert
+ * @param risk damage that does not show in requests, such as lost redundancy
+ * @param added the incidents that were added after model 3, one for each kind of target
  */
 public record CatalogEntry(
     PlannedFault fault,
     List<String> kinds,
-    String at,
+    Optional<String> builtInTarget,
     List<String> needs,
-    String mapped,
-    String risk,
+    Optional<Mapping> mapping,
+    Optional<String> risk,
     List<IncidentRecipe> added) {
+
+  /** Puts a fault on the coverage map, for each target that has all of some variables. */
+  public record Mapping(List<String> needs) {}
+
   /** The entry of a fault that a plan lists in code. */
   public static CatalogEntry of(PlannedFault fault) {
-    return new CatalogEntry(fault, List.of(), "", List.of(), "", "", List.of());
+    return new CatalogEntry(
+        fault,
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of());
+  }
+
+  /**
+   * Whether the command names the nodes of the built-in system, instead of the variables of a
+   * target.
+   */
+  boolean hasFixedTarget() {
+    return kinds.isEmpty();
   }
 
   boolean canHit(IncidentTarget target) {
@@ -33,7 +53,7 @@ public record CatalogEntry(
   }
 
   boolean isMappedAt(IncidentTarget target) {
-    return mapped.equals("true") || target.values().containsKey(mapped);
+    return mapping.filter(each -> target.hasAll(each.needs)).isPresent();
   }
 
   boolean isAddedAt(IncidentTarget target) {
@@ -43,11 +63,11 @@ public record CatalogEntry(
   /** The fault with the values of a target, under the names of the catalog. */
   PlannedFault at(IncidentTarget target) {
     Optional<IncidentRecipe> incident =
-        recipeFor(target).map(each -> kinds.isEmpty() ? each.at(target) : each.expanded(target));
+        recipeFor(target).map(each -> hasFixedTarget() ? each.at(target) : each.expanded(target));
     return new PlannedFault(
         fault.name(),
         target.expand(fault.description()),
-        kinds.isEmpty() ? incident.orElseThrow().command() : target.expand(fault.command()),
+        hasFixedTarget() ? incident.orElseThrow().command() : target.expand(fault.command()),
         fault.isSustained(),
         fault.every(),
         fault.family(),

@@ -1,6 +1,9 @@
 package dev.skew.rehearse.tune;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,8 +12,8 @@ import java.util.regex.Pattern;
  * A component of a scenario that a fault can hit.
  *
  * @param kind such as {@code service} or {@code workload}
- * @param component what a claim names
- * @param values by the name of a variable, which can also be that of a flag
+ * @param component the name with which the responder of a drill blames it
+ * @param values the variables for the texts of a catalog, which {@link Targets} lists
  * @param routine a command that changes the component harmlessly; empty for none
  */
 public record IncidentTarget(
@@ -47,6 +50,20 @@ public record IncidentTarget(
     return values.getOrDefault(PART, "");
   }
 
+  /** The time between the runs of a job; zero for any other target. */
+  Duration period() {
+    return Duration.ofSeconds(Long.parseLong(values.getOrDefault(PERIOD, "0")));
+  }
+
+  /** What the failure of the component costs besides requests, such as unprocessed messages. */
+  Optional<String> loss() {
+    return Optional.ofNullable(values.get(LOSS));
+  }
+
+  boolean hasAll(List<String> variables) {
+    return values.keySet().containsAll(variables);
+  }
+
   /** Whether it is at {@code PLACE} or {@code PLACE:PART}. */
   boolean isAt(String name) {
     return name.equals(place()) || name.equals(place() + ":" + part());
@@ -57,18 +74,21 @@ public record IncidentTarget(
     return kind.equals(place()) || kind.startsWith(place() + "-");
   }
 
-  /** A copy that also has the variables that it lacks. */
-  IncidentTarget over(Map<String, String> defaults) {
+  /** Adds variables. Those that the target already has keep their values. */
+  IncidentTarget withDefaults(Map<String, String> defaults) {
     Map<String, String> all = new TreeMap<>(defaults);
     all.putAll(values);
     return new IncidentTarget(kind, component, all, routine);
   }
 
   String expand(String text) {
-    return FaultCatalog.expand(text, values);
+    return CatalogVariables.expand(text, values);
   }
 
-  /** Gives the flags of a command the values that have their names. */
+  /**
+   * Points a command at this target: a flag such as {@code --nodes} gets the value of the variable
+   * with the same name.
+   */
   String aim(String command) {
     return FLAG.matcher(expand(command))
         .replaceAll(

@@ -66,6 +66,20 @@ public record PlannedFault(
     return command.replace("${duration}", Durations.format(millis));
   }
 
+  PlannedFault withUse(FaultUse other) {
+    return new PlannedFault(
+        name,
+        description,
+        command,
+        isSustained,
+        every,
+        family,
+        size,
+        hurtsUsers,
+        Optional.of(other),
+        incident);
+  }
+
   PlannedFault withCommand(String other) {
     return new PlannedFault(
         name, description, other, isSustained, every, family, size, hurtsUsers, use, incident);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param job the scrape job that is characteristic of it, before any profile renames it
  * @param resource the scenario sections that define the cluster and its load
- * @param faults those of its catalog that hit it
+ * @param faults the faults of the catalog, with the targets that they have in this system
  * @param otherJobs further jobs that only its topology has
- * @param catalog its faults as they can hit any system
+ * @param catalog the same faults with variables, so that they can hit any system
  */
 public record PlannedSystem(
     String label,
@@ -69,26 +70,8 @@ public record PlannedSystem(
       String resource,
       List<CatalogEntry> catalog) {
     List<PlannedFault> faults =
-        new AbstractList<>() {
-          private @Nullable List<PlannedFault> aimed;
-
-          private synchronized List<PlannedFault> aimed() {
-            if (aimed == null) {
-              aimed = ApplicableFaults.ofBuiltIn(PlannedScenario.healthy(label, resource), catalog);
-            }
-            return aimed;
-          }
-
-          @Override
-          public PlannedFault get(int index) {
-            return aimed().get(index);
-          }
-
-          @Override
-          public int size() {
-            return aimed().size();
-          }
-        };
+        new LazyFaults(
+            () -> ApplicableFaults.ofBuiltIn(PlannedScenario.healthy(label, resource), catalog));
     return new PlannedSystem(
         label, subject, jobs.get(0), resource, faults, jobs.subList(1, jobs.size()), catalog);
   }
@@ -99,12 +82,15 @@ public record PlannedSystem(
         label, Subject.SERVERS, system.name(), planOf(system), List.of(faults));
   }
 
-  /** The same, with the faults of the catalog {@code faults.yaml} beside its class. */
+  /** The plan of a system's servers, with the faults in {@code faults.yaml} beside its class. */
   public static PlannedSystem ofCatalog(Plugin system, String label) {
     return ofCatalog(system, label, List.of(system.name()));
   }
 
-  /** The same for a system whose servers are scraped by several jobs. */
+  /**
+   * Like {@link #ofCatalog(Plugin, String)}, for a system whose servers are scraped by several
+   * jobs.
+   */
   public static PlannedSystem ofCatalog(Plugin system, String label, List<String> jobs) {
     return of(
         label,
@@ -139,7 +125,7 @@ public record PlannedSystem(
   public Map<CatalogEvent, PlannedFault> events() {
     List<CatalogEvent> own =
         CatalogEvent.all().stream()
-            .filter(each -> each.plan().equals(label) && !each.entry().at().isEmpty())
+            .filter(each -> each.plan().equals(label) && each.isOnBuiltInSystem())
             .toList();
     Map<CatalogEvent, PlannedFault> events = new LinkedHashMap<>();
     if (!own.isEmpty()) {
@@ -147,7 +133,9 @@ public record PlannedSystem(
           ApplicableFaults.ofBuiltIn(
               PlannedScenario.healthy(label, resource),
               own.stream().map(CatalogEvent::entry).toList());
-      own.forEach(each -> events.put(each, aimed.get(events.size())));
+      for (int i = 0; i < own.size(); i++) {
+        events.put(own.get(i), aimed.get(i));
+      }
     }
     return events;
   }
@@ -175,5 +163,36 @@ public record PlannedSystem(
   @Override
   public int compareTo(PlannedSystem other) {
     return Integer.compare(Plans.indexOf(label), Plans.indexOf(other.label));
+  }
+
+  /**
+   * Faults that are computed on first use. Aiming a catalog means reading the system's scenario,
+   * which most commands never need. This is a list because the Java API fixes the type of {@link
+   * #faults}.
+   */
+  private static final class LazyFaults extends AbstractList<PlannedFault> {
+    private final Supplier<List<PlannedFault>> source;
+    private @Nullable List<PlannedFault> faults;
+
+    LazyFaults(Supplier<List<PlannedFault>> source) {
+      this.source = source;
+    }
+
+    private synchronized List<PlannedFault> faults() {
+      if (faults == null) {
+        faults = source.get();
+      }
+      return faults;
+    }
+
+    @Override
+    public PlannedFault get(int index) {
+      return faults().get(index);
+    }
+
+    @Override
+    public int size() {
+      return faults().size();
+    }
   }
 }

@@ -41,7 +41,7 @@ public record Rewrite(
 
   private static Rewrite of(YamlValue item) {
     Map<String, String> keys =
-        FaultCatalog.scalars(item.fields("why", "find", "replace", "guard", "delay"));
+        CatalogItem.scalars(item.fields("why", "find", "replace", "guard", "delay"));
     return new Rewrite(
         keys.getOrDefault("why", ""),
         Pattern.compile(keys.getOrDefault("find", "")),

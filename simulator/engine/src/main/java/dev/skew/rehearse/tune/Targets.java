@@ -1,13 +1,10 @@
 package dev.skew.rehearse.tune;
 
-import dev.skew.rehearse.scenario.DiscoveredTarget;
-import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
-import dev.skew.world.host.HostSpec;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
 import java.math.BigDecimal;
@@ -59,7 +56,7 @@ public final class Targets {
   /** The requests per second of a quiet period: six in five minutes. */
   private static final double QUIET_RATE = 0.02;
 
-  /** A system that never gets fewer requests per second has no such period. */
+  /** A system that always gets at least this many requests per second has no quiet period. */
   private static final double BUSY_RATE = 1;
 
   private Targets() {}
@@ -68,29 +65,40 @@ public final class Targets {
     Names scope = Names.of(scenario);
     List<IncidentTarget> all = new ArrayList<>();
     Plugins.of(TuningSupport.class).forEach(each -> all.addAll(each.incidentTargets(scope)));
+    List<MachineGroup> groups = MachineGroup.allIn(scenario);
+    groups.forEach(group -> all.addAll(group.targets()));
+    all.add(new IncidentTarget(SYSTEM, SYSTEM, Map.of()));
+
+    Map<String, Map<String, String>> byPlace = variablesByPlace(groups, all);
+    Map<String, String> shared = sharedVariables(scenario, groups);
+    return all.stream()
+        .map(each -> each.withDefaults(byPlace.getOrDefault(each.place(), Map.of())))
+        .map(each -> each.withDefaults(shared))
+        .toList();
+  }
+
+  /** The targets within one component share its machines, and what its failure costs. */
+  private static Map<String, Map<String, String>> variablesByPlace(
+      List<MachineGroup> groups, List<IncidentTarget> targets) {
+    Map<String, Map<String, String>> byPlace = new TreeMap<>();
+    groups.forEach(group -> byPlace.put(group.place(), new TreeMap<>(group.variables())));
+    for (IncidentTarget target : targets) {
+      if (target.part().isEmpty() && target.loss().isPresent()) {
+        byPlace
+            .computeIfAbsent(target.place(), place -> new TreeMap<>())
+            .put(IncidentTarget.LOSS, target.loss().get());
+      }
+    }
+    return byPlace;
+  }
+
+  private static Map<String, String> sharedVariables(Scenario scenario, List<MachineGroup> groups) {
     Map<String, String> shared = new TreeMap<>();
     quietFactor(scenario).ifPresent(factor -> shared.put("quiet", factor));
-    Map<String, Map<String, String>> machines = new TreeMap<>();
-    for (SystemSchema system : SystemSchema.all()) {
-      for (List<String> group : groups(scenario, system)) {
-        String place = group.get(0).substring(0, group.get(0).lastIndexOf('-'));
-        machines.put(place, valuesOf(scenario, system, group));
-        shared.put(place + "_majority", String.join(",", group.subList(0, group.size() / 2 + 1)));
-        addMachines(scenario, system, place, group, all);
-      }
+    for (MachineGroup group : groups) {
+      shared.put(group.place() + "_majority", String.join(",", group.majority()));
     }
-    Map<String, Map<String, String>> losses = new TreeMap<>();
-    for (IncidentTarget each : all) {
-      String loss = each.values().get(IncidentTarget.LOSS);
-      if (loss != null && each.part().isEmpty()) {
-        losses.put(each.place(), Map.of(IncidentTarget.LOSS, loss));
-      }
-    }
-    all.add(new IncidentTarget(SYSTEM, SYSTEM, Map.of()));
-    return all.stream()
-        .map(each -> each.over(machines.getOrDefault(each.place(), Map.of())))
-        .map(each -> each.over(losses.getOrDefault(each.place(), Map.of())).over(shared))
-        .toList();
+    return shared;
   }
 
   /** The factor that lowers the traffic to a quiet period, unless the workloads rule one out. */
@@ -119,65 +127,5 @@ public final class Targets {
                 LinkedHashMap::new,
                 Collectors.mapping(NodeId::name, Collectors.toList())))
         .values();
-  }
-
-  private static void addMachines(
-      Scenario scenario,
-      SystemSchema system,
-      String place,
-      List<String> group,
-      List<IncidentTarget> all) {
-    if (!system.runsServices()) {
-      all.add(some(system.name(), place, group));
-    }
-    if (scenario.topology().nodes().stream()
-        .anyMatch(
-            node ->
-                node.id().name().equals(group.get(0))
-                    && DiscoveredTarget.isMonitored(scenario, node))) {
-      all.add(some("host", place, group.subList(0, 1)));
-    }
-    if (group.size() == 1) {
-      all.add(some("single", place, group));
-    }
-    all.add(some(system.name() + "-first", place, group.subList(0, 1)));
-    int majority = group.size() / 2 + 1;
-    for (int i = 0; i + majority <= group.size(); i++) {
-      all.add(some(system.name() + "-majority", place, group.subList(i, i + majority)));
-    }
-  }
-
-  private static IncidentTarget some(String kind, String place, List<String> names) {
-    String nodes = String.join(",", names);
-    return new IncidentTarget(
-        kind,
-        nodes,
-        Map.of(IncidentTarget.PLACE, place, "nodes", nodes, "hosts", String.join(" ", names)));
-  }
-
-  /** The variables that every target in a group of machines has. Sizes are in MiB and GiB. */
-  private static Map<String, String> valuesOf(
-      Scenario scenario, SystemSchema system, List<String> group) {
-    HostSpec host = scenario.machinery().section(HostSettings.class).of(group.get(0));
-    boolean isAlone =
-        scenario.topology().nodes().stream()
-            .allMatch(node -> List.of(system.name(), Topology.CLIENT).contains(node.roleName()));
-    Map<String, String> values = new TreeMap<>();
-    values.put("nodes", String.join(",", group));
-    values.put("hosts", String.join(" ", group));
-    values.put("first", group.get(0));
-    values.put("unit", system.unit());
-    values.put("ofRole", isAlone ? "" : "/role:" + system.name());
-    values.put("cores", Integer.toString(host.cores()));
-    values.put("memory", Long.toString(host.memoryBytes() >> 20));
-    values.put("disk", Long.toString(host.diskBytes() >> 30));
-    if (host.memoryBytes() <= host.diskBytes() / 2) {
-      values.put("cacheable", Long.toString(host.memoryBytes() >> 20)); // a file that fills memory
-    }
-    if (group.size() > 1) {
-      values.put("second", group.get(1));
-      values.put("others", String.join(",", group.subList(1, group.size())));
-    }
-    return values;
   }
 }

@@ -37,13 +37,17 @@ public interface TuningSupport extends RoutineSource {
     return name() + "_.*";
   }
 
-  /** Those of them that show only the sample even if the system counts the weight of requests. */
+  /**
+   * A regular expression for the {@link #loadMetrics} that show only the sample even if the system
+   * counts the weight of requests.
+   */
   default String unweightedMetrics() {
     return loadMetrics();
   }
 
   /**
-   * The topology of the planned application, if it is this system's, with a runtime for its server.
+   * Gives the server in the topology of the built-in application a runtime. Empty unless this
+   * system provides that application.
    *
    * @param rate its requests per second
    */

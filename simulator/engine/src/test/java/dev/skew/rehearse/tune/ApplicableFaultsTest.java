@@ -194,7 +194,7 @@ class ApplicableFaultsTest {
               .toList();
       Set<String> aimed =
           system.catalog().stream()
-              .filter(each -> !each.at().isEmpty())
+              .filter(each -> each.builtInTarget().isPresent())
               .map(each -> each.fault().name())
               .collect(Collectors.toSet());
 

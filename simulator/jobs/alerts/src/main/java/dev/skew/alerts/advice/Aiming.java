@@ -265,7 +265,7 @@ final class Aiming {
             || aim.selects().containsKey("route"))
         && (aim.rejects().isEmpty() || !target.selects(aim.rejects()))
         && (aim.unless().isEmpty()
-            || targets.stream().noneMatch(each -> each.metric().matches(aim.unless())));
+            || targets.stream().noneMatch(each -> each.metric().matches(aim.unless().get())));
   }
 
   /** A quotient of the same series, as with an offset, is a change and no share. */

@@ -43,7 +43,7 @@ public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableF
   public boolean watchesSlowCause(Rule.Alerting rule) {
     Aiming aiming = aiming(rule);
     return faults.stream()
-        .filter(each -> !each.entry().risk().isEmpty())
+        .filter(each -> each.entry().risk().isPresent())
         .flatMap(each -> each.fault().use().stream())
         .anyMatch(use -> aiming.fits(use.aims()));
   }

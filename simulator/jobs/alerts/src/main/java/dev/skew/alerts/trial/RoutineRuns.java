@@ -90,15 +90,14 @@ public record RoutineRuns(
             source.name(), perWeek, start.toMillis(), List.of(), Optional.of(event));
     String command =
         PlannedFault.lasting(
-            event.fault().command(), source.isStanding() ? STANDING.toMillis() : source.millis());
+            event.fault().command(), source.duration().orElse(STANDING).toMillis());
     List<TimelineEntry> timeline = List.of(RoutineScript.entry(source.name(), 0, command));
-    Duration length =
-        Duration.ofMillis(
-            source.millis() + event.fault().use().map(FaultUse::buildUpMillis).orElse(0L));
+    Duration lasts = source.duration().orElse(Duration.ZERO);
+    Duration length = lasts.plusMillis(event.fault().use().map(FaultUse::buildUpMillis).orElse(0L));
     List<TuningTrial> trials = new ArrayList<>();
     for (long i = 0; i < Math.max(1, (last - first + 1) / SEEDS_PER_OCCURRENCE); i++) {
       for (int phase = 0; phase < own.phases(source); phase++) {
-        Duration at = start.plusMillis(phase * source.millis());
+        Duration at = start.plus(lasts.multipliedBy(phase));
         trials.add(own.trial(first + i, true, planned, shifted(timeline, at), length));
       }
     }
@@ -116,7 +115,8 @@ public record RoutineRuns(
             .mapToLong(each -> each.group().intervalMillis())
             .max()
             .orElse(0);
-    return event.isStanding() ? 1 : Math.max(1, Math.min(MAX_PHASES, gap / event.millis()));
+    long fitting = event.duration().map(each -> gap / each.toMillis()).orElse(1L);
+    return Math.max(1, Math.min(MAX_PHASES, fitting));
   }
 
   /** The run continues until the event has left the rules' windows. */

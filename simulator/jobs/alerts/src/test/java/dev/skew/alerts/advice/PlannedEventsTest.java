@@ -1,5 +1,6 @@
 package dev.skew.alerts.advice;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.alerts.trial.AimedEvent;
@@ -281,7 +282,7 @@ class PlannedEventsTest {
             .filter(each -> each.label().equals(event.scenario()))
             .findFirst()
             .orElseThrow();
-    long millis = event.source().isStanding() ? 10 * 60_000 : event.source().millis();
+    long millis = event.source().duration().orElse(Duration.ofMinutes(10)).toMillis();
     PlanTiming timing = new PlanTiming(0, 6 * 60_000, millis, 6 * 60_000);
     Scenario scenario =
         PlannedScenario.of(

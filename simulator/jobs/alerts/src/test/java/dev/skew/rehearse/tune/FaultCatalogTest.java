@@ -74,7 +74,7 @@ class FaultCatalogTest {
   void theDocumentationListsEveryRoutineEvent() throws IOException {
     String table =
         CatalogEvent.all().stream()
-            .filter(each -> !each.plan().isEmpty())
+            .filter(CatalogEvent::isOnBuiltInSystem)
             .collect(
                 Collectors.toMap(
                     CatalogEvent::name,
@@ -109,7 +109,6 @@ class FaultCatalogTest {
     }
     assertThat(CatalogEvent.all())
         .extracting(CatalogEvent::plan)
-        .filteredOn(plan -> !plan.isEmpty())
         .isSubsetOf(Plans.ALL.stream().map(PlannedSystem::label).toList());
   }
 
@@ -126,7 +125,7 @@ class FaultCatalogTest {
         .formatted(
             event.name(),
             Quantities.number(event.perWeek()),
-            event.isStanding() ? "always" : Durations.format(event.millis()),
+            event.duration().map(each -> Durations.format(each.toMillis())).orElse("always"),
             fault.description(),
             switch (event.blame()) {
               case SETTINGS -> "is too sensitive";

@@ -21,7 +21,6 @@ import dev.skew.rehearse.shell.ToolProvider;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.tune.CatalogEvent;
-import dev.skew.rehearse.tune.FaultCatalog;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.PlannedSystem.Subject;
 import dev.skew.rehearse.tune.Rewrite;
@@ -152,7 +151,7 @@ public final class HostSystem
 
   @Override
   public List<CatalogEvent> routines() {
-    return FaultCatalog.events(getClass(), "routine.yaml", "hosts");
+    return HostRoutines.all();
   }
 
   @Override

@@ -20,7 +20,6 @@ import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.Footprint;
 import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.rehearse.tune.CatalogEvent;
-import dev.skew.rehearse.tune.FaultCatalog;
 import dev.skew.rehearse.tune.IncidentTarget;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.Rewrite;
@@ -161,7 +160,7 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
 
   @Override
   public List<CatalogEvent> routines() {
-    return FaultCatalog.events(getClass(), "routine.yaml", name());
+    return KubernetesRoutines.all();
   }
 
   @Override

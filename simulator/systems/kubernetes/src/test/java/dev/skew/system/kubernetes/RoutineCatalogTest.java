@@ -35,7 +35,7 @@ class RoutineCatalogTest {
             system,
             EVENTS.stream()
                 .filter(each -> each.name().equals(name))
-                .filter(each -> isOwn ? each.isOnOwnSystems() : !each.plan().isEmpty())
+                .filter(each -> isOwn ? each.isOnOwnSystems() : each.isOnBuiltInSystem())
                 .map(CatalogEvent::entry)
                 .toList())
         .faults();

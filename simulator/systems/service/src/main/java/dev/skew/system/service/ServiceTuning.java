@@ -16,7 +16,6 @@ import dev.skew.world.fault.Mitigation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** How {@code skew tune} exercises services. */
 interface ServiceTuning extends TuningSupport {
@@ -35,11 +34,7 @@ interface ServiceTuning extends TuningSupport {
 
   @Override
   default List<CatalogEvent> routines() {
-    return Stream.concat(
-            FaultCatalog.events(ServiceTuning.class, "application-routine.yaml", "application")
-                .stream(),
-            FaultCatalog.events(ServiceTuning.class, "routine.yaml", "services").stream())
-        .toList();
+    return ServiceRoutines.all();
   }
 
   /**

@@ -1,0 +1,92 @@
+package dev.skew.system.service;
+
+import dev.skew.observe.promql.Durations;
+import dev.skew.rehearse.tune.CatalogEvent;
+import dev.skew.rehearse.tune.RoutineCatalog;
+import dev.skew.rehearse.tune.RoutineCatalog.Action;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Causes the harmless conditions that {@code application-routine.yaml} and {@code routine.yaml}
+ * list.
+ */
+final class ServiceRoutines {
+
+  private static final String FAIL_ONCE = "chaos service fail-once --service ${service}";
+
+  /** The variable of a service that serves requests, and does not only consume a queue. */
+  private static final String REQUESTS = "requests";
+
+  private ServiceRoutines() {}
+
+  static List<CatalogEvent> all() {
+    return Stream.concat(ofApplications().stream(), ofServices().stream()).toList();
+  }
+
+  private static List<CatalogEvent> ofApplications() {
+    // One instance of each tier is left, so that the errors share a series.
+    Action builtInQuietHour =
+        quietHour("0.005").after(cordon("gateway-1,web-1"), pauseProbes("15m"));
+    Action firstError =
+        Action.of("a single request fails, the first since the instance started", FAIL_ONCE);
+    return new RoutineCatalog(ServiceRoutines.class, "application-routine.yaml", "application")
+        .onBuiltInSystem("quiet-hour", builtInQuietHour.needing(REQUESTS))
+        .onOwnSystems("quiet-hour", quietHour("${quiet}").needing(REQUESTS))
+        .onBuiltInSystem("idle-endpoint", idleEndpoint().after(pauseProbes("10m")))
+        .onOwnSystems("idle-endpoint", idleEndpoint().needing(REQUESTS, "quiet"))
+        // In the built-in system, quiet-hour begins with a first error.
+        .onOwnSystems("first-error", firstError.needing(REQUESTS))
+        .onAllSystems("failed-probe", Action.of("a single probe fails", FAIL_ONCE))
+        .onBuiltInSystem("latency-spike", latencySpike(3_000).needing(REQUESTS))
+        .onOwnSystems("latency-spike", latencySpike(600).needing(REQUESTS))
+        .events();
+  }
+
+  private static List<CatalogEvent> ofServices() {
+    return new RoutineCatalog(ServiceRoutines.class, "routine.yaml", "services")
+        .onBuiltInSystem("quiet-hour", quietHour("0.01").after(cordon("api-gw-1")))
+        .onBuiltInSystem("idle-endpoint", idleEndpoint())
+        .onBuiltInSystem("latency-spike", latencySpike(2_000))
+        .events();
+  }
+
+  /**
+   * The first error creates its series, and so is in no rate. The other two come once a window of
+   * 5m has only the low traffic. Longer windows keep their normal traffic, and no share over 5m
+   * stays high for 10m.
+   */
+  private static Action quietHour(String trafficFactor) {
+    return Action.of(
+        "two requests fail while there are only a few in 5m",
+        FAIL_ONCE,
+        "sleep 10",
+        "chaos workload --factor " + trafficFactor + " --duration 15m",
+        "sleep 320",
+        FAIL_ONCE,
+        "sleep 150",
+        FAIL_ONCE);
+  }
+
+  private static Action idleEndpoint() {
+    return Action.of(
+        "an endpoint gets no request for 10m", "chaos workload --factor 0 --duration ${duration}");
+  }
+
+  /** The latency must stay within the timeouts of the service's callers, or requests would fail. */
+  private static Action latencySpike(long latencyMillis) {
+    String factor = "${" + latencyMillis + "/work}";
+    return Action.of(
+        "requests take " + Durations.format(latencyMillis) + " for 10s",
+        "chaos service slow --service ${service} --factor " + factor + " --duration ${duration}");
+  }
+
+  private static String cordon(String nodes) {
+    return "chaos node cordon --nodes " + nodes + " --duration 15m";
+  }
+
+  /** At low traffic, the probes of the built-in application would outnumber its users. */
+  private static String pauseProbes(String duration) {
+    return "chaos node pause --nodes prober-0 --duration " + duration;
+  }
+}
