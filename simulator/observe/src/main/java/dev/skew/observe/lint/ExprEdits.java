@@ -25,7 +25,7 @@ public final class ExprEdits {
 
   private ExprEdits() {}
 
-  static Call call(String function, Expr argument) {
+  public static Call call(String function, Expr argument) {
     return new Call(PromqlEngine.function(function), List.of(argument), argument.span());
   }
 
@@ -38,7 +38,7 @@ public final class ExprEdits {
         operand.span());
   }
 
-  static Binary binary(Expr left, BinaryOperator operator, Expr right) {
+  public static Binary binary(Expr left, BinaryOperator operator, Expr right) {
     return new Binary(
         operator,
         operand(left, operator, true),

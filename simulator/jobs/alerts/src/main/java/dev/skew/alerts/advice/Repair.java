@@ -1,20 +1,17 @@
 package dev.skew.alerts.advice;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.ExprEdits;
 import dev.skew.observe.lint.ExprTrees;
-import dev.skew.observe.promql.AggregateOperator;
-import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
-import dev.skew.observe.promql.Expr.Binary;
 import dev.skew.observe.promql.Expr.Call;
-import dev.skew.observe.promql.Expr.Matching;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.observe.promql.PromqlOptions;
-import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.tune.CatalogEvent.Blame;
 import dev.skew.rehearse.tune.Rewrite;
 import dev.skew.rehearse.tune.TuningSupport;
@@ -26,7 +23,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -37,45 +33,55 @@ import java.util.stream.Stream;
 record Repair(Expr expression, long forMillis, List<String> reasons) {
 
   private static final int MAX_VERSIONS = 8;
-  private static final String CLUSTER = "cluster";
-
-  /** The fewest events in a window of which a share means anything. */
-  private static final int MIN_EVENTS = 100;
 
   private static final PromqlEngine ENGINE = new PromqlEngine(PromqlOptions.of(Mode.V3));
 
   private static final List<Rewrite> REWRITES =
       Plugins.of(TuningSupport.class).stream().flatMap(each -> each.rewrites().stream()).toList();
 
+  private interface Correction {
+    /** Empty if the correction is not for this kind of rule. */
+    Optional<Repair> applyTo(Repair version);
+  }
+
+  Repair {
+    check(forMillis >= 0, "a correction shortened 'for' to %d ms", forMillis);
+  }
+
   /**
-   * The versions to try, those with the fewest corrections first.
+   * The versions to try, those with the fewest corrections first. Each correction is applied to the
+   * alert as written, and to the first versions that earlier corrections gave.
    *
-   * @param blames what the routine events that the alert is held to can show
+   * @param blames the defects that the routine events of this alert can show
    */
   static List<Repair> of(Rule.Alerting alert, Set<Blame> blames) {
-    List<Function<Repair, Optional<Repair>>> edits = new ArrayList<>();
-    edits.add(Repair::withForInsteadOfMinimum);
-    if (blames.contains(Blame.ERRORS)) {
-      edits.add(Repair::withUniqueSides);
+    List<Repair> versions = new ArrayList<>();
+    versions.add(new Repair(alert.expression(), alert.forMillis(), List.of()));
+    for (Correction correction : corrections(blames)) {
+      List<Repair> earlier = versions.stream().limit(MAX_VERSIONS).toList();
+      earlier.forEach(version -> correction.applyTo(version).ifPresent(versions::add));
     }
-    REWRITES.forEach(each -> edits.add(version -> version.with(each)));
-    if (blames.contains(Blame.LOGIC)) {
-      edits.add(Repair::withEnoughEvents);
-    }
-    List<Repair> all =
-        new ArrayList<>(List.of(new Repair(alert.expression(), alert.forMillis(), List.of())));
-    edits.forEach(
-        edit ->
-            all.addAll(
-                all.stream()
-                    .limit(MAX_VERSIONS)
-                    .flatMap(each -> edit.apply(each).stream())
-                    .toList()));
-    return all.stream()
-        .skip(1)
-        .sorted(Comparator.comparingInt(each -> each.reasons.size()))
+    return versions.stream()
+        .filter(version -> !version.reasons.isEmpty())
+        .sorted(Comparator.comparingInt(version -> version.reasons.size()))
         .limit(MAX_VERSIONS)
         .toList();
+  }
+
+  /**
+   * Two corrections fit very many rules, so they are tried only if an event could show the need.
+   */
+  private static List<Correction> corrections(Set<Blame> blames) {
+    List<Correction> corrections = new ArrayList<>();
+    corrections.add(Repair::withForInsteadOfMinimum);
+    if (blames.contains(Blame.ERRORS)) {
+      corrections.add(Repair::withUniqueMatches);
+    }
+    REWRITES.forEach(rewrite -> corrections.add(version -> version.with(rewrite)));
+    if (blames.contains(Blame.LOGIC)) {
+      corrections.add(Repair::withEnoughEvents);
+    }
+    return corrections;
   }
 
   Rule.Alerting applyTo(Rule.Alerting alert, String name) {
@@ -89,188 +95,94 @@ record Repair(Expr expression, long forMillis, List<String> reasons) {
         alert.source());
   }
 
+  /** Rewrites with the same reason are alternatives, so a version has at most one of them. */
   private Optional<Repair> with(Rewrite rewrite) {
-    return rewrite
-        .applyTo(PromqlEngine.format(expression))
-        .filter(text -> !reasons.contains(rewrite.why()) && forMillis >= rewrite.delayMillis())
-        .flatMap(
-            text ->
-                changed(
-                    guarded(text, inSameCluster(rewrite.guard())),
-                    -rewrite.delayMillis(),
-                    rewrite.why()));
-  }
-
-  /** One Prometheus can hold several clusters, whose objects have the same names. */
-  private String inSameCluster(String guard) {
-    if (guard.isEmpty()) {
-      return guard;
-    }
-    List<LabelMatcher> pinned =
-        ExpressionTraits.selectors(expression)
-            .flatMap(each -> each.matchers().stream())
-            .filter(each -> each.name().equals(CLUSTER))
-            .limit(1)
-            .toList();
-    Binary parsed = (Binary) ENGINE.parse("x " + guard);
-    Expr condition =
-        ExprEdits.replaceSelectors(
-            parsed.right(),
-            each ->
-                new Expr.VectorSelector(
-                    each.metric(),
-                    Stream.concat(pinned.stream(), each.matchers().stream()).toList(),
-                    each.shift(),
-                    each.span()));
-    String labels = String.join(", ", parsed.matching().labels());
-    String text =
-        "%s on (%s) %s"
-            .formatted(parsed.operator().symbol(), labels, PromqlEngine.format(condition));
-    return ExprTrees.walk(expression).anyMatch(Repair::dropsCluster)
-        ? text
-        : text.replace("on (", "on (" + CLUSTER + ", ");
-  }
-
-  private static boolean dropsCluster(Expr node) {
-    if (node instanceof Aggregate total) {
-      return !ExprTrees.keeps(total, CLUSTER);
-    }
-    return node instanceof Binary match
-        && !match.operator().isSet()
-        && match.matching().many() == Matching.Many.NONE
-        && !ExprTrees.matchesOn(match, CLUSTER);
-  }
-
-  private String guarded(String text, String guard) {
-    boolean isUnion = expression instanceof Binary top && top.operator() == BinaryOperator.OR;
-    return guard.isEmpty() ? text : (isUnion ? "(" + text + ")" : text) + " " + guard;
-  }
-
-  /** A series that is younger than the window has a minimum all the same. */
-  private Optional<Repair> withForInsteadOfMinimum() {
-    Threshold limit = Threshold.in(expression).filter(Threshold::isUpper).orElse(null);
-    if (limit == null
-        || !(limit.measured() instanceof Call call)
-        || !call.function().name().equals("min_over_time")) {
+    if (reasons.contains(rewrite.why())) {
       return Optional.empty();
     }
-    Expr window = call.arguments().get(0);
-    Expr plain =
+    if (rewrite instanceof Rewrite.Replacement replacement) {
+      return corrected(
+          ExprEdits.rewrite(expression, replacement.change()), forMillis, rewrite.why());
+    }
+    return withGuard((Rewrite.Guard) rewrite);
+  }
+
+  private Optional<Repair> withGuard(Rewrite.Guard guard) {
+    long remainingForMillis = forMillis - guard.delay().toMillis();
+    if (remainingForMillis < 0 || ExprTrees.walk(expression).noneMatch(guard.isNeededFor())) {
+      return Optional.empty();
+    }
+    return corrected(Guards.append(expression, guard), remainingForMillis, guard.why());
+  }
+
+  /**
+   * {@code min_over_time(x[15m]) > 0} is true at once for a new series, unlike {@code x > 0} for
+   * 15m.
+   */
+  private Optional<Repair> withForInsteadOfMinimum() {
+    Optional<Expr> measured =
+        Threshold.in(expression).filter(Threshold::isUpper).map(Threshold::measured);
+    if (measured.isEmpty()
+        || !(measured.get() instanceof Call minimum)
+        || !minimum.function().name().equals("min_over_time")) {
+      return Optional.empty();
+    }
+    Expr range = minimum.arguments().get(0);
+    Expr currentValue = range.children().get(0);
+    long rangeMillis =
+        range instanceof Expr.Subquery subquery
+            ? subquery.rangeMillis()
+            : ExpressionTraits.windowMillis(range);
+    return corrected(
         ExprEdits.rewrite(
             expression,
-            each -> Optional.of(window.children().get(0)).filter(inner -> each.equals(call)));
-    long millis =
-        window instanceof Expr.Subquery inner
-            ? inner.rangeMillis()
-            : ExpressionTraits.windowMillis(window);
-    return changed(
-        PromqlEngine.format(plain),
-        millis,
+            node -> node.equals(minimum) ? Optional.of(currentValue) : Optional.empty()),
+        forMillis + rangeMillis,
         "min_over_time does not wait for a new series; 'for' does");
   }
 
-  private Optional<Repair> withUniqueSides() {
-    return changed(
-        PromqlEngine.format(uniqueSides(expression)),
-        0,
+  private Optional<Repair> withUniqueMatches() {
+    return corrected(
+        UniqueMatches.in(expression),
+        forMillis,
         "a match needs one series for each set of its labels");
   }
 
-  private static Expr uniqueSides(Expr tree) {
-    return ExprEdits.rewrite(tree, Repair::uniqueSidesOfMatch);
+  private Optional<Repair> withEnoughEvents() {
+    String why =
+        "a share of fewer than %d requests means little; an outage with so few no longer fires it"
+            .formatted(Guards.MIN_EVENTS);
+    return Guards.requireEnoughEvents(expression)
+        .flatMap(guarded -> corrected(guarded, forMillis, why));
   }
 
-  private static Optional<Expr> uniqueSidesOfMatch(Expr node) {
-    if (!(node instanceof Binary match) || match.operator().isSet() || !match.matching().isOn()) {
+  /** Adds one correction. Empty if the expression has not changed, or is no longer valid PromQL. */
+  private Optional<Repair> corrected(Expr changed, long newForMillis, String why) {
+    if (changed.equals(expression)) {
       return Optional.empty();
     }
-    Matching on = match.matching();
-    List<String> labels = Stream.concat(on.labels().stream(), on.included().stream()).toList();
-    Expr left = uniqueSides(match.left());
-    Expr right = uniqueSides(match.right());
-    return Optional.of(
-        new Binary(
-            match.operator(),
-            on.many() == Matching.Many.LEFT ? left : unique(left, labels),
-            on.many() == Matching.Many.RIGHT ? right : unique(right, labels),
-            match.isBool(),
-            on,
-            match.span()));
-  }
-
-  private static Expr unique(Expr side, List<String> labels) {
-    Expr bare = side instanceof Expr.Parens parens ? parens.inner() : side;
-    boolean isUnique =
-        bare instanceof Aggregate total
-            && !total.grouping().isWithout()
-            && labels.containsAll(total.grouping().labels());
-    // The containers of one pod are different things, and their maximum would hide that.
-    boolean mixesContainers =
-        !labels.contains("container")
-            && ExpressionTraits.selectors(bare)
-                .anyMatch(
-                    each ->
-                        each.metric().contains("container_")
-                            && each.matchers().stream()
-                                .noneMatch(
-                                    matcher -> matcher.toString().startsWith("container=\"")));
-    return isUnique || mixesContainers
-        ? side
-        : new Aggregate(
-            AggregateOperator.MAX, bare, null, new Expr.Grouping(labels, false), side.span());
-  }
-
-  /** Guards the first share of events with its own divisor. */
-  private Optional<Repair> withEnoughEvents() {
-    return ExprTrees.walk(expression, Binary.class)
-        .filter(
-            each ->
-                each.operator() == BinaryOperator.DIVIDE
-                    && ExpressionTraits.windowMillis(each.right()) > 0)
-        .findFirst()
-        .flatMap(
-            share -> {
-              String events = PromqlEngine.format(share.right());
-              String least =
-                  events.contains("increase(")
-                      ? Integer.toString(MIN_EVENTS)
-                      : MIN_EVENTS + " / " + ExpressionTraits.windowMillis(share.right()) / 1_000;
-              return changed(
-                  guarded(PromqlEngine.format(expression), "and " + events + " > " + least),
-                  0,
-                  "a share of fewer than %d requests means little; an outage with so few no longer fires it"
-                      .formatted(MIN_EVENTS));
-            });
-  }
-
-  /** Without the second pair of parentheses in {@code sum((x > 0))}. */
-  private static Expr plain(Expr tree) {
-    return ExprEdits.rewrite(
-        tree,
-        node ->
-            node instanceof Aggregate total && total.operand() instanceof Expr.Parens parens
-                ? Optional.of(
-                    new Aggregate(
-                        total.operator(),
-                        plain(parens.inner()),
-                        total.parameter(),
-                        total.grouping(),
-                        total.span()))
-                : Optional.empty());
-  }
-
-  /** Empty if the text is invalid, or says the same as before. */
-  private Optional<Repair> changed(String text, long moreMillis, String why) {
     try {
-      return text.equals(PromqlEngine.format(expression))
-          ? Optional.empty()
-          : Optional.of(
-              new Repair(
-                  plain(ENGINE.parse(text)),
-                  forMillis + moreMillis,
-                  Stream.concat(reasons.stream(), Stream.of(why)).toList()));
+      Expr checked = ENGINE.parse(PromqlEngine.format(changed));
+      List<String> allReasons = Stream.concat(reasons.stream(), Stream.of(why)).toList();
+      return Optional.of(new Repair(withoutDoubleParentheses(checked), newForMillis, allReasons));
     } catch (PromqlException e) {
       return Optional.empty();
     }
+  }
+
+  /** Turns {@code sum((x > 0))} into {@code sum(x > 0)}. */
+  private static Expr withoutDoubleParentheses(Expr tree) {
+    return ExprEdits.rewrite(
+        tree,
+        node -> {
+          if (!(node instanceof Aggregate total)
+              || !(total.operand() instanceof Expr.Parens parens)) {
+            return Optional.empty();
+          }
+          Expr operand = withoutDoubleParentheses(parens.inner());
+          return Optional.of(
+              new Aggregate(
+                  total.operator(), operand, total.parameter(), total.grouping(), total.span()));
+        });
   }
 }

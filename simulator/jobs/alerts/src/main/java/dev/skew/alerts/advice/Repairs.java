@@ -42,18 +42,10 @@ final class Repairs {
   Repairs(RuleEvaluator tuned, List<AimedEvent> events, boolean isPlanned) {
     IdentityHashMap<Rule.Alerting, List<Rule.Alerting>> byAlert = new IdentityHashMap<>();
     RuleSet written = tuned.ruleSet();
-    for (int i = 0; isPlanned && i < written.alerts().size(); i++) {
-      Rule.Alerting alert = written.alerts().get(i);
-      Set<Blame> blames =
-          events.stream()
-              .filter(each -> each.holds(alert))
-              .map(each -> each.source().blame())
-              .collect(Collectors.toSet());
-      for (Repair each :
-          tuned.untested().get(i).isEmpty() ? Repair.of(alert, blames) : List.<Repair>of()) {
-        Rule.Alerting version = each.applyTo(alert, alert.name() + " " + versions.size());
-        versions.put(version, new Version(alert, each));
-        byAlert.computeIfAbsent(alert, key -> new ArrayList<>()).add(version);
+    for (int i = 0; i < written.alerts().size(); i++) {
+      if (isPlanned && tuned.untested().get(i).isEmpty()) {
+        Rule.Alerting alert = written.alerts().get(i);
+        byAlert.put(alert, addVersionsOf(alert, events));
       }
     }
     RuleSet repaired =
@@ -72,6 +64,22 @@ final class Repairs {
                 .toList());
   }
 
+  /** Each version gets a number in its name, so that its alerts are distinct from all others. */
+  private List<Rule.Alerting> addVersionsOf(Rule.Alerting alert, List<AimedEvent> events) {
+    Set<Blame> blames =
+        events.stream()
+            .filter(each -> each.holds(alert))
+            .map(each -> each.source().blame())
+            .collect(Collectors.toSet());
+    List<Rule.Alerting> added = new ArrayList<>();
+    for (Repair repair : Repair.of(alert, blames)) {
+      Rule.Alerting version = repair.applyTo(alert, alert.name() + " " + versions.size());
+      versions.put(version, new Version(alert, repair));
+      added.add(version);
+    }
+    return added;
+  }
+
   RuleEvaluator evaluator() {
     return evaluator;
   }
@@ -82,8 +90,9 @@ final class Repairs {
   }
 
   /**
-   * The smallest correction of a defective rule that detects all that it does, and more than
-   * nothing. One that is still too sensitive will do if nothing better removes an error of logic.
+   * The smallest correction of a defective rule that loses none of its detections. If no version is
+   * free of defects, one that is still too sensitive is accepted, provided that it removes an error
+   * of logic.
    */
   Optional<Advice> adviceFor(JudgedRules rules, int index) {
     Verdict before = rules.verdicts().get(index);
@@ -98,35 +107,51 @@ final class Repairs {
     }
     Optional<Advice> partial = Optional.empty();
     for (RuleRuns version : RuleRuns.of(evaluator, RuleRuns.REPAIRED, original.outcomes())) {
-      if (originalOf(version.rule()).equals(original.rule())) {
-        Verdict after = Judge.of(version, facts, shapes.get(version.index()));
-        boolean keepsAll =
-            !after.detected().isEmpty()
-                && after.detectedFaults().containsAll(before.detectedFaults())
-                && keepsHistory(original, version);
-        if (keepsAll && after.kind() == Verdict.Kind.DETECTS) {
-          return Optional.of(advice(original, version, after));
-        }
-        if (keepsAll
-            && before.isLogicError()
-            && !after.isLogicError()
-            && after.kind() == Verdict.Kind.NOISY
-            && partial.isEmpty()) {
-          partial = Optional.of(advice(original, version, after));
-        }
+      if (!originalOf(version.rule()).equals(original.rule())) {
+        continue;
+      }
+      Verdict after = Judge.of(version, facts, shapes.get(version.index()));
+      if (!keepsDetections(before, after) || !keepsHistory(original, version)) {
+        continue;
+      }
+      if (after.kind() == Verdict.Kind.DETECTS) {
+        return Optional.of(advice(original, version, after));
+      }
+      if (partial.isEmpty() && correctsOnlyLogic(before, after)) {
+        partial = Optional.of(advice(original, version, after));
       }
     }
     return partial;
   }
 
-  /** Whether history tests the version if it tests the rule, and it fires in the same incidents. */
+  /**
+   * A version that detects nothing is no correction, even if the original detected nothing either.
+   */
+  private static boolean keepsDetections(Verdict before, Verdict after) {
+    return !after.detected().isEmpty()
+        && after.detectedFaults().containsAll(before.detectedFaults());
+  }
+
+  private static boolean correctsOnlyLogic(Verdict before, Verdict after) {
+    return before.isLogicError() && !after.isLogicError() && after.kind() == Verdict.Kind.NOISY;
+  }
+
+  /**
+   * Whether recorded history has the series of the version too, and the version fires in the same
+   * incidents.
+   */
   private static boolean keepsHistory(RuleRuns original, RuleRuns version) {
-    List<FiringPeriod> kept = version.incidentAlarms(version.candidates().current());
-    return original.outcomes().stream()
+    boolean isEvaluated =
+        original.outcomes().stream()
             .filter(each -> each.trial().isEmpty() && original.in(each).isEvaluated())
-            .allMatch(each -> version.in(each).isEvaluated())
-        && original.incidentAlarms(original.candidates().current()).stream()
-            .allMatch(each -> kept.stream().anyMatch(other -> each.isFiringAt(other.fromMillis())));
+            .allMatch(each -> version.in(each).isEvaluated());
+    List<FiringPeriod> before = original.incidentAlarms(original.candidates().current());
+    List<FiringPeriod> after = version.incidentAlarms(version.candidates().current());
+    return isEvaluated && before.stream().allMatch(alarm -> anyStartsDuring(alarm, after));
+  }
+
+  private static boolean anyStartsDuring(FiringPeriod period, List<FiringPeriod> alarms) {
+    return alarms.stream().anyMatch(alarm -> period.isFiringAt(alarm.fromMillis()));
   }
 
   /** The names of the labels that the alerts of a rule had. */

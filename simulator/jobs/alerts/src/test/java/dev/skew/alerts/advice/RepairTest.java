@@ -28,6 +28,10 @@ class RepairTest {
       kube_deployment_status_replicas_ready == 0 => kube_deployment_status_replicas_ready == 0 unless on (cluster, namespace, deployment) kube_deployment_spec_replicas == 0
       a / kube_resourcequota{type="hard"} > 1 => a / (kube_resourcequota{type="hard"} > 0) > 1
       max by (node) (kube_node_spec_taint{cluster="a"}) > 0 => max by (node) (kube_node_spec_taint{cluster="a"}) > 0 unless on (node) kube_node_spec_unschedulable{cluster="a"} == 1
+      a / kube_resourcequota{type="hard"} > 0.9 => a / (kube_resourcequota{type="hard"} > 0) > 0.9
+      a / container_spec_cpu_quota{pod=~"x.{5}"} > 1 => a / (container_spec_cpu_quota{pod=~"x.{5}"} > 0) > 1
+      a / container_spec_cpu_quota offset 1m > 1 => a / (container_spec_cpu_quota offset 1m > 0) > 1
+      node:kube_node_spec_taint:max > 0 => node:kube_node_spec_taint:max > 0 unless on (cluster, node) kube_node_spec_unschedulable == 1
       kube_job_status_failed > 0 => kube_job_failed{condition="true"} > 0
       kube_pod_container_status_waiting_reason{reason="X"} == 1 => max_over_time(kube_pod_container_status_waiting_reason{reason="X"}[6m]) == 1
       a == 1 or kube_node_spec_taint == 1 => (a == 1 or kube_node_spec_taint == 1) unless on (cluster, node) kube_node_spec_unschedulable == 1
@@ -54,6 +58,10 @@ class RepairTest {
       max_over_time(kube_pod_container_status_waiting_reason{reason="X"}[5m]) == 1
       max by (pod) (a) / on (pod) sum by (pod) (b) > 1
       a and on (pod) b
+      a / (kube_resourcequota{type="hard"} > 0) > 0.9
+      a / (container_spec_cpu_quota > 0) > 0.9
+      changes(container_spec_cpu_quota[5m]) > 1
+      a{metric="node_memory_MemFree_bytes"} > 1
       a / on (pod) group_left () kube_pod_container_resource_limits > 1
       a / b > 0.9
       """)

@@ -156,7 +156,7 @@ public final class HostSystem
 
   @Override
   public List<Rewrite> rewrites() {
-    return Rewrite.read(getClass());
+    return HostRewrites.all();
   }
 
   @Override

@@ -165,7 +165,7 @@ public final class KubernetesSystem implements SimulatedSystem, Placed.Host, Tar
 
   @Override
   public List<Rewrite> rewrites() {
-    return Rewrite.read(getClass());
+    return KubernetesRewrites.all();
   }
 
   @Override
