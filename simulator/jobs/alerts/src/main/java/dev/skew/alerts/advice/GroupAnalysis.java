@@ -17,8 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,16 +35,71 @@ record GroupAnalysis(
     List<RuleTuning> results,
     List<TrialOutcome> outcomes,
     Optional<TuningPlan> plan,
-    BiFunction<List<NamedFault>, List<RuleTuning>, List<Addition>> advisor) {
+    Advisor advisor) {
+
+  /** Suggests rules for the faults that some alerts miss. */
+  interface Advisor {
+    List<Addition> additionsFor(List<NamedFault> missed, List<RuleTuning> alerts);
+  }
+
+  /** Says which alerts have to do with a group. */
+  private sealed interface Membership {
+    String name();
+
+    /** Whether the detections of an alert count in the scores of the group. */
+    boolean counts(JudgedRules version, int index);
+
+    /** Whether an alert selects the group, alone or among others. */
+    boolean isSelectedBy(Rule.Alerting rule);
+
+    /** Whether an alert belongs to this group, and is not merely shared with it. */
+    boolean owns(RuleTuning alert);
+  }
+
+  /** The only group of a rule set, which has all alerts. */
+  private record OnlyGroup(String name) implements Membership {
+    @Override
+    public boolean counts(JudgedRules version, int index) {
+      return true;
+    }
+
+    @Override
+    public boolean isSelectedBy(Rule.Alerting rule) {
+      return true;
+    }
+
+    @Override
+    public boolean owns(RuleTuning alert) {
+      return true;
+    }
+  }
 
   /**
    * One of several groups.
    *
    * @param example one of its own alerts
    */
-  private record Group(String name, AdoptedAlert example, Adoption adoption) {
-    /** Whether an alert is its own, or selects it among others. */
-    boolean isSelectedBy(Rule.Alerting rule) {
+  private record Group(String name, AdoptedAlert example, Adoption adoption) implements Membership {
+    @Override
+    public boolean counts(JudgedRules version, int index) {
+      return version.countsIn(index, example);
+    }
+
+    @Override
+    public boolean owns(RuleTuning alert) {
+      return alert.facts().group().equals(name);
+    }
+
+    /** Whether a suggested rule, which has not been adopted, selects the group. */
+    boolean isCoveredBy(Addition addition) {
+      return example.isGroupSelectedBy(
+          ExpressionTraits.selectors(addition.rule().expression())
+              .flatMap(each -> each.matchers().stream())
+              .toList());
+    }
+
+    @Override
+    public boolean isSelectedBy(Rule.Alerting rule) {
       AdoptedAlert alert = adoption.of(rule);
       return alert.group().isEmpty() ? name.isEmpty() : alert.watchesGroupOf(example);
     }
@@ -56,14 +109,15 @@ record GroupAnalysis(
     Map<String, AdoptedAlert> examples = rules.examples();
     List<String> named = examples.keySet().stream().filter(each -> !each.isEmpty()).toList();
     if (named.size() <= 1) {
-      return List.of(result(named.isEmpty() ? "" : named.get(0), outcomes, Optional.empty()));
+      return List.of(result(new OnlyGroup(named.isEmpty() ? "" : named.get(0)), outcomes));
     }
     Map<Group, GroupResult> all = new LinkedHashMap<>();
     examples.forEach(
         (name, example) -> {
           Group group = new Group(name, example, rules.adoption());
-          all.put(group, result(name, relevantTo(group), Optional.of(group)));
+          all.put(group, result(group, relevantTo(group)));
         });
+    // One group at a time, so that two groups do not both leave a rule to the other.
     List.copyOf(all.keySet()).forEach(group -> all.put(group, withoutShared(group, all)));
     return List.copyOf(all.values());
   }
@@ -81,59 +135,52 @@ record GroupAnalysis(
         .toList();
   }
 
-  /**
-   * @param group empty if there is only one
-   */
-  private GroupResult result(String name, List<TrialOutcome> runs, Optional<Group> group) {
-    Function<JudgedRules, IntPredicate> belongsIn =
-        set -> i -> group.map(each -> set.countsIn(i, each.example)).orElse(true);
-    IntPredicate belongs = belongsIn.apply(rules);
+  private GroupResult result(Membership group, List<TrialOutcome> runs) {
+    IntPredicate counts = index -> group.counts(rules, index);
     List<RuleTuning> members =
-        IntStream.range(0, results.size()).filter(belongs).mapToObj(results::get).toList();
-    Scores scores = rules.scores(runs, belongs);
+        IntStream.range(0, results.size()).filter(counts).mapToObj(results::get).toList();
+    Scores scores = rules.scores(runs, counts);
     Scores confirmed =
         members.stream().noneMatch(RuleTuning::isAssumed)
             ? scores
-            : rules.scores(runs, i -> belongs.test(i) && !results.get(i).isAssumed());
-    List<RuleTuning> team =
-        members.stream()
-            .filter(rule -> group.map(each -> each.isSelectedBy(rule.rule())).orElse(true))
-            .toList();
-    List<RuleTuning> own =
-        team.stream().filter(each -> group.isEmpty() || each.facts().group().equals(name)).toList();
-    List<NamedFault> open =
-        BuiltInRuleAdvisor.needingRule(Tuning.undetected(scores.fired(), members), team, plan);
-    List<Addition> additions =
-        advisor.apply(open, own).stream()
-            .filter(
-                added ->
-                    team.stream()
-                        .filter(each -> !own.contains(each))
-                        .noneMatch(shared -> BuiltInRuleAdvisor.duplicates(added.rule(), shared)))
-            .toList();
+            : rules.scores(runs, counts.and(index -> !results.get(index).isAssumed()));
+    Optional<Scores> oldScores =
+        old.map(version -> version.scores(runs, index -> group.counts(version, index)));
     return new GroupResult(
-        name,
-        members,
-        scores,
-        confirmed,
-        additions,
-        old.map(each -> each.scores(runs, belongsIn.apply(each))));
+        group.name(), members, scores, confirmed, additions(group, members, scores), oldScores);
   }
 
-  /** A rule that another group adds for this one too would otherwise fire twice. */
+  /**
+   * The rules to add for the faults that a group misses, except those that repeat a shared alert.
+   */
+  private List<Addition> additions(Membership group, List<RuleTuning> members, Scores scores) {
+    List<RuleTuning> selecting =
+        members.stream().filter(each -> group.isSelectedBy(each.rule())).toList();
+    List<RuleTuning> own = selecting.stream().filter(group::owns).toList();
+    List<RuleTuning> shared = selecting.stream().filter(each -> !group.owns(each)).toList();
+    List<NamedFault> missed =
+        BuiltInRuleAdvisor.needingRule(Tuning.undetected(scores.fired(), members), selecting, plan);
+    return advisor.additionsFor(missed, own).stream()
+        .filter(added -> !repeatsAny(added, shared))
+        .toList();
+  }
+
+  private static boolean repeatsAny(Addition added, List<RuleTuning> alerts) {
+    return alerts.stream().anyMatch(each -> BuiltInRuleAdvisor.duplicates(added.rule(), each));
+  }
+
+  /**
+   * Drops a suggested rule if the same suggestion for another group covers this one too. It would
+   * fire twice.
+   */
   private static GroupResult withoutShared(Group group, Map<Group, GroupResult> all) {
     GroupResult own = Objects.requireNonNull(all.get(group));
     Set<String> shared =
         all.values().stream()
             .filter(other -> !other.name().equals(own.name()))
-            .flatMap(other -> other.additions().stream().map(Addition::rule))
-            .filter(
-                rule ->
-                    group.example.isGroupSelectedBy(
-                        ExpressionTraits.selectors(rule.expression())
-                            .flatMap(each -> each.matchers().stream())
-                            .toList()))
-            .map(Rule::name)
+            .flatMap(other -> other.additions().stream())
+            .filter(group::isCoveredBy)
+            .map(addition -> addition.rule().name())
             .collect(Collectors.toSet());
     return new GroupResult(
         own.name(),

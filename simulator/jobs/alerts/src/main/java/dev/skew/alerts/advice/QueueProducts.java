@@ -43,14 +43,17 @@ record QueueProducts(Map<String, QueueProduct> byQueue) {
     return new QueueProducts(byQueue);
   }
 
-  /** Those that a plan changes, which is none in a frozen model. */
+  /** The queues whose behavior a plan changes. It changes none in a frozen model. */
   static QueueProducts plannedFor(Scenario scenario, Adoption adoption) {
     return ModelFeature.QUEUE_PRODUCTS.isIn(scenario.model())
         ? unstatedIn(scenario, adoption)
         : new QueueProducts(Map.of());
   }
 
-  /** Adds their behavior to the sections of a scenario. Retries that a queue states are kept. */
+  /**
+   * Adds the behavior of the products to the sections of a scenario. Retries that a queue states
+   * are kept.
+   */
   String writeInto(String sections) {
     String text = sections;
     for (Map.Entry<String, QueueProduct> each : byQueue.entrySet()) {
@@ -90,6 +93,9 @@ record QueueProducts(Map<String, QueueProduct> byQueue) {
         && !blocking(setup, adoption).isEmpty();
   }
 
+  /**
+   * The queues that still had no such setting in the runs, so that a failed message blocked them.
+   */
   private static Map<String, QueueProduct> blocking(Tuner.Setup setup, Adoption adoption) {
     Map<String, QueueProduct> all = new TreeMap<>();
     setup.experiments().forEach(each -> all.putAll(unstatedIn(each.scenario(), adoption).byQueue));

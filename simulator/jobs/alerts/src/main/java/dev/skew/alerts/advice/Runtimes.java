@@ -1,6 +1,6 @@
 package dev.skew.alerts.advice;
 
-import dev.skew.alerts.trial.Experiment;
+import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.monitor.Stack;
@@ -20,14 +20,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * The runtimes that the verdicts of a tuning assume.
  *
- * @param sentences what a report says about them
- * @param openMetrics those that a missing runtime could change; empty if none is missing
+ * @param sentences what a report says about the runtimes
+ * @param openMetrics the metrics that a missing runtime could change; empty if none is missing
  */
 record Runtimes(List<String> sentences, Set<String> openMetrics) {
 
@@ -35,15 +36,44 @@ record Runtimes(List<String> sentences, Set<String> openMetrics) {
   private static final Pattern DECIDED =
       Pattern.compile("(REQUEST|WORKER|POOL|QUERY|CALL|INGRESS|PROBE)_(?!CERTIFICATE|TLS).*");
 
+  /**
+   * What is known about the runtime of one service.
+   *
+   * @param stated the value in the scenario, which can be {@link Server#NO_RUNTIME}
+   * @param suggested the runtime that metric names point to
+   */
+  private record Service(String name, Optional<String> stated, Optional<String> suggested) {
+
+    /** The runtime that the runs simulate. */
+    Optional<String> simulated() {
+      return stated.filter(runtime -> !runtime.equals(Server.NO_RUNTIME));
+    }
+
+    /** The runtime that the scenario should probably state. */
+    Optional<String> missing() {
+      return stated.isPresent() ? Optional.empty() : suggested;
+    }
+
+    boolean has(String runtime) {
+      return stated.equals(Optional.of(runtime)) || suggested.equals(Optional.of(runtime));
+    }
+
+    Service orSuggested(Optional<String> runtime) {
+      return new Service(name, stated, suggested.or(() -> runtime));
+    }
+  }
+
   static Runtimes of(Tuner.Setup setup, Adoption adoption) {
     if (setup.plan().filter(plan -> !plan.hasSystem()).isPresent()) {
       return new Runtimes(setup.plan().get().runtimeNote().stream().toList(), Set.of());
     }
-    Map<String, Set<String>> stated = new TreeMap<>();
-    Map<String, Set<String>> missing = new TreeMap<>();
-    for (Experiment each : setup.experiments()) {
-      collect(each.scenario(), adoption, stated, missing);
-    }
+    List<Service> all =
+        setup.experiments().stream()
+            .flatMap(each -> servicesOf(each.scenario(), adoption).stream())
+            .toList();
+    Map<String, Set<String>> stated = namesByRuntime(all, Service::simulated);
+    Map<String, Set<String>> missing = namesByRuntime(all, Service::missing);
+
     List<String> sentences = new ArrayList<>();
     if (!stated.isEmpty()) {
       sentences.add(
@@ -61,38 +91,47 @@ record Runtimes(List<String> sentences, Set<String> openMetrics) {
         List.copyOf(sentences), missing.isEmpty() ? Set.of() : decidedMetrics(adoption.profile()));
   }
 
-  /** Rules do not say which service has their stack, so any service with it is enough. */
-  private static void collect(
-      Scenario scenario,
-      Adoption adoption,
-      Map<String, Set<String>> stated,
-      Map<String, Set<String>> missing) {
-    CallGraph graph = scenario.machinery().services();
-    Map<String, String> runtimes = new TreeMap<>();
-    Map<String, String> shown = new TreeMap<>();
-    for (String name : graph.serviceNames()) {
-      if (graph.application().kindOf(name) instanceof Kind.Plain && isDeployed(scenario, name)) {
-        runtimes.put(name, graph.application().serverOf(name).runtime());
-        Stack.ofBindings(scenario.monitoring().metrics().bindingsOf(name, scenario.model()))
-            .ifPresent(match -> shown.put(name, match.stack().runtime()));
+  private static Map<String, Set<String>> namesByRuntime(
+      List<Service> services, Function<Service, Optional<String>> runtimeOf) {
+    Map<String, Set<String>> names = new TreeMap<>();
+    for (Service service : services) {
+      Optional<String> runtime = runtimeOf.apply(service);
+      if (runtime.isPresent()) {
+        names.computeIfAbsent(runtime.get(), key -> new TreeSet<>()).add(service.name);
       }
     }
-    Optional<String> ofRules =
-        adoption
-            .stack()
-            .map(each -> each.stack().runtime())
-            .filter(each -> !runtimes.containsValue(each) && !shown.containsValue(each));
-    runtimes.values().removeIf(Server.NO_RUNTIME::equals);
-    runtimes.forEach(
-        (name, runtime) -> {
-          if (!runtime.isEmpty()) {
-            stated.computeIfAbsent(runtime, key -> new TreeSet<>()).add(name);
-          } else if (ModelFeature.RUNTIME_DETAILS.isIn(scenario.model())) {
-            Optional.ofNullable(shown.get(name))
-                .or(() -> ofRules)
-                .ifPresent(each -> missing.computeIfAbsent(each, key -> new TreeSet<>()).add(name));
-          }
-        });
+    return names;
+  }
+
+  private static List<Service> servicesOf(Scenario scenario, Adoption adoption) {
+    CallGraph graph = scenario.machinery().services();
+    List<Service> services =
+        graph.serviceNames().stream()
+            .filter(name -> graph.application().kindOf(name) instanceof Kind.Plain)
+            .filter(name -> isDeployed(scenario, name))
+            .map(name -> service(scenario, name))
+            .toList();
+    // The rules can point to a runtime, but not to its service. Unless some service is known to
+    // have that runtime, it is suggested for all.
+    Optional<String> unexplained =
+        suggestion(scenario, adoption.stack())
+            .filter(runtime -> services.stream().noneMatch(each -> each.has(runtime)));
+    return services.stream().map(each -> each.orSuggested(unexplained)).toList();
+  }
+
+  private static Service service(Scenario scenario, String name) {
+    String stated = scenario.machinery().services().application().serverOf(name).runtime();
+    List<Binding> bindings = scenario.monitoring().metrics().bindingsOf(name, scenario.model());
+    return new Service(
+        name,
+        stated.isEmpty() ? Optional.empty() : Optional.of(stated),
+        suggestion(scenario, Stack.ofBindings(bindings)));
+  }
+
+  private static Optional<String> suggestion(Scenario scenario, Optional<Stack.Match> match) {
+    return ModelFeature.RUNTIME_DETAILS.isIn(scenario.model())
+        ? match.map(each -> each.stack().runtime())
+        : Optional.empty();
   }
 
   /** A scenario without services still has the default graph. */

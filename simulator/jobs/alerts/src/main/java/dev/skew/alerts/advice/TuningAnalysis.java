@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -141,8 +140,7 @@ final class TuningAnalysis {
   }
 
   /** Gives the rules to add for the faults that some rules miss. */
-  private BiFunction<List<NamedFault>, List<RuleTuning>, List<Addition>> advisor(
-      Optional<CoverageMap> map) {
+  private GroupAnalysis.Advisor advisor(Optional<CoverageMap> map) {
     List<RuleRuns> builtIn = rules(RuleRuns.BUILT_IN);
     if (map.isPresent()) {
       return (missed, team) -> maps.orElseThrow().additions(map.get(), builtIn, ruleSet);

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A routine event of a catalog on one target of a scenario.
  *
- * @param fault its command and description there
+ * @param fault the command and the description for that target
  * @param rules the alerts that its run evaluates
  */
 public record AimedEvent(
@@ -18,7 +18,14 @@ public record AimedEvent(
     return new AimedEvent(scenario, source, fault, List.copyOf(held));
   }
 
-  /** Two versions of a file can have equal alerts, which are then held to the same events. */
+  /** The event as a clause, such as {@code when a single probe fails (failed-probe)}. */
+  public String occasion() {
+    return "when %s (%s)".formatted(fault.description(), source.name());
+  }
+
+  /**
+   * Whether the event tests an alert. Equal alerts in two versions of a file get the same events.
+   */
   public boolean holds(Rule.Alerting rule) {
     return rules.contains(rule);
   }

@@ -42,7 +42,7 @@ public record RuleEvaluator(
     List<Candidates> candidates,
     List<Optional<String>> untested,
     List<RuleView> views,
-    IdentityHashMap<Rule, Object> definitions,
+    IdentityHashMap<Rule, AlertDefinition> definitions,
     IdentityHashMap<Rule, Candidates> settings,
     MetricDemand demand) {
 
@@ -59,11 +59,11 @@ public record RuleEvaluator(
       Function<Rule.Alerting, Optional<String>> untested,
       List<RuleView> views) {
     IdentityHashMap<Rule, SelectorCoverage> graphs = new IdentityHashMap<>();
-    IdentityHashMap<Rule, Object> definitions = new IdentityHashMap<>();
+    IdentityHashMap<Rule, AlertDefinition> definitions = new IdentityHashMap<>();
     for (RuleView view : views) {
       SelectorCoverage graph = new SelectorCoverage(view.groups(), List.of());
       view.alerts().forEach(each -> graphs.put(each, graph));
-      RuleDefinitions.addAll(view, graph, definitions);
+      definitions.putAll(AlertDefinition.allIn(view, graph));
     }
     List<Candidates> candidates = new ArrayList<>();
     for (RuleGroup group : ruleSet.groups()) {
@@ -132,7 +132,7 @@ public record RuleEvaluator(
   RuleSetResult evaluate(
       Predicate<Rule.Alerting> isLeftOut,
       Function<RuleView, Input> inputs,
-      Map<Object, Behavior> known) {
+      Map<AlertDefinition, Behavior> known) {
     Set<Rule> excluded = Collections.newSetFromMap(new IdentityHashMap<>());
     for (int i = 0; i < untested.size(); i++) {
       if (untested.get(i).isPresent() || isLeftOut.test(ruleSet.alerts().get(i))) {
@@ -177,7 +177,7 @@ public record RuleEvaluator(
       RuleView view,
       Input input,
       Set<Rule> excluded,
-      Map<Object, Behavior> known,
+      Map<AlertDefinition, Behavior> known,
       IdentityHashMap<Rule, Evaluated> results) {
     SelectorCoverage analysis =
         new SelectorCoverage(view.groups(), input.series, input.scrapeMillisByJob);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * so that new settings and those of extensions are covered without further code.
  */
 final class RunKey {
-  /** Only a cycle is deeper. */
+  /** Inputs that are nested more deeply must contain a cycle. */
   private static final int MAX_DEPTH = 100;
 
   /** The classes whose text has their whole value. */
@@ -47,6 +47,8 @@ final class RunKey {
 
   private final StringBuilder text = new StringBuilder();
   private final Map<Class<?>, List<Field>> fields = new HashMap<>(); // never iterated
+
+  /** Whether some part could not be spelled out, so that the text does not identify the run. */
   private boolean isOpaque;
 
   private RunKey() {}
@@ -90,7 +92,10 @@ final class RunKey {
         && VALUES.stream().anyMatch(each -> each.isInstance(value));
   }
 
-  /** The order of these differs between processes, so it cannot affect a run. */
+  /**
+   * Whether the order of a collection differs between processes. No run depends on such an order,
+   * so the key sorts its items.
+   */
   private static boolean isUnordered(Object items) {
     return items.getClass() == HashMap.class
         || items.getClass() == HashSet.class

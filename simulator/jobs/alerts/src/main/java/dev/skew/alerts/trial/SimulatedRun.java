@@ -19,9 +19,10 @@ record SimulatedRun(
     RequestCounts requests,
     List<UnresolvedLimit> unresolved) {
 
+  /** The resolution at which requests are counted. */
   static final long PERIOD_MILLIS = 10_000;
 
-  /** Empty if it was recorded for other metrics. */
+  /** Reads the result of {@link #toBytes}. Empty if that run was recorded for other metrics. */
   static Optional<SimulatedRun> read(byte[] bytes, TuningTrial trial, Predicate<String> demand) {
     Packed.In in = new Packed.In(bytes);
     return RunTelemetry.read(in, trial.request(), demand).map(telemetry -> read(in, telemetry));

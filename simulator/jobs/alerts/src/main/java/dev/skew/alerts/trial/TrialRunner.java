@@ -158,7 +158,7 @@ public record TrialRunner(
                 start,
                 event,
                 start + run.millis());
-    Map<Object, RuleEvaluator.Behavior> known = new HashMap<>(); // never iterated
+    Map<AlertDefinition, RuleEvaluator.Behavior> known = new HashMap<>(); // never iterated
     List<TrialOutcome.RuleSetResult> results = new ArrayList<>();
     for (RuleEvaluator each : evaluators) {
       results.add(each.evaluate(rule -> isLeftOut.test(rule, trial), inputs, known));

@@ -89,54 +89,46 @@ final class FaultJudge {
     return faults.stream().map(FaultRuns::name).toList();
   }
 
+  /**
+   * A blind spot outweighs any detection, although the rule keeps the credit for what it detects.
+   */
   private Optional<Verdict> blindOrDetection() {
     Optional<Verdict> found = detection();
-    return blind(found).or(() -> found);
+    if (found.isEmpty()) {
+      return resettingFor().map(reason -> Verdict.of(Kind.MISSED, reason).ofLogic(true));
+    }
+    String detected = "; it detects " + String.join(", ", found.get().detectedFaults());
+    return resettingFor()
+        .or(this::silenceForSmallestFault)
+        .map(reason -> found.get().as(Kind.MISSED, reason + detected).ofLogic(true))
+        .or(() -> found);
   }
 
-  /** A miss that outweighs any detection. The rule keeps the credit for those. */
-  private Optional<Verdict> blind(Optional<Verdict> found) {
-    Optional<String> resets =
-        missed().stream()
-            .filter(
-                each ->
-                    shape.testsState()
-                        && keepsResetting(each)
-                        && planned(each).flatMap(PlannedFault::every).isEmpty())
-            .findFirst()
-            .map(
-                each ->
-                    "'for: %s' keeps resetting during %s: the condition holds for at most %s at a time"
-                        .formatted(
-                            Durations.format(rule.rule().forMillis()),
-                            described(each),
-                            Durations.format(each.longestMillis())));
-    Optional<String> smallest =
-        missed().stream()
-            .filter(
-                each ->
-                    found.isPresent()
-                        && !shape.countsObjects()
-                        && !RuleLint.isAboutMany(rule.rule())
-                        && !shape.isBand()
-                        && !each.usuallyFires()
-                        && has(each, FaultUse::isSmallest))
-            .findFirst()
-            .map(each -> "silent for " + described(each));
-    return resets
-        .or(() -> smallest)
-        .map(
-            reason ->
-                found
-                    .map(
-                        each ->
-                            each.as(
-                                Kind.MISSED,
-                                reason
-                                    + "; it detects "
-                                    + String.join(", ", each.detectedFaults())))
-                    .orElse(Verdict.of(Kind.MISSED, reason))
-                    .ofLogic(true));
+  /** Explains a continuous fault during which the tested state flaps, as in a crash loop. */
+  private Optional<String> resettingFor() {
+    for (FaultRuns fault : missed()) {
+      boolean isContinuous = planned(fault).flatMap(PlannedFault::every).isEmpty();
+      if (shape.testsState() && keepsResetting(fault) && isContinuous) {
+        return Optional.of(
+            "'for: %s' keeps resetting during %s: the condition holds for at most %s at a time"
+                .formatted(
+                    Durations.format(rule.rule().forMillis()),
+                    described(fault),
+                    Durations.format(fault.longestMillis())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Explains a miss of the smallest real incident, unless the rule is meant for larger ones. */
+  private Optional<String> silenceForSmallestFault() {
+    if (shape.countsObjects() || shape.isBand() || RuleLint.isAboutMany(rule.rule())) {
+      return Optional.empty();
+    }
+    return missed().stream()
+        .filter(each -> !each.usuallyFires() && has(each, FaultUse::isSmallest))
+        .findFirst()
+        .map(each -> "silent for " + described(each));
   }
 
   /** The smallest fault has reached its final rhythm once it has built up. */
@@ -258,23 +250,25 @@ final class FaultJudge {
     List<String> missed = names(missed().stream().filter(each -> !smaller.contains(each)).toList());
     long outage =
         planned(first).filter(PlannedFault::hurtsUsers).isPresent() ? first.outageMillis() : 0;
-    return "%s after %s%s%s%s%s%s"
-        .formatted(
-            first.name(),
-            Durations.format(Math.round(first.seconds()) * 1000),
-            planned(first).map(each -> " (" + each.description() + ")").orElse(""),
-            faults == 1 ? "" : ", and " + (faults - 1) + " more",
-            outage == 0
-                ? ""
-                : "; until it notifies, users lose as much as in an outage of "
-                    + Durations.format(outage),
-            smaller.isEmpty()
-                ? ""
-                : "; not the smaller "
-                    + (smaller.size() == 1
-                        ? described(smaller.get(0))
-                        : String.join(", ", names(smaller))),
-            missed.isEmpty() ? "" : "; does not detect " + String.join(", ", missed));
+    StringBuilder text = new StringBuilder(first.name());
+    text.append(" after ").append(Durations.format(Math.round(first.seconds()) * 1000));
+    planned(first).ifPresent(each -> text.append(" (").append(each.description()).append(")"));
+    if (faults > 1) {
+      text.append(", and ").append(faults - 1).append(" more");
+    }
+    if (outage != 0) {
+      text.append("; until it notifies, users lose as much as in an outage of ")
+          .append(Durations.format(outage));
+    }
+    if (!smaller.isEmpty()) {
+      text.append("; not the smaller ")
+          .append(
+              smaller.size() == 1 ? described(smaller.get(0)) : String.join(", ", names(smaller)));
+    }
+    if (!missed.isEmpty()) {
+      text.append("; does not detect ").append(String.join(", ", missed));
+    }
+    return text.toString();
   }
 
   /** The alert fired for an aimed fault, but in a way that cannot be relied on. */

@@ -42,7 +42,6 @@ public final class Judge {
   private final RuleShape shape;
   private final Score score;
   private final FaultJudge faults;
-  private final Untidiness untidiness;
 
   private Judge(RuleRuns rule, AlertFacts facts, RuleShape shape) {
     this.rule = rule;
@@ -50,7 +49,6 @@ public final class Judge {
     this.shape = shape;
     this.score = rule.score();
     this.faults = new FaultJudge(rule, score, facts, shape);
-    this.untidiness = new Untidiness(rule);
   }
 
   /** Takes runs in which all firings of the rule count. */
@@ -65,9 +63,8 @@ public final class Judge {
   /** A rule that fails only at times keeps the credit for what it does at other times. */
   private Verdict observed() {
     Verdict verdict = withoutFault().orElseGet(this::withFaults);
-    return untidiness
-        .failure()
-        .map(failure -> failing(verdict, failure).ofLogic(true))
+    return EvaluationFailure.mostOrdinary(rule)
+        .map(failure -> failing(verdict, failure.description()).ofLogic(true))
         .orElse(verdict);
   }
 
@@ -143,14 +140,16 @@ public final class Judge {
   }
 
   private Verdict noisy(List<String> sources, String value) {
-    Verdict response = withFaults().ofLogic(untidiness.showsLogicError());
-    if (!untidiness.standing().isEmpty()) {
-      return response.as(Kind.ALWAYS_FIRES, "fires and never resolves " + untidiness.standing());
+    EventFirings events = EventFirings.of(rule);
+    Verdict response = withFaults().ofLogic(events.showLogicError());
+    if (!events.endless().isEmpty()) {
+      return response.as(
+          Kind.ALWAYS_FIRES, "fires and never resolves " + events.endless().occasions());
     }
     List<String> others = new ArrayList<>(sources);
-    others.removeAll(untidiness.names());
+    others.removeAll(events.eventNames());
     String reason =
-        Stream.of(untidiness.firings(), others.isEmpty() ? "" : "on " + String.join(", ", others))
+        Stream.of(events.occasions(), others.isEmpty() ? "" : "on " + String.join(", ", others))
             .filter(each -> !each.isEmpty())
             .collect(Collectors.joining(", and ", "fires without a fault, ", ""));
     String also =
