@@ -80,7 +80,7 @@ final class Guards {
     return ExprTrees.walk(alert, Binary.class)
         .filter(each -> each.operator() == BinaryOperator.DIVIDE)
         .map(Binary::right)
-        .filter(divisor -> ExpressionTraits.windowMillis(divisor) > 0)
+        .filter(divisor -> rangeMillis(divisor) > 0)
         .findFirst()
         .map(divisor -> ExprEdits.binary(alert, BinaryOperator.AND, hasEnoughEvents(divisor)));
   }
@@ -90,8 +90,20 @@ final class Guards {
     boolean isCount =
         ExprTrees.walk(events, Call.class)
             .anyMatch(call -> call.function().name().equals("increase"));
-    long windowSeconds = Duration.ofMillis(ExpressionTraits.windowMillis(events)).toSeconds();
+    long windowSeconds = Duration.ofMillis(rangeMillis(events)).toSeconds();
     String minimum = isCount ? Integer.toString(MIN_EVENTS) : MIN_EVENTS + " / " + windowSeconds;
     return ExprEdits.binary(events, BinaryOperator.GREATER, ENGINE.parse(minimum));
+  }
+
+  /**
+   * The length of the period that an expression covers. An offset moves that period, but adds no
+   * events.
+   */
+  private static long rangeMillis(Expr node) {
+    if (node instanceof Expr.MatrixSelector range) {
+      return range.rangeMillis();
+    }
+    long inner = node.children().stream().mapToLong(Guards::rangeMillis).max().orElse(0);
+    return node instanceof Expr.Subquery subquery ? subquery.rangeMillis() + inner : inner;
   }
 }

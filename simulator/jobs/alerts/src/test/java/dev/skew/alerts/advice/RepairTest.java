@@ -42,6 +42,7 @@ class RepairTest {
       a * on (pod) group_left (node) b > 1 => a * on (pod) group_left (node) max by (pod, node) (b) > 1
       a * on (pod) group_right () b > 1 => max by (pod) (a) * on (pod) group_right () b > 1
       sum(rate(a[5m])) / sum(rate(b[5m])) > 0.1 => sum(rate(a[5m])) / sum(rate(b[5m])) > 0.1 and sum(rate(b[5m])) > 100 / 300
+      rate(a[5m]) / rate(b[5m] offset 1h) > 0.1 => rate(a[5m]) / rate(b[5m] offset 1h) > 0.1 and rate(b[5m] offset 1h) > 100 / 300
       increase(a[5m]) / increase(b[5m]) > 0.1 => increase(a[5m]) / increase(b[5m]) > 0.1 and increase(b[5m]) > 100
       """)
   void eachKindOfRuleHasItsUsualCorrection(String written, String corrected) {
