@@ -1,6 +1,5 @@
 package dev.skew.alerts.advice;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.alerts.trial.AimedEvent;
@@ -23,6 +22,7 @@ import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.testkit.Soak;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

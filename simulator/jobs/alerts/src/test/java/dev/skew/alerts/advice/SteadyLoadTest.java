@@ -8,15 +8,15 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SteadyLoadTest {
-  private static final String SALE = "{name: sale, target: etcd, stop: 5m, open: {rate: 50/s}}";
+  private static final String SALE = "{name: sale, target: services, stop: 5m, open: {rate: 50/s}}";
 
   @Test
   void theWorkloadsOfTheMiddleOfTheScenarioAreSteady() {
     SteadyLoad load =
         load(
             SALE,
-            "{name: users, target: etcd, stop: 9m, open: {rate: 2/s}}",
-            "{name: bots, target: etcd, start: 150s, open: {rate: 1.5/s}}");
+            "{name: users, target: services, stop: 9m, open: {rate: 2/s}}",
+            "{name: bots, target: services, start: 150s, open: {rate: 1.5/s}}");
 
     assertThat(load.workloads()).extracting(Workload::name).containsExactly("users", "bots");
     assertThat(load.requestsPerSecond()).isEqualTo(3);
@@ -36,7 +36,7 @@ class SteadyLoadTest {
   private static SteadyLoad load(String... workloads) {
     return SteadyLoad.of(
         Tunings.parse(
-            "{name: s, duration: 10m, topology: {nodes: [{role: etcd}]}, workloads: [%s]}"
+            "{name: s, duration: 10m, topology: {nodes: [{role: service, service: web}]}, services: {graph: [{name: web}]}, workloads: [%s]}"
                 .formatted(String.join(", ", workloads))));
   }
 }

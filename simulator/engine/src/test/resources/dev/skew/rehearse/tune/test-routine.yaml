@@ -1,0 +1,2 @@
+- { name: backup, on: host, at: web, perWeek: 7, lasts: 20m, blame: settings }
+- { name: spare-disk, on: host, perWeek: 1, blame: logic }
