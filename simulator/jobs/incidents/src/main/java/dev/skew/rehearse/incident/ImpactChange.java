@@ -38,6 +38,14 @@ public record ImpactChange(String target, Length base, Length changed) {
   public record Tally(
       long total, long failed, double failedShare, @Nullable Long slow, boolean hasImpact) {
 
+    private static final int NOISE_STANDARD_ERRORS = 2;
+
+    /** A twentieth of the requests that the incident affected is negligible. */
+    private static final int NEGLIGIBLE_DIVISOR = 20;
+
+    /** With at most this many affected requests, even preventing all of them looks like noise. */
+    private static final int TOO_FEW_AFFECTED = NOISE_STANDARD_ERRORS * NOISE_STANDARD_ERRORS;
+
     public static Tally of(ImpactRecorder run, long faultNanos) {
       var all = run.requests().stream().filter(each -> each.startNanos() >= faultNanos).toList();
       var served = all.stream().filter(Request::isServed).map(Request::latencyNanos).toList();
@@ -51,14 +59,14 @@ public record ImpactChange(String target, Length base, Length changed) {
       return new Tally(all.size(), failed, share, slow, run.observed().isPresent());
     }
 
-    /** A difference within two standard errors, or of less than 5%, is noise. */
+    /** Compares the run of an action item with the run as it happened. */
     public ItemVerdict verdict(Tally base) {
-      double now = failed + (slow == null ? 0 : slow);
-      double scale = (double) total / Math.max(1, base.total);
-      double before = scale * (base.failed + (base.slow == null ? 0 : base.slow));
-      double variance = (now + before) * (1 - (now + before) / Math.max(1, 2 * total));
-      if (Math.abs(now - before) <= Math.max(2 * Math.sqrt(variance), before / 20)) {
-        return base.hasImpact && before > 4
+      double now = affected();
+      double before = (double) total / Math.max(1, base.total) * base.affected();
+      double negligible = before / NEGLIGIBLE_DIVISOR;
+      double noise = NOISE_STANDARD_ERRORS * standardErrorOfDifference(now, before);
+      if (Math.abs(now - before) <= Math.max(noise, negligible)) {
+        return base.hasImpact && before > TOO_FEW_AFFECTED
             ? ItemVerdict.NO_EFFECT
             : new ItemVerdict(Effect.NOT_TESTED, "not tested: too few requests fail");
       }
@@ -66,9 +74,19 @@ public record ImpactChange(String target, Length base, Length changed) {
         return new ItemVerdict(Effect.WORSE, "worse");
       }
       long percent = (long) (100 * (1 - now / before));
-      return hasImpact || now > before / 20
+      return hasImpact || now > negligible
           ? new ItemVerdict(Effect.REDUCES, "reduces by " + percent + "%")
           : new ItemVerdict(Effect.PREVENTS, "prevents");
+    }
+
+    private double affected() {
+      return (double) (failed + (slow == null ? 0 : slow));
+    }
+
+    /** For two binomial counts out of {@code total}, if both have their pooled share. */
+    private double standardErrorOfDifference(double first, double second) {
+      double pooledShare = (first + second) / Math.max(1, 2 * total);
+      return Math.sqrt((first + second) * (1 - pooledShare));
     }
 
     public String describe() {

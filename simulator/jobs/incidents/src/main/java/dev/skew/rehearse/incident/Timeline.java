@@ -43,6 +43,13 @@ public record Timeline(
     return "row-" + (row + 1);
   }
 
+  /** The index of the row that an {@link #entryId} names; empty for any other text. */
+  public static Optional<Integer> rowOf(String id) {
+    return id.matches("row-[1-9]\\d{0,8}")
+        ? Optional.of(Integer.parseInt(id.substring("row-".length())) - 1)
+        : Optional.empty();
+  }
+
   /** The time of offset 0; empty if the rows have only offsets. */
   public Optional<Instant> start() {
     return rows.stream()

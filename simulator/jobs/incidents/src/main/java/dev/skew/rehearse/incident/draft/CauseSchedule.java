@@ -39,37 +39,49 @@ final class CauseSchedule {
     return schedule.entries;
   }
 
-  /** The cause pauses while no request fails, and failures of the service add what it lacks. */
+  /**
+   * Replays an impact whose size changes. The cause gives the smallest phase, and pauses while no
+   * request fails. In a larger phase, the service fails further requests. If the cause is itself
+   * such a failure of the service, these failures replace it.
+   */
   private void addPhases(Timed cause, String service) {
     NavigableMap<Long, Double> shares = impact.shares();
-
     boolean isSymptom = cause.mechanism().command().contains(" fail --service " + service + " ");
-    double least = isSymptom ? 0 : impact.leastShare().orElseThrow();
-    double before = 0;
+    double causedShare = isSymptom ? 0 : impact.leastShare().orElseThrow();
+    double previousShare = 0;
     for (Map.Entry<Long, Double> phase : shares.entrySet()) {
       long at = phase.getKey();
       double share = phase.getValue();
-      if (!isSymptom && before == 0 && share > 0) {
-        Long pause =
-            shares.tailMap(at).entrySet().stream()
-                .filter(each -> each.getValue() == 0)
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(null);
-        add(entries.isEmpty() ? cause : new Timed(cause.mechanism(), Duration.ZERO), at, pause);
+      if (!isSymptom && previousShare == 0 && share > 0) {
+        // Only the first outbreak has a lead-up.
+        Timed outbreak = entries.isEmpty() ? cause : new Timed(cause.mechanism(), Duration.ZERO);
+        add(outbreak, at, nextPause(shares, at));
       }
-      if (share > least) {
-        Severity added = new Severity.Errors(Math.rint(1e4 * (share - least) / (1 - least)) / 1e4);
-        Mechanism symptom =
-            ImpactCommand.of(Cause.UNKNOWN, added, false, false, Duration.ZERO)
-                .at(service, service, "")
-                .sizedFor(added, Duration.ZERO);
-        Mechanism failing =
-            impact.status().map(Fact::value).map(symptom::withStatus).orElse(symptom);
-        add(failing.command(), "", at, shares.higherKey(at));
+      if (share > causedShare) {
+        add(furtherFailures(service, share, causedShare).command(), "", at, shares.higherKey(at));
       }
-      before = share;
+      previousShare = share;
     }
+  }
+
+  /** The start of the next phase without failures; null if there is none. */
+  private static @Nullable Long nextPause(NavigableMap<Long, Double> shares, long fromNanos) {
+    return shares.tailMap(fromNanos).entrySet().stream()
+        .filter(each -> each.getValue() == 0)
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Fails enough of the requests that survive the cause to reach a share, to four decimals. */
+  private Mechanism furtherFailures(String service, double share, double causedShare) {
+    Severity added =
+        new Severity.Errors(Math.rint(1e4 * (share - causedShare) / (1 - causedShare)) / 1e4);
+    Mechanism symptom =
+        ImpactCommand.of(Cause.UNKNOWN, added, false, false, Duration.ZERO)
+            .at(service, service, "")
+            .sizedFor(added, Duration.ZERO);
+    return impact.status().map(Fact::value).map(symptom::withStatus).orElse(symptom);
   }
 
   private void add(Timed fault, long impactNanos, @Nullable Long until) {

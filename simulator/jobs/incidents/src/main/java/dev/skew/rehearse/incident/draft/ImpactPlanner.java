@@ -3,6 +3,8 @@ package dev.skew.rehearse.incident.draft;
 import dev.skew.rehearse.incident.draft.RowDecision.Part;
 import dev.skew.rehearse.incident.impact.Fact;
 import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.rehearse.incident.impact.InvalidAnswerException;
+import dev.skew.rehearse.incident.impact.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,8 +92,9 @@ final class ImpactPlanner {
     }
     Optional<String> named = impact.affected().flatMap(each -> team.serviceCalled(each.value()));
     if (named.isEmpty() && impact.affected().filter(Fact::isConfirmed).isPresent()) {
-      throw new IllegalArgumentException(
-          "affected: the scenario has no service %s; its services are: %s"
+      throw new InvalidAnswerException(
+          Topic.AFFECTED,
+          "the scenario has no service %s; its services are: %s"
               .formatted(
                   impact.affected().orElseThrow().value(), String.join(", ", team.services())));
     }

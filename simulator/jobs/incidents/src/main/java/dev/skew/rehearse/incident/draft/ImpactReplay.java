@@ -56,6 +56,9 @@ record ImpactReplay(
   /** Drafted services start with v2.1.0. */
   private static final String NEXT_VERSION = "v2.2.0";
 
+  /** The bad release on a team's system, whose services can have any usual version. */
+  private static final String UNUSED_VERSION = "v99.0.0";
+
   /** The faults of the rows or the metrics are all that is replayed. */
   static ImpactReplay without(Impact impact, String service, boolean hasFault) {
     ReplayKind kind = hasFault ? ReplayKind.CAUSE : ReplayKind.NONE;
@@ -67,32 +70,43 @@ record ImpactReplay(
    * application, the ingress routes to {@code front}.
    */
   static ImpactReplay of(Impact impact, String service, String front, DraftInputs inputs) {
-    List<CauseChain.Link> links =
-        impact.chain().map(each -> each.value().links()).orElse(List.of());
-    List<Timed> chain = new ArrayList<>();
-    ReplayKind kind = ReplayKind.CAUSE;
-    if (links.isEmpty()) {
-      TeamScenario team = inputs.team();
-      Cause cause = impact.cause().map(Fact::value).orElse(Cause.UNKNOWN);
-      long start = impact.start().orElseThrow().value();
-      Duration length = Duration.ofNanos(impact.end().map(Fact::value).orElse(start) - start);
-      ImpactCommand command =
-          ImpactCommand.of(cause, size(impact), team == null, service.equals(front), length);
-      String version = team == null ? version(impact) : "v99.0.0";
-      Mechanism general = sized(command.at(service, front, version), impact, service, team);
-      chain.add(new Timed(general, general.leadUp()));
-      kind = command.kind();
+    if (impact.chain().isPresent()) {
+      return scheduled(impact, service, namedFaults(impact, service, inputs), ReplayKind.CAUSE);
     }
-    Mechanisms catalog = links.isEmpty() ? null : inputs.mechanisms(service);
-    Duration lead = Duration.ZERO;
-    for (int i = links.size() - 1; catalog != null && i >= 0; i--) {
+    TeamScenario team = inputs.team();
+    Cause cause = impact.cause().map(Fact::value).orElse(Cause.UNKNOWN);
+    long start = impact.start().orElseThrow().value();
+    Duration length = Duration.ofNanos(impact.end().map(Fact::value).orElse(start) - start);
+    ImpactCommand command =
+        ImpactCommand.of(cause, size(impact), team == null, service.equals(front), length);
+    String version = team == null ? version(impact) : UNUSED_VERSION;
+    Mechanism fault = sized(command.at(service, front, version), impact, service, team);
+    return scheduled(impact, service, List.of(new Timed(fault, fault.leadUp())), command.kind());
+  }
+
+  /**
+   * The catalog's faults for the chain that the user named, in its order. The last one gets the
+   * recorded size, and each of the others begins before its successor.
+   */
+  private static List<Timed> namedFaults(Impact impact, String service, DraftInputs inputs) {
+    List<CauseChain.Link> links = impact.chain().orElseThrow().value().links();
+    Mechanisms catalog = inputs.mechanisms(service);
+    List<Timed> chain = new ArrayList<>();
+    Duration minLead = Duration.ZERO;
+    for (int i = links.size() - 1; i >= 0; i--) {
       CauseChain.Link link = links.get(i);
       Mechanism listed = catalog.get(link.name());
-      Mechanism fault = chain.isEmpty() ? sized(listed, impact, service, inputs.team()) : listed;
-      Duration least = chain.isEmpty() ? lead : lead.plus(CHAIN_STEP);
-      lead = link.lead().orElse(Collections.max(List.of(least, fault.leadUp())));
+      Mechanism fault =
+          i == links.size() - 1 ? sized(listed, impact, service, inputs.team()) : listed;
+      Duration lead = link.lead().orElse(Collections.max(List.of(minLead, fault.leadUp())));
       chain.add(0, new Timed(link.size().map(fault::withSize).orElse(fault), lead));
+      minLead = lead.plus(CHAIN_STEP);
     }
+    return chain;
+  }
+
+  private static ImpactReplay scheduled(
+      Impact impact, String service, List<Timed> chain, ReplayKind kind) {
     List<Mechanism> causes = chain.stream().map(Timed::mechanism).toList();
     return new ImpactReplay(
         impact,

@@ -1,7 +1,9 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.rehearse.incident.impact.Ending;
+import dev.skew.rehearse.incident.impact.InvalidAnswerException;
 import dev.skew.rehearse.incident.impact.Severity;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.world.fault.Quantities;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -47,12 +49,17 @@ public record Mechanism(
 
   Mechanism withSize(String size) {
     if (size().isEmpty()) {
-      throw new IllegalArgumentException("cause: " + name + " has no size; remove size=" + size);
+      throw new InvalidAnswerException(
+          Topic.CAUSE, "" + name + " has no size; remove size=" + size);
     }
     return withCommand(SIZE.matcher(command).replaceFirst(size));
   }
 
-  /** Takes the recorded size if it is of the same kind, and the healthy time of the component. */
+  /**
+   * Gives the fault the recorded share of errors or the recorded latency, if it has such a size.
+   *
+   * @param work how long the healthy component takes for a request, which a slowdown multiplies
+   */
   Mechanism sizedFor(Severity severity, Duration work) {
     if (severity instanceof Severity.Errors errors) {
       return hasShare() ? withSize(Quantities.share(errors.share())) : this;
@@ -97,18 +104,31 @@ public record Mechanism(
 
   /** Whether a response at the affected service would end it. */
   boolean isEndedBy(Ending response, String service) {
-    // @ stands for the affected service.
-    String pattern =
-        switch (response) {
-          case ROLLBACK ->
-              "service (release|configure) --service @ |/@ .*--with \\w+-(image|probe|key|limit|request)";
-          case RESTART -> "(pause|--kind kill) --nodes @-|/@ .*--with stale-secret";
-          case SCALING -> " workload --factor ";
-          case FAILOVER -> "--nodes \\w+-0$";
-          default -> null;
-        };
-    return pattern != null
-        && Pattern.compile(pattern.replace("@", Pattern.quote(service))).matcher(command).find();
+    String quoted = Pattern.quote(service);
+    return switch (response) {
+      case ROLLBACK ->
+          isChangeOf(quoted) || isRolloutWith(quoted, "\\w+-(image|probe|key|limit|request)");
+      case RESTART -> stopsProcessOf(quoted) || isRolloutWith(quoted, "stale-secret");
+      case SCALING -> commandHas(" workload --factor ");
+      case FAILOVER -> commandHas("--nodes \\w+-0$"); // node 0 is the first primary
+      default -> false;
+    };
+  }
+
+  private boolean isChangeOf(String servicePattern) {
+    return commandHas("service (release|configure) --service " + servicePattern + " ");
+  }
+
+  private boolean isRolloutWith(String servicePattern, String defectPattern) {
+    return commandHas("/" + servicePattern + " .*--with " + defectPattern);
+  }
+
+  private boolean stopsProcessOf(String servicePattern) {
+    return commandHas("(pause|--kind kill) --nodes " + servicePattern + "-");
+  }
+
+  private boolean commandHas(String pattern) {
+    return Pattern.compile(pattern).matcher(command).find();
   }
 
   private Mechanism withCommand(String other) {

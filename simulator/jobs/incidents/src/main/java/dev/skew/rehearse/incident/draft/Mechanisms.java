@@ -1,24 +1,23 @@
 package dev.skew.rehearse.incident.draft;
 
 import dev.skew.kernel.text.Suggestions;
-import dev.skew.rehearse.incident.Passage;
 import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.impact.InvalidAnswerException;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.ApplicableFaults;
 import dev.skew.rehearse.tune.FaultUse;
 import dev.skew.rehearse.tune.PlannedFault;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,10 +26,6 @@ final class Mechanisms {
 
   /** Faults of monitoring, and those that differ from another one only in their status. */
   private static final Pattern NOT_OFFERED = Pattern.compile(" scrape |--status |fail-once");
-
-  private static final Pattern WORD = Pattern.compile("[a-z]{3,}");
-  private static final Pattern ABOUT_CAUSE = Pattern.compile("(?i)cause|trigger|summary|title|^$");
-  private static final int STEM = 5;
 
   /** Every name that is accepted. */
   private final Map<String, Mechanism> byName = new LinkedHashMap<>();
@@ -46,26 +41,7 @@ final class Mechanisms {
    * provider, a database, a cluster, and then the first service.
    */
   Mechanisms(Scenario system, String affected) {
-    List<ApplicableFault> all = ApplicableFaults.of(system).faults();
-    List<String> likely = new ArrayList<>(List.of(affected));
-    all.stream()
-        .filter(each -> each.target().kind().equals("database"))
-        .forEach(each -> likely.add(each.component()));
-    all.stream()
-        .filter(each -> each.target().isWholeRole())
-        .forEach(each -> likely.add(each.component()));
-    ToIntFunction<ApplicableFault> rank =
-        each ->
-            each.target().kind().equals("external")
-                ? 1
-                : likely.contains(each.component())
-                    ? 2 * likely.indexOf(each.component())
-                    : Integer.MAX_VALUE;
-    List<ApplicableFault> faults =
-        all.stream()
-            .sorted(Comparator.comparingInt(rank).thenComparing(each -> -each.fault().size()))
-            .toList();
-    for (ApplicableFault each : faults) {
+    for (ApplicableFault each : likeliestFirst(ApplicableFaults.of(system).faults(), affected)) {
       if (!offered.containsKey(each.kind())
           && !NOT_OFFERED.matcher(each.fault().command()).find()) {
         offered.put(each.kind(), named(each.kind(), each));
@@ -75,6 +51,46 @@ final class Mechanisms {
           .add(each.fault().family());
       Stream.of(each.kind(), each.fault().family(), each.entry().fault().name(), each.name())
           .forEach(alias -> byName.putIfAbsent(alias, named(alias, each)));
+    }
+  }
+
+  /** Orders faults by their component, and those of one component from the largest. */
+  private static List<ApplicableFault> likeliestFirst(List<ApplicableFault> all, String affected) {
+    List<String> backends =
+        Stream.concat(
+                all.stream().filter(each -> each.target().kind().equals("database")),
+                all.stream().filter(each -> each.target().isWholeRole()))
+            .map(ApplicableFault::component)
+            .toList();
+    Function<ApplicableFault, Suspect> suspect = each -> Suspect.of(each, affected, backends);
+    return all.stream()
+        .sorted(
+            Comparator.comparing(suspect)
+                .thenComparingInt(
+                    each ->
+                        suspect.apply(each) == Suspect.BACKEND
+                            ? backends.indexOf(each.component())
+                            : 0)
+                .thenComparing(each -> -each.fault().size()))
+        .toList();
+  }
+
+  /** The kinds of component in which a cause is looked for, the likeliest first. */
+  private enum Suspect {
+    AFFECTED_SERVICE,
+    PROVIDER,
+    /** A database or a cluster. */
+    BACKEND,
+    OTHER;
+
+    static Suspect of(ApplicableFault fault, String affected, List<String> backends) {
+      if (fault.target().kind().equals("external")) {
+        return PROVIDER;
+      }
+      if (fault.component().equals(affected)) {
+        return AFFECTED_SERVICE;
+      }
+      return backends.contains(fault.component()) ? BACKEND : OTHER;
     }
   }
 
@@ -93,60 +109,22 @@ final class Mechanisms {
     Mechanism found = byName.get(name);
     if (found == null) {
       String hint = Suggestions.hint(name, offered.keySet().stream().limit(200).toList());
-      throw new IllegalArgumentException(
-          "cause: no fault " + name + " applies to this system" + hint);
+      throw new InvalidAnswerException(
+          Topic.CAUSE, "no fault " + name + " applies to this system" + hint);
     }
     return found;
   }
 
-  /** By how many of their words the record has, where a word that few faults have counts more. */
+  /** The offered faults, first those whose words the record uses most. */
   List<Draft.Proposal> rankedBy(Timeline timeline) {
-    Map<String, Integer> said = new HashMap<>(); // never iterated
-    timeline
-        .rows()
-        .forEach(row -> stems(row.message()).forEach(stem -> said.merge(stem, 1, Integer::sum)));
-    for (Passage each : timeline.prose()) {
-      int weight = ABOUT_CAUSE.matcher(each.section()).find() ? 3 : 1;
-      stems(each.text()).forEach(stem -> said.merge(stem, weight, Integer::sum));
-    }
-    Map<String, Integer> faultsWith = new HashMap<>(); // never iterated
-    offered.values().stream()
-        .flatMap(Mechanisms::stems)
-        .forEach(stem -> faultsWith.merge(stem, 1, Integer::sum));
-    Map<Mechanism, Double> scores = new LinkedHashMap<>();
-    for (Mechanism each : offered.values()) {
-      double sum =
-          stems(each)
-              .mapToDouble(
-                  stem ->
-                      Math.log1p(said.getOrDefault(stem, 0))
-                          / Math.sqrt(faultsWith.getOrDefault(stem, 1))
-                          * (each.name().contains(stem) ? 3 : 1))
-              .sum();
-      scores.put(each, sum / Math.sqrt((double) stems(each).count()));
-    }
-    return scores.keySet().stream()
-        .sorted(Comparator.comparing(each -> -scores.getOrDefault(each, 0.0)))
-        .map(
-            each ->
-                new Draft.Proposal(
-                    each.name(),
-                    each.description(),
-                    each.component(),
-                    families.getOrDefault(each.name(), Set.of()).stream().skip(1).toList()))
-        .toList();
+    return new WordOverlap(timeline, List.copyOf(offered.values()))
+        .ranked().stream().map(this::proposal).toList();
   }
 
-  /** The name of a component says nothing about the kind of fault. */
-  private static Stream<String> stems(Mechanism mechanism) {
-    String text = mechanism.description() + " " + mechanism.command();
-    return stems(mechanism.name() + " " + text.replace(mechanism.component(), " ")).distinct();
-  }
-
-  private static Stream<String> stems(String text) {
-    return WORD.matcher(text.toLowerCase(Locale.ROOT))
-        .results()
-        .map(word -> word.group().replaceFirst("(?<=...)s$", ""))
-        .map(word -> word.substring(0, Math.min(STEM, word.length())));
+  private Draft.Proposal proposal(Mechanism fault) {
+    List<String> onOtherComponents =
+        families.getOrDefault(fault.name(), Set.of()).stream().skip(1).toList();
+    return new Draft.Proposal(
+        fault.name(), fault.description(), fault.component(), onOtherComponents);
   }
 }

@@ -6,7 +6,9 @@ import dev.skew.rehearse.incident.draft.Draft.Origin;
 import dev.skew.rehearse.incident.draft.SystemTerms.Setting;
 import dev.skew.rehearse.incident.impact.Cause;
 import dev.skew.rehearse.incident.impact.Impact;
+import dev.skew.rehearse.incident.impact.InvalidAnswerException;
 import dev.skew.rehearse.incident.impact.Severity;
+import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Combines a draft's inputs into a plan. */
 final class Planner {
+
+  /** Shortly before the first fault, which follows at least two healthy minutes. */
+  private static final Duration LEADER_SETUP_TIME = Duration.ofSeconds(110);
 
   private final DraftInputs inputs;
   private final List<Row> rows;
@@ -41,25 +46,43 @@ final class Planner {
 
   DraftPlan plan() {
     AlignedMetrics metrics = inputs.metrics();
-    if (inputs.impact().chain().isPresent()
-        && (metrics != null || inputs.impact().start().isEmpty())) {
-      throw new IllegalArgumentException(
-          "cause: a fault of the catalog "
-              + (metrics == null
-                  ? "needs the start of the impact; give that too"
-                  : "cannot be combined with metrics, which give the faults; import the timeline alone"));
+    if (inputs.impact().chain().isPresent()) {
+      requireChainToApply();
     }
-    DraftPlan plan = metrics == null ? fromRows() : fromMetrics(metrics);
-    int before = rejected.size();
+    // Each round but the last rejects another row, so this ends.
+    while (true) {
+      DraftPlan plan = metrics == null ? fromRows() : fromMetrics(metrics);
+      int rejectedBefore = rejected.size();
+      rejectSuggestionsForDownNodes(plan);
+      if (rejected.size() == rejectedBefore) {
+        return plan;
+      }
+    }
+  }
+
+  private void requireChainToApply() {
+    if (inputs.metrics() != null) {
+      throw new InvalidAnswerException(
+          Topic.CAUSE,
+          "a fault of the catalog cannot be combined with metrics, which give the faults; import the timeline alone");
+    }
+    if (inputs.impact().start().isEmpty()) {
+      throw new InvalidAnswerException(
+          Topic.CAUSE, "a fault of the catalog needs the start of the impact; give that too");
+    }
+  }
+
+  private void rejectSuggestionsForDownNodes(DraftPlan plan) {
     for (DraftEntry entry : plan.entries()) {
-      if (entry.row() >= 0
-          && plan.decisions().get(entry.row()).origin() == Origin.SUGGESTED
-          && plan.decisions().get(entry.row()).parts().size() == 1) {
+      if (entry.row() >= 0 && isSingleSuggestion(plan.decisions().get(entry.row()))) {
         Schedule.downTarget(entry, plan.entries())
             .ifPresent(node -> reject(entry.row(), node + " is down at that time"));
       }
     }
-    return rejected.size() == before ? plan : plan();
+  }
+
+  private static boolean isSingleSuggestion(RowDecision decision) {
+    return decision.origin() == Origin.SUGGESTED && decision.parts().size() == 1;
   }
 
   private DraftPlan fromRows() {
@@ -70,8 +93,9 @@ final class Planner {
     dropOrphanedEnds(decisions, entries);
     ImpactReplay replay = impact.replay();
     if (inputs.impact().chain().isPresent() && replay.entries().isEmpty()) {
-      throw new IllegalArgumentException(
-          "cause: the scenario has no application service; give a row the command of the fault instead");
+      throw new InvalidAnswerException(
+          Topic.CAUSE,
+          "the scenario has no application service; give a row the command of the fault instead");
     }
     entries.addAll(replay.entries());
     DraftAssumptions assumptions =
@@ -215,8 +239,7 @@ final class Planner {
             .collect(Collectors.toSet());
     decisions.replaceAll(
         decision ->
-            decision.origin() == Origin.SUGGESTED
-                    && decision.parts().size() == 1
+            isSingleSuggestion(decision)
                     && Commands.isEnd(decision.command())
                     && Collections.disjoint(ended, Commands.ended(decision.command()))
                 ? RowDecision.annotation(Suggester.NOTHING_TO_END)
@@ -230,6 +253,6 @@ final class Planner {
     }
     String command = SystemTerms.of(DraftInventory.groupOf(leader)).text(Setting.LEADER);
     String reason = "the rows call this member the leader";
-    return List.of(new DraftPlan.Setup(Duration.ofSeconds(110), command + " " + leader, reason));
+    return List.of(new DraftPlan.Setup(LEADER_SETUP_TIME, command + " " + leader, reason));
   }
 }

@@ -13,8 +13,6 @@ import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.world.fault.Quantities;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,9 +30,14 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
   /** The most runs that {@link #fit} needs. */
   public static final int MAX_RUNS = 6;
 
+  /** How long a trial runs the impact, after the fault has built up. */
   private static final Duration LENGTH = Duration.ofMinutes(6);
+
+  /** A fit does not correct a start that is this close to the recorded one. */
   private static final Duration ON_TIME = Duration.ofSeconds(20);
-  private static final double MAX_STEP = 3;
+
+  /** The error of a worse {@link Result}, which outweighs the usual errors of size and time. */
+  private static final int RESULT_WEIGHT = 100;
 
   /** From the best. */
   private static final List<Result> ORDER =
@@ -48,9 +51,28 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
    */
   public record Trial(String cause, String description, String result, String summary) {}
 
-  /** A run, with how late its impact began and how many times too small it was. */
-  private record Run(
-      Trial trial, Mechanism fault, Result result, Duration late, double shortfall) {}
+  /** Why a cause is run. */
+  private enum Purpose {
+    /** The start of the impact is not judged, since a fit would correct it. */
+    RANKING,
+    FITTING
+  }
+
+  /**
+   * A finished trial.
+   *
+   * @param late how long after the recorded start its impact began
+   * @param shortfall the recorded size divided by the simulated one; 1 if they agree
+   */
+  private record Run(Trial trial, Mechanism fault, Result result, Duration late, double shortfall) {
+
+    /** A minute of delay counts as much as a size that is wrong by a factor of e. */
+    double error() {
+      return ORDER.indexOf(result) * RESULT_WEIGHT
+          + Math.abs(Math.log(shortfall))
+          + late.abs().toSeconds() / 60.0;
+    }
+  }
 
   /** Tries the causes that the text suggests. Those that reproduce the symptom come first. */
   public List<Trial> rank() {
@@ -59,7 +81,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
         .map(each -> CauseChain.parse(each.name()).orElseThrow())
         // Without its lead-up, a slow cause has the same effect within minutes.
         .map(chain -> chain.withLast(Optional.of(Duration.ZERO), Optional.empty()))
-        .flatMap(chain -> tried(chain, true).stream())
+        .flatMap(chain -> tried(chain, Purpose.RANKING).stream())
         .sorted(Comparator.comparing(each -> ORDER.indexOf(each.result)))
         .map(Run::trial)
         .toList();
@@ -71,57 +93,46 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
   public Trial fit() {
     CauseChain given = draft.impact().chain().orElseThrow().value();
     CauseChain chain = given;
-    Run run = run(chain, drafts(chain), false);
+    Run run = run(chain, drafts(chain), Purpose.FITTING);
     Run best = run;
-    double low = 0;
-    double high = Double.POSITIVE_INFINITY;
+    SizeSearch sizes = new SizeSearch();
     for (int i = 1; i < MAX_RUNS; i++) {
-      Optional<Duration> lead = chain.last().lead();
-      if (given.last().lead().isEmpty() && run.late.abs().compareTo(ON_TIME) > 0) {
-        Duration moved = lead.orElse(run.fault.leadUp()).plus(run.late);
-        lead = Optional.of(Duration.ofSeconds(Math.max(0, moved.toSeconds())));
-      }
+      Optional<Duration> lead =
+          given.last().lead().isPresent() ? given.last().lead() : correctedLead(chain.last(), run);
       Optional<String> size = chain.last().size();
-      if (given.last().size().isEmpty() && run.shortfall != 1 && run.fault.size().isPresent()) {
-        String unit = run.fault.size().get().replaceAll("[\\d.]", "");
-        double now = Double.parseDouble(run.fault.size().get().replace(unit, ""));
-        low = run.shortfall > 1 ? now : low;
-        high = run.shortfall < 1 ? now : high;
-        double step = Math.max(1 / MAX_STEP, Math.min(MAX_STEP, run.shortfall));
-        double next = low > 0 && Double.isFinite(high) ? Math.sqrt(low * high) : now * step;
-        next = unit.equals("%") ? Math.min(100, next) : Math.max(1, next);
-        size =
-            next == now
-                ? size
-                : Optional.of(new BigDecimal(next, new MathContext(3)).toPlainString() + unit);
+      if (given.last().size().isEmpty() && run.fault.size().isPresent()) {
+        size = sizes.next(run.fault.size().get(), run.shortfall).or(chain.last()::size);
       }
       CauseChain next = chain.withLast(lead, size);
-      Optional<Run> another = next.equals(chain) ? Optional.empty() : tried(next, false);
+      Optional<Run> another = next.equals(chain) ? Optional.empty() : tried(next, Purpose.FITTING);
       if (another.isEmpty()) {
         break;
       }
       chain = next;
       run = another.get();
-      best = error(run) < error(best) ? run : best;
+      best = run.error() < best.error() ? run : best;
     }
     return best.trial;
   }
 
+  /** Starts the fault earlier by as much as its impact came too late. */
+  private static Optional<Duration> correctedLead(CauseChain.Link tried, Run run) {
+    if (run.late.abs().compareTo(ON_TIME) <= 0) {
+      return tried.lead();
+    }
+    Duration moved = tried.lead().orElse(run.fault.leadUp()).plus(run.late);
+    return Optional.of(Duration.ofSeconds(Math.max(0, moved.toSeconds())));
+  }
+
   /** Empty if the scenario cannot run a cause or a size that the user did not give. */
-  private Optional<Run> tried(CauseChain chain, boolean isRough) {
+  private Optional<Run> tried(CauseChain chain, Purpose purpose) {
     Drafts drafts;
     try {
       drafts = drafts(chain);
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
-    return Optional.of(run(chain, drafts, isRough));
-  }
-
-  private static double error(Run run) {
-    return ORDER.indexOf(run.result) * 100
-        + Math.abs(Math.log(run.shortfall))
-        + run.late.abs().toSeconds() / 60.0;
+    return Optional.of(run(chain, drafts, purpose));
   }
 
   /** The incident with a cause, and the first minutes of it, which a trial runs. */
@@ -133,8 +144,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
     return new Drafts(whole, whole.withAnswers(firstMinutes(length)));
   }
 
-  /** A rough run is not judged by its start, since a fit would correct that. */
-  private Run run(CauseChain chain, Drafts drafts, boolean isRough) {
+  private Run run(CauseChain chain, Drafts drafts, Purpose purpose) {
     Draft whole = drafts.whole();
     Draft trial = drafts.trial();
     Mechanism fault = whole.mechanism().orElseThrow();
@@ -144,27 +154,40 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
     runner.run(RunRequest.of(trial.scenario().withoutMeasuredExpectations(), seed), recorder);
     ReplayCheck check = ReplayCheck.of(recorder, true, nanos -> "");
     Optional<Observed> seen = recorder.observed();
-    boolean hasSize = !differs(check, "size");
-    Result result =
-        isRough && check.result() == Result.DIFFERS && hasSize && !differs(check, "end")
-            ? Result.MATCHES
-            : check.result();
-    if (result == Result.MATCHES && record.failedShare().isEmpty() && record.latency().isEmpty()) {
-      result = Result.UNCHECKED;
-    }
-    String summary =
-        seen.isEmpty() ? "Users are not affected." : "In a trial, " + describe(seen.get()) + ".";
     Optional<String> conflict = whole.conflict();
-    result = conflict.isPresent() && seen.isPresent() ? Result.DIFFERS : result;
-    boolean isDifferent = check.result() == Result.DIFFERS && result == Result.DIFFERS;
-    summary = (isDifferent ? check.summary() : summary) + conflict.map(" "::concat).orElse("");
-    String cause = isRough ? chain.last().name() : chain.toString();
+    Result result =
+        conflict.isPresent() && seen.isPresent() ? Result.DIFFERS : judge(check, record, purpose);
+    String summary = summary(check, result, seen) + conflict.map(" "::concat).orElse("");
+    String cause = purpose == Purpose.RANKING ? chain.last().name() : chain.toString();
     return new Run(
         new Trial(cause, fault.description(), result.label(), summary),
         fault,
         result,
         Duration.ofNanos(seen.map(each -> each.startNanos() - record.startNanos()).orElse(0L)),
-        seen.map(each -> hasSize ? 1 : shortfall(record, each)).orElse(MAX_STEP));
+        seen.map(each -> differs(check, "size") ? shortfall(record, each) : 1)
+            .orElse(SizeSearch.MAX_STEP));
+  }
+
+  /** Any harmful fault has the recorded times, so a match also needs a recorded size. */
+  private static Result judge(ReplayCheck check, RecordedImpact record, Purpose purpose) {
+    boolean differsOnlyInStart =
+        check.result() == Result.DIFFERS && !differs(check, "size") && !differs(check, "end");
+    boolean matches =
+        check.result() == Result.MATCHES || (purpose == Purpose.RANKING && differsOnlyInStart);
+    if (!matches) {
+      return check.result();
+    }
+    return record.failedShare().isPresent() || record.latency().isPresent()
+        ? Result.MATCHES
+        : Result.UNCHECKED;
+  }
+
+  private static String summary(ReplayCheck check, Result result, Optional<Observed> seen) {
+    if (check.result() == Result.DIFFERS && result == Result.DIFFERS) {
+      return check.summary();
+    }
+    return seen.map(each -> "In a trial, " + describe(each) + ".")
+        .orElse("Users are not affected.");
   }
 
   private static boolean differs(ReplayCheck check, String aspect) {
@@ -191,7 +214,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
       return record.failedShare().getAsDouble() / Math.max(0.001, seen.failedShare());
     }
     return seen.medianNanos().isEmpty()
-        ? 1 / MAX_STEP
+        ? 1 / SizeSearch.MAX_STEP
         : (double) record.latency().orElseThrow().toNanos() / seen.medianNanos().getAsLong();
   }
 

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.incident.impact;
 
+import dev.skew.kernel.Checks;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public record CauseChain(List<Link> links) {
    * One fault.
    *
    * @param lead how long before the impact it begins; empty to let Skew choose
-   * @param size the value of its share, factor or duration; the same
+   * @param size the value of its share, factor or duration; empty to let Skew choose
    */
   public record Link(String name, Optional<Duration> lead, Optional<String> size) {
     @Override
@@ -33,6 +34,7 @@ public record CauseChain(List<Link> links) {
   }
 
   public CauseChain {
+    Checks.check(!links.isEmpty(), "a chain has a fault");
     links = List.copyOf(links);
   }
 

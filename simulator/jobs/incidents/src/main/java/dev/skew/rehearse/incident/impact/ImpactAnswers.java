@@ -67,7 +67,7 @@ public final class ImpactAnswers {
     } else if (misfit.isPresent() && !answers.containsKey(Topic.START)) {
       start = Optional.empty();
     } else if (misfit.isPresent()) {
-      throw new IllegalArgumentException(Topic.END.label() + ": " + misfit.get());
+      throw new InvalidAnswerException(Topic.END, misfit.get());
     }
     String cause = answers.get(Topic.CAUSE);
     boolean isKind = cause == null || keyword(cause.strip(), Cause.values()).isPresent();
@@ -103,12 +103,13 @@ public final class ImpactAnswers {
                 ? read.chain().filter(any -> cause == null)
                 : answer(Topic.CAUSE, read.chain(), CauseChain::parse));
     if (answered
-        .phases()
-        .filter(it -> it.isConfirmed() && !it.value().shares().isEmpty())
-        .isPresent()) {
-      require(
-          !answered.shares().isEmpty(),
-          "phases: need an impact of failed requests with a start and an end, and a time between them");
+            .phases()
+            .filter(it -> it.isConfirmed() && !it.value().shares().isEmpty())
+            .isPresent()
+        && answered.shares().isEmpty()) {
+      throw new InvalidAnswerException(
+          Topic.PHASES,
+          "need an impact of failed requests with a start and an end, and a time between them");
     }
     return answered;
   }
@@ -157,7 +158,7 @@ public final class ImpactAnswers {
           Fact.given(
               value, read.filter(fact -> fact.value().equals(value)).map(Fact::row).orElse(-1)));
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(topic.label() + ": " + e.getMessage(), e);
+      throw new InvalidAnswerException(topic, String.valueOf(e.getMessage()));
     }
   }
 

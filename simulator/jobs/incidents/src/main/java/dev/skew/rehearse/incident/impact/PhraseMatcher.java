@@ -21,7 +21,16 @@ import java.util.stream.Stream;
 public final class PhraseMatcher<T> {
 
   private static final int KEY_LENGTH = 3;
+
+  /** Alone, it matches any word. Before an element, it marks the value of the phrase. */
   private static final String ANY = "@";
+
+  /** Skips as many words as the caller of {@link #find} allows, or fewer. */
+  private static final String GAP = "~";
+
+  // These match the two ends of the text, and consume no word.
+  private static final String START = "START";
+  private static final String END = "END";
 
   /** A word, which a phrase can name by its text or by its type. */
   public interface Token {
@@ -42,6 +51,7 @@ public final class PhraseMatcher<T> {
 
   private record Phrase<T>(T meaning, List<Element> elements) {}
 
+  /** One position of a phrase, with the words and the beginnings of words that it accepts. */
   private record Element(
       Set<String> words, List<String> prefixes, boolean isOptional, boolean isValue) {
 
@@ -74,7 +84,7 @@ public final class PhraseMatcher<T> {
     for (Element element : phrase.elements()) {
       Stream.concat(element.words().stream(), element.prefixes().stream())
           .forEach(word -> keys.add(key(word)));
-      if (!element.isOptional() && !element.words().contains("START")) {
+      if (!element.isOptional() && !element.words().contains(START)) {
         break;
       }
     }
@@ -112,6 +122,7 @@ public final class PhraseMatcher<T> {
     return new Search(tokens, gap).all();
   }
 
+  /** Matches phrases in one text by backtracking. Only a match that succeeds sets its positions. */
   private final class Search {
     private final List<? extends Token> tokens;
     private final IntUnaryOperator gap;
@@ -144,12 +155,12 @@ public final class PhraseMatcher<T> {
         return true;
       }
       Element element = elements.get(index);
-      if (element.words().contains("~")) {
+      if (element.words().contains(GAP)) {
         return IntStream.rangeClosed(position, position + gap.applyAsInt(position))
             .anyMatch(next -> matches(elements, index + 1, next));
       }
-      if ((position == 0 && element.words().contains("START"))
-          || (position == tokens.size() && element.words().contains("END"))) {
+      if ((position == 0 && element.words().contains(START))
+          || (position == tokens.size() && element.words().contains(END))) {
         return matches(elements, index + 1, position);
       }
       if (position < tokens.size()
