@@ -142,7 +142,7 @@ function Header({ incident }: { incident: Incident }) {
       {!incident.builtIn && !hasDrill && incident.replay !== "none" && (
         <Notes
           title="No drill, because it would reward an ineffective response. Name another cause."
-          lines={incident.assumptions.filter((line) => line.includes("did not help"))}
+          lines={incident.conflicts}
         />
       )}
       <Failure problem={scenario.error ?? start.error ?? report.error} />

@@ -2285,7 +2285,7 @@ paths:
       description: |
         Reads timelines and metrics, finds the facts of the impact, drafts a scenario and stores the incident.
         A timeline can be a Slack export's ZIP file, and a CSV file of metrics among the timelines is read as metrics.
-        The body can be ten times `skew.limits.body`. The server fetches no URL.
+        The body can be ten times `skew.limits.body`. The server fetches no URL that a request names.
       security: [{ server: [] }]
       requestBody:
         content:
@@ -2307,6 +2307,10 @@ paths:
                 zone: { type: string, description: "The time zone of times that have none, as `--zone`." }
                 date: { type: string, description: "The date of rows that have none, as `--date`. Format: 2024-03-05." }
                 select: { type: string, description: The incident to take from files that have several. }
+                metricsSource: { type: string, description: "The name of a source in `skew.history-sources`, instead of files of metrics. Its samples are read once, and stored with the incident." }
+                from: { type: string, description: "The start of the metrics, as `--from`. For a source, it defaults to 15 minutes before the timeline." }
+                to: { type: string, description: "The end of the metrics, as `--to`." }
+                match: { type: array, items: { type: string }, description: "Each is `LABEL=REGEX`, and ignores the series that have this label with another value." }
             examples:
               usual:
                 summary: A pasted postmortem
@@ -2806,6 +2810,102 @@ paths:
       security: [{ server: [] }]
       responses:
         "204": { description: It is deleted. }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/incidents/{incident}/import:
+    parameters: [{ $ref: "#/components/parameters/incident" }]
+    post:
+      tags: [Incidents]
+      operationId: startIncidentImport
+      summary: Run `skew import` on an incident
+      description: |
+        Drafts and fits a scenario from the incident's files and edits, or compares the timeline with `scenario`. Then it runs the analyses that you ask for.
+        The result is the JSON of `skew import`. It runs in the background, replaces the previous result, and does not change the incident.
+      security: [{ server: [] }]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                scenario: { type: [string, object], description: "The name or the contents of a scenario, such as an edited draft. The incident must have no metrics." }
+                model: { type: integer, description: The model version of `scenario`. }
+                begins: { type: string, description: "The virtual time at which the incident starts in `scenario`, such as 30s." }
+                causes: { type: boolean, description: "List the causes of a draft, and try the likeliest." }
+                fitRuns: { type: integer, minimum: 1, maximum: 1000, description: "The most simulations that fit a draft to its metrics; 12 by default, and 1 only compares." }
+                sooner: { type: string, description: "Move the operator actions of the draft earlier, such as by 10m. Such a draft cannot be analyzed." }
+                replay: { type: boolean, description: "Chart the replay beside the record, as `--report` does." }
+                shift: { type: string, description: "Compare with a response that comes this much sooner, such as 10m; -5m is later. Excludes `items`." }
+                move: { type: array, items: { type: string }, description: IDs of the changes that `shift` moves. Defaults to the response. }
+                items: { type: array, maxItems: 5, items: { type: string }, description: "Action items, as `--what-if`." }
+                saveCheck: { type: boolean, description: Return a regression check with all `items`. }
+                suggestItems: { type: boolean, description: List action items that fit the affected service. }
+                checkRules: { type: boolean, description: Check whether `rules` would have paged sooner. }
+                firstPage: { type: string, description: "The row of the recorded page, such as `row-3`, or `none` for the built-in rules. Defaults to the first page in the timeline." }
+                rules: { $ref: "#/components/schemas/Rules" }
+                routing: { type: string, description: An Alertmanager configuration. }
+                profile: { type: string, description: The name or the contents of a monitoring profile. }
+                seed: { type: integer, default: 1 }
+            examples:
+              usual:
+                summary: The draft and its replay
+                value: { replay: true }
+      responses:
+        "201":
+          description: It has started.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/IncidentImport" }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooMany" }
+    get:
+      tags: [Incidents]
+      operationId: getIncidentImport
+      summary: Get the latest import result
+      security: [{ server: [] }]
+      responses:
+        "200":
+          description: Its state, and its result once it is done.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/IncidentImport" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+    delete:
+      tags: [Incidents]
+      operationId: deleteIncidentImport
+      summary: Stop or delete the import result
+      security: [{ server: [] }]
+      responses:
+        "204": { description: It is deleted. }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/incidents/{incident}/timeline:
+    parameters: [{ $ref: "#/components/parameters/incident" }]
+    get:
+      tags: [Incidents]
+      operationId: getIncidentTimeline
+      summary: Get the merged timeline of an incident
+      security: [{ server: [] }]
+      responses:
+        "200":
+          description: Its rows, as `skew import --format json` prints them.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [rows]
+                properties:
+                  rows: { type: array, items: { type: object } }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -4240,7 +4340,7 @@ components:
               summary: { type: string }
     Incident:
       type: object
-      required: [id, name, revision, builtIn, description, start, duration, compressed, nodes, events, firstPage, changes, facts, replay, impact, contradictions, assumptions, teamScenario, findings, ranking, notices, warnings, scenario, drill]
+      required: [id, name, revision, builtIn, description, start, duration, compressed, nodes, events, firstPage, changes, facts, replay, impact, contradictions, assumptions, teamScenario, findings, ranking, notices, warnings, scenario, drill, conflicts]
       properties:
         id: { type: string }
         name: { type: string }
@@ -4310,7 +4410,7 @@ components:
               description: { type: string, description: "At the size that the catalog gives it." }
               component: { type: string }
               others: { type: array, items: { type: string }, description: "Its names on other components." }
-        replay: { enum: [cause, symptom, none], description: "What is replayed: a fault that the record names, only what users saw, or no fault." }
+        replay: { enum: [cause, symptom, none, unknown], description: "What is replayed: a fault that the record names, only what users saw, or no fault. It is unknown only in the result of `/import` with a `scenario` that does not say." }
         impact:
           type: [object, "null"]
           description: What the replay must reproduce; null if its start is unknown.
@@ -4354,6 +4454,7 @@ components:
         warnings: { type: array, items: { type: string } }
         scenario: { type: string, description: "The scenario file." }
         drill: { type: string, description: "The scenario file of a drill, or empty without a fault. `GET /api/incidents/{incident}/drill` adds the check to its debrief." }
+        conflicts: { type: array, items: { type: string }, description: "Responses that did not help according to the record, but would end the replayed cause. With any, there is no drill." }
     IncidentAnswers:
       type: object
       description: By topic, in the `form` of the fact. Null restores what the files say.
@@ -4529,6 +4630,48 @@ components:
                   notable: { type: boolean, description: "It differs by at least 10%." }
             curves: { type: array, items: { $ref: "#/components/schemas/IncidentCurve" } }
             warnings: { type: array, items: { type: string } }
+    IncidentImport:
+      type: object
+      required: [state, percent, outdated, error, result]
+      properties:
+        state: { enum: [none, running, done, failed] }
+        percent: { type: integer }
+        outdated: { type: boolean, description: "The incident has changed since." }
+        error: { type: string, description: "Empty unless it failed." }
+        result:
+          type: [object, "null"]
+          description: |
+            A draft has the fields from `steps` to `metrics`, and a comparison those from `scenario` to `moments`.
+            `incident` is missing only from a comparison without analyses. It is not stored, so its `id` is empty unless it is built in.
+          properties:
+            steps: { type: array, items: { type: object }, description: The rows that have a command. }
+            replay: { enum: [cause, symptom, none] }
+            impactCommand: { type: string }
+            facts: { type: array, items: { type: object } }
+            questions: { type: array, items: { type: string }, description: The options of `skew import` that give the open facts. }
+            trials: { type: array, items: { type: object }, description: The causes that were simulated. }
+            causes: { type: array, items: { type: object }, description: Other possible causes. }
+            contradictions: { type: array, items: { type: string } }
+            metrics: { type: object, description: "What the metrics show, and how well the fit reproduces each series." }
+            scenario: { type: string, description: Its name. }
+            seed: { type: integer }
+            traceHash: { type: string }
+            warnings: { type: array, items: { type: string }, description: Where sampled traffic may mislead. }
+            caveats: { type: array, items: { type: string }, description: "What was not checked or tested, and pages that were not delivered." }
+            check: { type: [object, "null"], description: How the run compares with the record. }
+            moments: { type: array, items: { type: object }, description: "The rows and the events of the run, in time order." }
+            assumptions: { type: array, items: { type: string } }
+            outcomes: { type: array, items: { $ref: "#/components/schemas/IncidentOutcome" } }
+            incident: { $ref: "#/components/schemas/Incident" }
+            analyses:
+              type: object
+              description: Those that were asked for.
+              properties:
+                replay: { type: object, description: As the result of `/replay`. }
+                whatIf: { type: object, description: As the result of `/what-if`. }
+                rules: { type: object, description: As the result of `/rules`. }
+                regressionCheck: { type: string, description: A scenario file for `skew run`. }
+                suggestedItems: { type: array, items: { type: string } }
     IncidentOutcome:
       type: object
       required: [item, effect, verdict, summary, requests, pageDelay]

@@ -146,7 +146,7 @@ public final class HttpServer {
                 new RunbookEndpoints(sandboxes).all(),
                 new ShellEndpoints(pacer, drill, sql, probe).all(streams),
                 new HistoryEndpoints(sandboxes, factory, runner, version, blocking).all(),
-                new IncidentEndpoints(system, jobs, database, factory, blocking).all(),
+                new IncidentEndpoints(system, jobs, database, scenarios, factory, blocking).all(),
                 new TeamEndpoints(archiver.team(), scenarios).all(),
                 new ForkEndpoints(sandboxes, factory, runner, blocking).all(),
                 drill.all(pacer))

@@ -5,6 +5,16 @@ import static org.apache.pekko.http.javadsl.model.StatusCodes.OK;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
+import dev.skew.incidents.IncidentRequest;
+import dev.skew.incidents.analysis.PageReference;
+import dev.skew.incidents.analysis.Questions;
+import dev.skew.incidents.analysis.Shift;
+import dev.skew.incidents.analysis.TeamMonitoring;
+import dev.skew.incidents.source.NamedFile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.serve.history.HistorySources;
 import dev.skew.serve.http.routing.Bodies;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.Endpoint;
@@ -12,6 +22,7 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.scenario.MonitoringRequest;
+import dev.skew.serve.http.scenario.RuleField;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.incident.AnalysisKind;
 import dev.skew.serve.incident.IncidentException;
@@ -20,6 +31,8 @@ import dev.skew.serve.incident.Incidents;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.journal.Database;
 import dev.skew.serve.sandbox.BudgetedRunner;
+import dev.skew.serve.sandbox.HistoryMemory;
+import dev.skew.serve.sandbox.MonitoringSetup;
 import dev.skew.world.fault.Quantities;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -28,10 +41,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -51,13 +66,15 @@ final class IncidentEndpoints {
 
   private final Incidents incidents;
   private final SandboxFactory factory;
+  private final ScenarioDirectory scenarios;
+  private final HistorySources sources;
   private final Executor blocking;
 
   record DecisionsRequest(@Nullable List<Incidents.@Nullable Decision> decisions) {}
 
   record AnswersRequest(@Nullable Map<String, @Nullable String> answers) {}
 
-  record ScenarioRequest(IncidentSource.@Nullable File scenario) {}
+  record ScenarioRequest(@Nullable NamedFile scenario) {}
 
   record SeedRequest(@Nullable Long seed) {}
 
@@ -83,6 +100,7 @@ final class IncidentEndpoints {
       ActorSystem<?> system,
       Jobs jobs,
       Database database,
+      ScenarioDirectory scenarios,
       SandboxFactory factory,
       Executor blocking) {
     Config limits = system.settings().config().getConfig("skew.limits");
@@ -96,6 +114,8 @@ final class IncidentEndpoints {
                 factory.read(new ScenarioDirectory.ScenarioSource(ScenarioDirectory.INLINE, text)),
             factory::exceededLimit);
     this.factory = factory;
+    this.scenarios = scenarios;
+    this.sources = HistorySources.of(system.settings().config().getConfig("skew"));
     this.blocking = blocking;
   }
 
@@ -115,11 +135,7 @@ final class IncidentEndpoints {
             OK,
             (id, it) -> incidents.replayOn(id, it.scenario())),
         Access.SERVER.get(INCIDENT + "/drill", call -> ok(() -> incidents.drill(id(call)))),
-        post(
-            "replay",
-            SeedRequest.class,
-            CREATED,
-            (id, it) -> incidents.replay(id, seed(it.seed()))),
+        post("replay", SeedRequest.class, CREATED, this::replay),
         post("fit", SeedRequest.class, CREATED, (id, it) -> incidents.fit(id, seed(it.seed()))),
         post(
             "causes",
@@ -127,8 +143,11 @@ final class IncidentEndpoints {
             CREATED,
             (id, it) -> incidents.tryCauses(id, it.cause(), seed(it.seed()))),
         post("what-if", WhatIfRequest.class, CREATED, this::whatIf),
-        Access.SERVER.get(INCIDENT + "/action-items", call -> ok(() -> suggest(id(call)))),
+        Access.SERVER.get(
+            INCIDENT + "/action-items", call -> ok(() -> incidents.suggestItems(id(call)))),
         post("rules", RulesRequest.class, CREATED, this::checkRules),
+        post("import", IncidentImportBody.class, CREATED, this::runImport),
+        Access.SERVER.get(INCIDENT + "/timeline", call -> ok(() -> incidents.timeline(id(call)))),
         Access.SERVER.get(INCIDENT + "/report", this::report));
     for (AnalysisKind kind : AnalysisKind.values()) {
       String path = INCIDENT + "/" + kind.label();
@@ -155,7 +174,11 @@ final class IncidentEndpoints {
 
   private HttpResponse create(String body) {
     byte[] bytes = (body.isEmpty() ? "{}" : body).getBytes(StandardCharsets.UTF_8);
-    Incidents.Created created = incidents.create(Bodies.read(bytes, IncidentSource.class));
+    IncidentSource source = Bodies.read(bytes, IncidentSource.class);
+    Incidents.Created created;
+    try (HistoryMemory memory = new HistoryMemory(factory.budget())) {
+      created = incidents.create(source.downloaded(sources, memory.limit()));
+    }
     return json(CREATED, created.document())
         .addHeader(Location.create(INCIDENTS + "/" + created.id()));
   }
@@ -172,35 +195,87 @@ final class IncidentEndpoints {
         id, HttpProblem.required(request.answers(), "answers", "an object with a value by topic"));
   }
 
+  private String replay(String id, SeedRequest request) {
+    return incidents.ask(
+        id, AnalysisKind.REPLAY, Questions.REPLAY, TeamMonitoring::builtIn, seed(request.seed()));
+  }
+
   private String whatIf(String id, WhatIfRequest request) {
     var given = new MonitoringRequest(request.rules(), request.routing(), request.profile());
-    if (request.items() == null
+    List<String> items = request.items();
+    long seed = seed(request.seed());
+    if (items == null
         ? !given.equals(BUILT_IN)
         : request.sooner() != null || request.changes() != null) {
       throw HttpProblem.badRequest("give either sooner and changes, or items and their rules");
-    } else if (request.items() != null) {
-      return incidents.whatIf(id, request.items(), rules(given), seed(request.seed()));
+    }
+    if (items != null) {
+      return incidents.ask(
+          id, AnalysisKind.WHAT_IF, Questions.ofItems(items), monitoring(given), seed);
     }
     String text = HttpProblem.required(request.sooner(), "sooner", "a duration such as 10m or -5m");
     Duration sooner = HttpProblem.parse("sooner", () -> Quantities.signedDuration(text));
-    return incidents.whatIf(id, sooner, request.changes(), seed(request.seed()));
+    Shift shift = new Shift(sooner, Optional.ofNullable(request.changes()));
+    return incidents.ask(
+        id, AnalysisKind.WHAT_IF, Questions.of(shift), TeamMonitoring::builtIn, seed);
   }
 
   private String checkRules(String id, RulesRequest request) {
-    MonitoringRequest given =
-        new MonitoringRequest(request.rules(), request.routing(), request.profile());
+    var given = new MonitoringRequest(request.rules(), request.routing(), request.profile());
     given.requireRules();
-    return incidents.checkRules(id, rules(given), request.firstPage(), seed(request.seed()));
+    Integer row = request.firstPage();
+    PageReference page =
+        row == null ? new PageReference.BuiltInRules() : new PageReference.InRow(row);
+    return incidents.ask(
+        id, AnalysisKind.RULES, Questions.ofRules(page), monitoring(given), seed(request.seed()));
   }
 
-  private String suggest(String id) {
-    return incidents.suggestItems(id, rules(BUILT_IN));
+  private String runImport(String id, IncidentImportBody body) {
+    Questions questions = body.questions();
+    long seed = seed(body.seed());
+    var given = new MonitoringRequest(body.rules(), body.routing(), body.profile());
+    if (body.hasScenario()) {
+      var source = scenarios.resolve(body.scenario()).withModel(body.model());
+      RunRequest run = RunRequest.of(factory.read(source), seed);
+      var monitoring = monitoring(scenarios.monitoring(source, given));
+      return incidents.runImport(
+          id,
+          records ->
+              new IncidentRequest(
+                  body.onRun(records, run, source.text()), questions, monitoring, seed));
+    }
+    if (!questions.usesMonitoring() && !given.equals(BUILT_IN)) {
+      throw HttpProblem.badRequest(
+          "rules, routing and profile require scenario, checkRules, items or saveCheck");
+    }
+    var monitoring = monitoringOfDraft(given);
+    return incidents.runImport(
+        id, records -> new IncidentRequest(body.toDraft(records), questions, monitoring, seed));
   }
 
-  private Incidents.Rules rules(MonitoringRequest given) {
-    return new Incidents.Rules(
-        scenario -> given.readProfile().map(scenario::withMonitoring).orElse(scenario),
-        scenario -> factory.monitoring(given, scenario));
+  private Function<Scenario, TeamMonitoring> monitoring(MonitoringRequest given) {
+    return incident -> {
+      Scenario scenario = given.readProfile().map(incident::withMonitoring).orElse(incident);
+      MonitoringSetup setup = factory.monitoring(given, scenario);
+      var origin =
+          TeamMonitoring.Origin.of(!RuleField.isAbsent(given.rules()), given.routing() != null);
+      return new TeamMonitoring(scenario, setup.alerting(), origin, setup.notes().notes());
+    };
+  }
+
+  /**
+   * The files are read for a draft after its fit, when the response has been sent. Their syntax is
+   * therefore checked now, and a later problem fails the analysis.
+   */
+  private Function<Scenario, TeamMonitoring> monitoringOfDraft(MonitoringRequest given) {
+    given.read(given.referenceScenario());
+    return draft -> {
+      try {
+        return monitoring(given).apply(draft);
+      } catch (HttpProblem e) {
+        throw new BadInputException(String.valueOf(e.getMessage()));
+      }
+    };
   }
 
   private CompletionStage<HttpResponse> report(Call call) {
@@ -233,6 +308,8 @@ final class IncidentEndpoints {
             return work.get();
           } catch (IncidentException e) {
             throw problem(e);
+          } catch (BadInputException e) {
+            throw HttpProblem.badRequest(e);
           }
         },
         blocking);
@@ -261,6 +338,6 @@ final class IncidentEndpoints {
   }
 
   private static long seed(@Nullable Long given) {
-    return Objects.requireNonNullElse(given, 1L);
+    return Objects.requireNonNullElse(given, IncidentRequest.DEFAULT_SEED);
   }
 }

@@ -8,5 +8,7 @@ public enum AnalysisKind implements Keyword {
   WHAT_IF,
   RULES,
   FIT,
-  CAUSES
+  CAUSES,
+  /** All that {@code skew import} reports, which leaves the stored incident as it is. */
+  IMPORT
 }

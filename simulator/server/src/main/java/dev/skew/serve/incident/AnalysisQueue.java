@@ -1,11 +1,14 @@
 package dev.skew.serve.incident;
 
+import dev.skew.incidents.analysis.Work;
+import dev.skew.incidents.document.Documents;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.incident.IncidentException.Kind;
 import dev.skew.serve.incident.IncidentStore.Analysis;
 import dev.skew.serve.job.Jobs;
@@ -21,7 +24,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
 
 /**
  * Runs analyses in the background, with limits on their number, time and memory. Progress and
@@ -41,14 +43,6 @@ final class AnalysisQueue {
   private final Set<Job> active = ConcurrentHashMap.newKeySet();
   private final Semaphore slots = new Semaphore(MAX_JOBS);
 
-  /**
-   * An analysis that is ready to run.
-   *
-   * @param runs how many simulations it takes
-   * @param compute returns the result document
-   */
-  record Work(int runs, Function<SimulationRunner, Object> compute) {}
-
   private record Result(String state, String body) {}
 
   AnalysisQueue(Jobs jobs, IncidentStore store, BudgetedRunner runner, Duration timeLimit) {
@@ -60,7 +54,7 @@ final class AnalysisQueue {
     jobs.onShutdown("stop-incident-analyses", () -> active.forEach(Job::interrupt));
   }
 
-  void submit(String incident, int revision, AnalysisKind kind, Work work) {
+  void submit(String incident, int revision, AnalysisKind kind, Work<?> work) {
     if (!slots.tryAcquire()) {
       throw new IncidentException(
           Kind.BUSY, MAX_JOBS + " incident analyses are running or queued; try again later");
@@ -108,14 +102,14 @@ final class AnalysisQueue {
   private final class Job extends Task<Result> implements SimulationRunner, RunListener {
 
     private final String id;
-    private final Work work;
+    private final Work<?> work;
     private volatile int percent;
     private volatile boolean isStopped;
     private long deadlineNanos;
     private int finishedRuns;
     private double endNanos;
 
-    Job(String id, Work work) {
+    Job(String id, Work<?> work) {
       super("incident analysis " + id, "skew.incident-dispatcher");
       this.id = id;
       this.work = work;
@@ -128,8 +122,11 @@ final class AnalysisQueue {
         finish(
             isStopped
                 ? new Result(IncidentStore.FAILED, INTERRUPTED)
-                : new Result(IncidentStore.DONE, Documents.write(work.compute().apply(this))));
-      } catch (IncidentException | SandboxException | JournalUnavailableException e) {
+                : new Result(IncidentStore.DONE, Documents.write(work.run(this))));
+      } catch (IncidentException
+          | BadInputException
+          | SandboxException
+          | JournalUnavailableException e) {
         fail(String.valueOf(e.getMessage()));
       }
     }

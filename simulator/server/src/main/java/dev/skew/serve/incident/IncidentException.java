@@ -27,10 +27,6 @@ public final class IncidentException extends RuntimeException {
     this.problems = problems.stream().map(Object::toString).toList();
   }
 
-  static IncidentException invalid(String message) {
-    return new IncidentException(Kind.INVALID, message);
-  }
-
   public Kind kind() {
     return kind;
   }

@@ -1,28 +1,35 @@
 package dev.skew.serve.incident;
 
+import dev.skew.alerts.backtest.MemoryLimit;
+import dev.skew.alerts.history.PrometheusClient;
+import dev.skew.incidents.document.Edits;
 import dev.skew.incidents.read.TimelineFile;
 import dev.skew.incidents.read.TimelineReader;
+import dev.skew.incidents.source.IncidentContent;
+import dev.skew.incidents.source.MetricsSelection;
+import dev.skew.incidents.source.NamedFile;
+import dev.skew.incidents.source.SavedMetrics;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.rehearse.incident.Timeline;
-import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.MetricsDump;
 import dev.skew.rehearse.incident.metrics.MetricsException;
+import dev.skew.rehearse.incident.metrics.RecordedMetrics;
 import dev.skew.rehearse.incident.sheet.MetricsSheet;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.MatchOption;
+import dev.skew.serve.history.HistorySources;
 import dev.skew.serve.incident.IncidentException.Kind;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,128 +40,140 @@ import org.jspecify.annotations.Nullable;
  * @param metricsFiles further files of the same metrics, such as those of a normal period
  * @param answers the first answers; later ones are in {@link Edits}, as is the scenario
  * @param select which incident to take from files that have several
+ * @param metricsSource the name of a configured source; it is {@link #downloaded} and never stored
+ * @param from selects a part of the metrics, as do {@code to} and {@code match}
  */
 public record IncidentSource(
     @Nullable String name,
-    @Nullable List<@Nullable File> timelines,
-    @Nullable File metrics,
-    @Nullable List<@Nullable File> metricsFiles,
+    @Nullable List<@Nullable NamedFile> timelines,
+    @Nullable NamedFile metrics,
+    @Nullable List<@Nullable NamedFile> metricsFiles,
     @Nullable Map<String, @Nullable String> answers,
-    @Nullable File scenario,
+    @Nullable NamedFile scenario,
     @Nullable String zone,
     @Nullable String date,
-    @Nullable String select) {
+    @Nullable String select,
+    @Nullable String metricsSource,
+    @Nullable String from,
+    @Nullable String to,
+    @Nullable List<@Nullable String> match) {
 
   private static final int MAX_FILES = 100;
   private static final int MAX_EVENTS = 2_000;
-  private static final int MAX_NAME_LENGTH = 200;
-  private static final Pattern NAME = Pattern.compile("\\P{Cc}{1," + MAX_NAME_LENGTH + "}");
-  private static final Pattern TITLE = Pattern.compile("\\s*# +(\\P{Cc}{1,200})");
-
-  /** A file with either its text or, for other encodings and gzip, its bytes. */
-  public record File(@Nullable String name, @Nullable String text, @Nullable String base64) {
-
-    String checkedName() {
-      if (name == null || !NAME.matcher(name).matches()) {
-        throw IncidentException.invalid("each file needs a name of 1 to 200 printable characters");
-      }
-      return name;
-    }
-
-    byte[] bytes() {
-      String label = checkedName();
-      if ((text == null) == (base64 == null)) {
-        throw IncidentException.invalid(label + ": give either text or base64");
-      }
-      try {
-        return text == null
-            ? Base64.getDecoder().decode(base64)
-            : text.getBytes(StandardCharsets.UTF_8);
-      } catch (IllegalArgumentException e) {
-        throw IncidentException.invalid(label + ": invalid base64");
-      }
-    }
-
-    String decoded() {
-      return new String(bytes(), StandardCharsets.UTF_8);
-    }
-  }
-
-  /** The parsed files. */
-  record Content(
-      String name, Timeline timeline, @Nullable Analysis metrics, List<String> warnings) {}
 
   Edits edits() {
     return (answers == null ? Edits.NONE : Edits.NONE.withAnswers(answers)).withScenario(scenario);
   }
 
-  /** The metrics are analyzed with the call graph of the team's scenario, if there is one. */
-  Content read(@Nullable Scenario own) {
-    List<File> files = new ArrayList<>();
-    List<File> dumps = new ArrayList<>(Stream.ofNullable(metrics).toList());
-    dumps.addAll(uploads(metricsFiles));
-    uploads(timelines)
-        .forEach(file -> (MetricsSheet.isSheet(file.bytes()) ? dumps : files).add(file));
-    if (files.isEmpty() && dumps.isEmpty()) {
-      throw IncidentException.invalid("timelines or metrics is required");
+  /** Replaces a {@code metricsSource} with a file of its selected metrics. */
+  public IncidentSource downloaded(HistorySources sources, MemoryLimit memory) {
+    if (metricsSource == null) {
+      return this;
     }
+    if (!dumps().isEmpty()) {
+      throw new BadInputException("give either metricsSource or files of metrics");
+    }
+    PrometheusClient client = sources.client("metricsSource", metricsSource);
+    Timeline timeline = readTimeline(metricsSource).timeline();
+    try {
+      // The file keeps the warnings about missing data, and the analysis reports them.
+      RecordedMetrics recorded =
+          selection().download(client, timeline, Instant.now(), memory, warning -> {});
+      NamedFile file = SavedMetrics.of(metricsSource, recorded);
+      return new IncidentSource(
+          name, timelines, file, null, answers, scenario, zone, date, select, null, null, null,
+          null);
+    } catch (MetricsException e) {
+      throw invalid(e);
+    }
+  }
+
+  /** The metrics are analyzed with the call graph of the team's scenario, if there is one. */
+  IncidentContent read(@Nullable Scenario own) {
+    Map<String, byte[]> dumps = dumps();
+    if (dumps.isEmpty()) {
+
+      if (from != null || to != null || match != null) {
+        throw new BadInputException("from, to and match require metrics or a metricsSource");
+      }
+      return named(readTimeline(null));
+    }
+    IncidentContent content = named(readTimeline(dumps.keySet().iterator().next()));
+    try {
+      return content.withMetrics(
+          selection().applyTo(MetricsDump.read(dumps, zoneId(), localDate())), own);
+    } catch (MetricsException e) {
+      throw invalid(e);
+    }
+  }
+
+  /** Without a timeline, the incident is named after its metrics. */
+  private IncidentContent readTimeline(@Nullable String metricsName) {
+    List<NamedFile> files = uploads(timelines).stream().filter(file -> !isSheet(file)).toList();
     if (files.isEmpty()) {
-      Timeline empty = new Timeline("", List.of());
-      String title = title(empty, dumps.get(0).checkedName(), "");
-      return new Content(title, empty, readMetrics(dumps, own), List.of());
+      if (metricsName == null) {
+        throw new BadInputException("timelines or metrics is required");
+      }
+      return IncidentContent.withoutTimeline(metricsName);
     }
     try {
       List<TimelineFile> decoded = new ArrayList<>();
-      for (File file : files) {
-        decoded.addAll(TimelineFile.decodeAll(file.checkedName(), file.bytes(), select));
+      for (NamedFile file : files) {
+        decoded.addAll(TimelineFile.decodeAll(file.label(), file.bytes(), select));
         TimelineReader.checkSize(decoded);
       }
       var options =
-          new TimelineReader.Options(zoneId(), localDate(), Instant.now(), !dumps.isEmpty());
+          new TimelineReader.Options(zoneId(), localDate(), Instant.now(), metricsName != null);
       TimelineReader.Result result = TimelineReader.read(decoded, options);
       Timeline timeline = selected(result.incidents());
       requireFewEvents(timeline);
-      return new Content(
-          decoded.isEmpty()
-              ? title(timeline, files.get(0).checkedName(), "")
-              : title(timeline, decoded.get(0).name(), decoded.get(0).text()),
-          timeline,
-          readMetrics(dumps, own),
-          result.warnings().stream().map(Object::toString).toList());
+      return IncidentContent.of(timeline, decoded, result.warnings());
     } catch (BadFileException e) {
       throw new IncidentException(Kind.INVALID, "invalid timeline", e.problems());
     }
   }
 
-  private static List<File> uploads(@Nullable List<@Nullable File> given) {
-    List<File> files = new ArrayList<>();
-    File blank = new File(null, null, null);
-    if (given != null) {
-      given.forEach(file -> files.add(Objects.requireNonNullElse(file, blank)));
-    }
-    if (files.size() > MAX_FILES) {
-      throw IncidentException.invalid(
-          "at most " + MAX_FILES + " timeline files and as many metrics files are allowed");
-    }
-    return files;
-  }
-
-  private @Nullable Analysis readMetrics(List<File> dumps, @Nullable Scenario own) {
+  /** The files of metrics by name, including spreadsheets among the timelines. */
+  private Map<String, byte[]> dumps() {
+    List<NamedFile> files =
+        new ArrayList<>(Stream.ofNullable(metrics).map(NamedFile::checked).toList());
+    files.addAll(uploads(metricsFiles));
+    uploads(timelines).stream().filter(IncidentSource::isSheet).forEach(files::add);
     Map<String, byte[]> byName = new LinkedHashMap<>();
-    for (File file : dumps) {
-      if (byName.put(file.checkedName(), file.bytes()) != null) {
-        throw IncidentException.invalid(
-            "two metrics files are called " + file.checkedName() + "; rename one");
+    for (NamedFile file : files) {
+      if (byName.put(file.label(), file.bytes()) != null) {
+        throw new BadInputException(
+            "two metrics files are called " + file.label() + "; rename one");
       }
     }
-    try {
-      return byName.isEmpty()
-          ? null
-          : Analysis.of(MetricsDump.read(byName, zoneId(), localDate()), own);
-    } catch (MetricsException e) {
-      throw new IncidentException(
-          Kind.INVALID, "invalid metrics", List.of(String.valueOf(e.getMessage())));
+    return byName;
+  }
+
+  private static boolean isSheet(NamedFile file) {
+    return MetricsSheet.isSheet(file.bytes());
+  }
+
+  private static List<NamedFile> uploads(@Nullable List<@Nullable NamedFile> given) {
+    if (given == null) {
+      return List.of();
     }
+    if (given.size() > MAX_FILES) {
+      throw new BadInputException(
+          "at most " + MAX_FILES + " timeline files and as many metrics files are allowed");
+    }
+    NamedFile unnamed = NamedFile.of("", "");
+    return given.stream().map(file -> Objects.requireNonNullElse(file, unnamed).checked()).toList();
+  }
+
+  private MetricsSelection selection() {
+    List<String> matches =
+        match == null ? List.of() : match.stream().map(Objects::toString).toList();
+    return new MetricsSelection(from, to, MatchOption.parse(matches));
+  }
+
+  private static IncidentException invalid(MetricsException e) {
+    return new IncidentException(
+        Kind.INVALID, "invalid metrics", List.of(String.valueOf(e.getMessage())));
   }
 
   private Timeline selected(List<Timeline> incidents) {
@@ -165,31 +184,26 @@ public record IncidentSource(
     }
     List<String> names =
         incidents.stream().limit(20).map(each -> "'" + each.incident() + "'").toList();
-    throw IncidentException.invalid("select one of these incidents: " + String.join(", ", names));
+    throw new BadInputException("select one of these incidents: " + String.join(", ", names));
   }
 
   private static void requireFewEvents(Timeline timeline) {
-    long events = timeline.rows().stream().filter(Incident::isEvent).count();
+    long events = timeline.rows().stream().filter(IncidentContent::isEvent).count();
     if (events > MAX_EVENTS) {
-      throw IncidentException.invalid(
+      throw new BadInputException(
           "the timeline has %d events, and the limit is %d; export a shorter time range or use skew import"
               .formatted(events, MAX_EVENTS));
     }
   }
 
-  /** The given name, or else that in the files, the first heading or the file name. */
-  private String title(Timeline timeline, String fileName, String text) {
-    if (name != null && !name.isBlank()) {
-      if (!NAME.matcher(name).matches()) {
-        throw IncidentException.invalid("name must have at most 200 printable characters");
-      }
-      return name.strip();
+  private IncidentContent named(IncidentContent content) {
+    if (name == null || name.isBlank()) {
+      return content;
     }
-    if (NAME.matcher(timeline.incident()).matches()) {
-      return timeline.incident();
+    if (!IncidentContent.isValidName(name)) {
+      throw new BadInputException("name must have at most 200 printable characters");
     }
-    var heading = TITLE.matcher(text);
-    return heading.lookingAt() ? heading.group(1).strip() : fileName;
+    return content.named(name.strip());
   }
 
   private @Nullable ZoneId zoneId() {
@@ -198,15 +212,14 @@ public record IncidentSource(
     return zone == null
         ? null
         : TimeZones.of(zone.strip())
-            .orElseThrow(() -> IncidentException.invalid(message.formatted(zone)));
+            .orElseThrow(() -> new BadInputException(message.formatted(zone)));
   }
 
   private @Nullable LocalDate localDate() {
     try {
       return date == null ? null : LocalDate.parse(date.strip());
     } catch (DateTimeParseException e) {
-      throw IncidentException.invalid(
-          "date: expected a date such as 2024-03-05, got '" + date + "'");
+      throw new BadInputException("date: expected a date such as 2024-03-05, got '" + date + "'");
     }
   }
 }

@@ -2,50 +2,66 @@ package dev.skew.serve.incident;
 
 import com.fasterxml.jackson.databind.util.RawValue;
 import com.typesafe.config.Config;
+import dev.skew.incidents.Dialog;
+import dev.skew.incidents.Fitting;
+import dev.skew.incidents.IncidentJob;
+import dev.skew.incidents.IncidentReport;
+import dev.skew.incidents.IncidentRequest;
+import dev.skew.incidents.Subject;
+import dev.skew.incidents.analysis.Answers;
+import dev.skew.incidents.analysis.Check;
+import dev.skew.incidents.analysis.IncidentReplay;
+import dev.skew.incidents.analysis.Questions;
+import dev.skew.incidents.analysis.RuleCheck;
+import dev.skew.incidents.analysis.TeamMonitoring;
+import dev.skew.incidents.analysis.WhatIf;
+import dev.skew.incidents.analysis.Work;
+import dev.skew.incidents.document.Documents;
+import dev.skew.incidents.document.DrillScenarios;
+import dev.skew.incidents.document.Edits;
+import dev.skew.incidents.document.FitResult;
+import dev.skew.incidents.document.Incident;
+import dev.skew.incidents.document.IncidentBuilder;
+import dev.skew.incidents.document.IncidentDocument;
+import dev.skew.incidents.document.Redraft;
+import dev.skew.incidents.document.Revision;
+import dev.skew.incidents.report.DraftReport;
+import dev.skew.incidents.source.IncidentContent;
+import dev.skew.incidents.source.NamedFile;
+import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.TimelineJson;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
-import dev.skew.rehearse.incident.draft.Draft;
-import dev.skew.rehearse.incident.fit.CauseTrials;
-import dev.skew.rehearse.incident.fit.Fitter;
 import dev.skew.rehearse.incident.impact.Topic;
-import dev.skew.rehearse.incident.metrics.Analysis;
-import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.serve.incident.AnalysisQueue.Work;
-import dev.skew.serve.incident.IncidentBuilder.Drafted;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.incident.IncidentException.Kind;
-import dev.skew.serve.incident.IncidentSource.Content;
 import dev.skew.serve.incident.IncidentStore.Input;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalUnavailableException;
 import dev.skew.serve.sandbox.BudgetedRunner;
-import dev.skew.serve.sandbox.MonitoringSetup;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The stored and the built-in incidents of a server. Methods block, return JSON and throw {@link
- * IncidentException} or {@link JournalUnavailableException}.
+ * IncidentException}, {@link BadInputException} or {@link JournalUnavailableException}.
  */
 public final class Incidents {
-
-  private static final String UNCHECKED =
-      "The replay behind this drill had not been checked against the record.";
 
   private final IncidentStore store;
   private final AnalysisQueue queue;
   private final IncidentBuilder builder;
-  private final Function<Scenario, Optional<String>> exceededLimit;
+  private final IncidentJob job;
   private final int maxIncidents;
 
   /** The command of a row: empty for none, or null to return to the suggestion. */
@@ -53,6 +69,9 @@ public final class Incidents {
 
   /** A new incident. */
   public record Created(String id, String document) {}
+
+  /** The records of an incident as they are read now, and the edits in their numbering. */
+  public record Records(IncidentContent content, Edits edits, Optional<BuiltInIncident> builtIn) {}
 
   private record Listing(List<IncidentStore.Summary> incidents, List<BuiltIn> builtIn) {}
 
@@ -72,7 +91,7 @@ public final class Incidents {
     this.store = new IncidentStore(database, Clock.systemUTC());
     this.queue = new AnalysisQueue(jobs, store, runner, limits.getDuration("incident-time"));
     this.builder = new IncidentBuilder(parser);
-    this.exceededLimit = exceededLimit;
+    this.job = new IncidentJob(parser, exceededLimit, Dialog.NONE);
     this.maxIncidents = limits.getInt("incidents");
   }
 
@@ -88,8 +107,8 @@ public final class Incidents {
   public Created create(IncidentSource source) {
     String id = UUID.randomUUID().toString().replace("-", "").substring(0, 10);
     Edits edits = source.edits();
-    Drafted drafted = builder.drafted(id, 1, builder.read(source, edits), edits, null);
-    IncidentDocument document = drafted.document();
+    DraftReport drafted = draft(read(source, edits), edits, Revision.first(id));
+    IncidentDocument document = drafted.incident().get().document();
     Input input = new Input(1, Documents.write(source), Documents.write(drafted.edits()));
     String json = Documents.write(document);
     if (!store.create(id, document.name(), input, json, maxIncidents)) {
@@ -124,7 +143,7 @@ public final class Incidents {
     Edits edits = stored.edits;
     for (Decision each : decisions) {
       if (each == null || each.row() == null) {
-        throw IncidentException.invalid("decisions: each entry requires a row");
+        throw new BadInputException("decisions: each entry requires a row");
       }
       edits = edits.withCommand(each.row(), each.command());
     }
@@ -138,7 +157,7 @@ public final class Incidents {
   }
 
   /** Replays the incident on the team's scenario, or if that is null, on a drafted one. */
-  public String replayOn(String id, IncidentSource.@Nullable File scenario) {
+  public String replayOn(String id, @Nullable NamedFile scenario) {
     Stored stored = stored(id);
     return edit(stored, stored.edits.withScenario(scenario));
   }
@@ -146,132 +165,156 @@ public final class Incidents {
   /** The edits refer to the stored rows. Fails unless those are still the latest revision. */
   private String edit(Stored stored, Edits after) {
     String id = stored.id;
-    Content content = builder.read(stored.source, after);
-    Redraft redraft = redraft(id, content, stored.edits.withScenario(after.scenario()));
+    IncidentContent content = read(stored.source, after);
+    Redraft redraft =
+        Redraft.of(document(id), content, stored.edits.withScenario(after.scenario()));
     int revision = stored.revision + 1;
-    Drafted drafted = builder.drafted(id, revision, content, redraft.apply(after), redraft);
-    String json = Documents.write(drafted.document());
+    DraftReport drafted =
+        draft(content, redraft.apply(after), new Revision(id, revision, Optional.of(redraft)));
+    String json = Documents.write(drafted.incident().get().document());
     if (!store.revise(id, revision, Documents.write(drafted.edits()), json)) {
       throw new IncidentException(Kind.CONFLICT, "the incident changed meanwhile; try again");
     }
     return json;
   }
 
-  private Redraft redraft(String id, Content content, Edits edits) {
-    return new Redraft(document(id), content.timeline().rows(), edits.findings(content.metrics()));
+  private DraftReport draft(IncidentContent content, Edits edits, Revision revision) {
+    Subject subject = new Subject.ToDraft(content, edits, Fitting.NONE, Optional.empty(), revision);
+    return runAtOnce(subject, Questions.NONE).draft().orElseThrow();
+  }
+
+  /** For a request that simulates nothing. */
+  private IncidentReport runAtOnce(Subject subject, Questions questions) {
+    return job.run(
+        new IncidentRequest(subject, questions, IncidentRequest.DEFAULT_SEED),
+        (run, listener) -> {
+          throw new IllegalStateException("a simulation must go through the queue");
+        });
+  }
+
+  /** Reads the files, after it has applied the server's limits to the team's scenario. */
+  private IncidentContent read(IncidentSource source, Edits edits) {
+    NamedFile system = edits.scenario();
+    return source.read(system == null ? null : builder.parser().apply(system.checked().decoded()));
+  }
+
+  private Records records(String id) {
+    Optional<BuiltInIncident> builtIn = BuiltInIncidents.find(id);
+    return builtIn.isPresent()
+        ? new Records(IncidentContent.of(builtIn.get()), Edits.NONE, builtIn)
+        : records(stored(id));
+  }
+
+  private Records records(Stored stored) {
+    IncidentContent content = read(stored.source, stored.edits);
+    Edits edits = Redraft.of(document(stored.id), content, stored.edits).apply(stored.edits);
+    return new Records(content, edits, Optional.empty());
+  }
+
+  /** All rows, in the form that {@code skew import} prints and reads. */
+  public String timeline(String id) {
+    List<Row> rows = records(id).content.timeline().rows();
+    return JsonText.object(json -> json.putObjects("rows", rows, TimelineJson::write));
   }
 
   /** Fits the faults in the metrics, and then changes the incident to use their times and sizes. */
   public String fit(String id, long seed) {
     Stored stored = stored(id);
-    Content content = builder.read(stored.source, stored.edits);
-    Analysis metrics = content.metrics();
-    if (metrics == null || metrics.findings().isEmpty()) {
-      throw IncidentException.invalid(
-          "there is nothing to fit; import the incident with a metrics dump that shows a fault");
-    }
-    Edits before = redraft(id, content, stored.edits).apply(stored.edits);
-    Function<List<Finding>, Scenario> scenario =
-        findings -> {
-          Scenario trial = builder.scenario(content, before, findings);
-          if (revision(id) != stored.revision) {
-            throw new IncidentException(
-                Kind.CONFLICT, "the incident changed during the fit; run it again");
-          }
-          return trial;
-        };
-    Function<SimulationRunner, Object> compute =
+    Records records = records(stored);
+    Work<DraftReport> fit = prepare(records.content, records.edits, Fitting.Step.FIT_METRICS, seed);
+    Function<SimulationRunner, FitResult> compute =
         runner -> {
           FitResult result =
-              FitResult.of(Fitter.fit(metrics, scenario, seed, Fitter.DEFAULT_RUNS, runner));
-
+              FitResult.of(fit.run(whileUnchanged(stored, runner)).fit().orElseThrow());
           edit(stored, stored.edits.withFit(result));
           return result;
         };
-    return submit(id, stored.revision, AnalysisKind.FIT, new Work(Fitter.DEFAULT_RUNS, compute));
+    return submit(id, stored.revision, AnalysisKind.FIT, new Work<>(fit.runs(), compute));
+  }
+
+  /** Stops a fit whose result could no longer be stored. */
+  private SimulationRunner whileUnchanged(Stored stored, SimulationRunner runner) {
+    return (run, listener) -> {
+      if (revision(stored.id) != stored.revision) {
+        throw new IncidentException(
+            Kind.CONFLICT, "the incident changed during the fit; run it again");
+      }
+      return runner.run(run, listener);
+    };
   }
 
   /** Tries the likeliest causes, or fits the given one and then changes the incident to use it. */
   public String tryCauses(String id, @Nullable String cause, long seed) {
     Stored stored = stored(id);
-    Content content = builder.read(stored.source, stored.edits);
-    Edits before = redraft(id, content, stored.edits).apply(stored.edits);
-    Edits trial = cause == null ? before : withCause(before, cause);
-    Draft draft = builder.draft(content, trial, before.findings(content.metrics()));
-    if (draft.impact().start().isEmpty() || draft.causes().isEmpty()) {
-      throw IncidentException.invalid(
-          "causes are tried on an incident that has a start and an application, and no metrics");
-    }
-    if (cause != null && draft.impact().chain().isEmpty()) {
-      throw IncidentException.invalid("cause: only a fault of the catalog can be fitted");
-    }
-    Function<SimulationRunner, Object> compute =
-        runner -> {
-          CauseTrials trials = new CauseTrials(draft, seed, runner);
-          List<CauseTrials.Trial> tried = cause == null ? trials.rank() : List.of(trials.fit());
-          if (cause != null) {
-            edit(stored, withCause(stored.edits, tried.get(0).cause()));
-          }
-          return Map.of("trials", tried);
-        };
-    int runs = cause == null ? CauseTrials.TRIED : CauseTrials.MAX_RUNS;
-    return submit(id, stored.revision, AnalysisKind.CAUSES, new Work(runs, compute));
+    Records records = records(stored);
+    Work<DraftReport> trials =
+        cause == null
+            ? prepare(records.content, records.edits, Fitting.Step.RANK_CAUSES, seed)
+            : prepare(
+                    records.content,
+                    records.edits.withAnswer(Topic.CAUSE, cause),
+                    Fitting.Step.FIT_CAUSE,
+                    seed)
+                .map(fitted -> storeCause(stored, fitted));
+    return submit(
+        id, stored.revision, AnalysisKind.CAUSES, trials.map(it -> Map.of("trials", it.trials())));
   }
 
-  private static Edits withCause(Edits edits, String cause) {
-    return edits.withAnswers(Map.of(Topic.CAUSE.label(), cause));
+  private DraftReport storeCause(Stored stored, DraftReport fitted) {
+    edit(stored, stored.edits.withAnswer(Topic.CAUSE, fitted.trials().get(0).cause()));
+    return fitted;
   }
 
-  public String replay(String id, long seed) {
-    return start(
-        id, AnalysisKind.REPLAY, it -> new Work(1, run -> IncidentReplay.run(it, seed, run)));
+  private Work<DraftReport> prepare(
+      IncidentContent content, Edits edits, Fitting.Step step, long seed) {
+    Subject subject = new Subject.ToDraft(content, edits, Fitting.only(step));
+    return job.prepare(new IncidentRequest(subject, Questions.NONE, seed))
+        .map(report -> report.draft().orElseThrow());
   }
 
-  /** Moves the given changes, or if they are null, the response. */
-  public String whatIf(String id, Duration sooner, @Nullable List<String> changes, long seed) {
-    return start(id, AnalysisKind.WHAT_IF, it -> WhatIf.prepare(it, sooner, changes, seed));
+  public String suggestItems(String id) {
+    Answers answers =
+        runAtOnce(new Subject.Existing(incident(id)), Questions.SUGGESTIONS).answers();
+    return Documents.write(Map.of("items", answers.suggestedItems().orElseThrow()));
   }
 
-  /** Compares each action item with the replay. Without rules, the built-in ones page. */
-  public String whatIf(String id, List<String> items, Rules rules, long seed) {
-    return start(
-        id, AnalysisKind.WHAT_IF, it -> WhatIf.prepare(it, actionItems(it, rules, seed), items));
-  }
-
-  public String suggestItems(String id, Rules rules) {
-    return Documents.write(Map.of("items", actionItems(incident(id), rules, 1).suggestions()));
-  }
-
-  private ActionItems actionItems(Incident incident, Rules rules, long seed) {
-    Scenario scenario = rules.profile().apply(incident.scenario());
-    return new ActionItems(
-        incident.document().scenario(),
-        incident.request(seed).withScenario(scenario),
-        rules.setup().apply(scenario).alerting(),
-        incident.document().recorded(),
-        Optional.of(incident.replayed()),
-        exceededLimit);
-  }
-
-  /**
-   * The user's monitoring, which depends on the scenario.
-   *
-   * @param profile applies the monitoring profile
-   * @param setup reads the rules and the routing
-   */
-  public record Rules(UnaryOperator<Scenario> profile, Function<Scenario, MonitoringSetup> setup) {}
-
-  /** Compares with the page in the given row, or if it is null, with the built-in rules. */
-  public String checkRules(String id, Rules rules, @Nullable Integer pageRow, long seed) {
-    return start(id, AnalysisKind.RULES, it -> RuleCheck.prepare(it, rules, pageRow, seed));
-  }
-
-  private String start(String id, AnalysisKind kind, Function<Incident, Work> work) {
+  /** Queues the question of a kind about the scenario that the incident's document shows. */
+  public String ask(
+      String id,
+      AnalysisKind kind,
+      Questions question,
+      Function<Scenario, TeamMonitoring> monitoring,
+      long seed) {
     Incident incident = incident(id);
-    return submit(id, incident.document().revision(), kind, work.apply(incident));
+    var request = new IncidentRequest(new Subject.Existing(incident), question, monitoring, seed);
+    return submit(
+        id,
+        incident.document().revision(),
+        kind,
+        job.prepare(request).map(report -> answerOf(kind, report.answers())));
   }
 
-  private String submit(String id, int revision, AnalysisKind kind, Work work) {
+  private static Object answerOf(AnalysisKind kind, Answers answers) {
+    return switch (kind) {
+      case REPLAY -> answers.replay().orElseThrow();
+      case WHAT_IF -> answers.whatIf().orElseThrow();
+      case RULES -> answers.rules().orElseThrow();
+      case FIT, CAUSES, IMPORT -> throw new IllegalArgumentException(kind + " is not a question");
+    };
+  }
+
+  /** Queues a request on the incident's records, whose result is the job's whole report. */
+  public String runImport(String id, Function<Records, IncidentRequest> request) {
+    int revision = revision(id);
+    Work<IncidentReport> work = job.prepare(request.apply(records(id)));
+    return submit(
+        id,
+        revision,
+        AnalysisKind.IMPORT,
+        work.map(report -> new RawValue(JsonText.object(report::writeJson))));
+  }
+
+  private String submit(String id, int revision, AnalysisKind kind, Work<?> work) {
     queue.submit(id, revision, kind, work);
     return status(id, kind);
   }
@@ -300,12 +343,13 @@ public final class Incidents {
   /** An HTML page with the timeline and every result that is up to date. */
   public String report(String id) {
     IncidentDocument document = document(id);
-    return new IncidentReport(
-            document,
+    return new Answers(
             result(document, AnalysisKind.REPLAY, IncidentReplay.class),
             result(document, AnalysisKind.WHAT_IF, WhatIf.class),
-            result(document, AnalysisKind.RULES, RuleCheck.class))
-        .render();
+            result(document, AnalysisKind.RULES, RuleCheck.class),
+            Optional.empty(),
+            Optional.empty())
+        .html(document);
   }
 
   /** The scenario of the drill, whose debrief gives the check of the latest replay. */
@@ -320,22 +364,19 @@ public final class Incidents {
     }
     String text = document.drill();
     if (!document.builtIn()) {
-      var replay = Optional.ofNullable(result(document, AnalysisKind.REPLAY, IncidentReplay.class));
-      String check = replay.map(IncidentReplay::check).map(Check::summary).orElse(UNCHECKED);
-      text =
-          DrillScenarios.withDebrief(
-              stored(id).edits.withModel(text), check, document.assumptions());
+      Optional<Check> check =
+          result(document, AnalysisKind.REPLAY, IncidentReplay.class).map(IncidentReplay::check);
+      text = DrillScenarios.of(document, stored(id).edits, check.map(Check::summary));
     }
     return Documents.write(Map.of("scenario", text));
   }
 
-  private <T> @Nullable T result(IncidentDocument document, AnalysisKind kind, Class<T> type) {
+  private <T> Optional<T> result(IncidentDocument document, AnalysisKind kind, Class<T> type) {
     return store
         .analysis(document.id(), kind)
         .filter(found -> found.state().equals(IncidentStore.DONE))
         .filter(found -> found.revision() == document.revision())
-        .map(found -> Documents.read(found.body(), type))
-        .orElse(null);
+        .map(found -> Documents.read(found.body(), type));
   }
 
   private Incident incident(String id) {
@@ -344,12 +385,12 @@ public final class Incidents {
       return builtIn.get();
     }
     Stored stored = stored(id);
-    return builder.stored(document(id), builder.read(stored.source, stored.edits), stored.edits);
+    return builder.stored(document(id), read(stored.source, stored.edits), stored.edits);
   }
 
   private int revision(String id) {
     return BuiltInIncidents.find(id)
-        .map(IncidentBuilder::revision)
+        .map(builtIn -> Revision.of(builtIn).number())
         .or(() -> store.revision(id))
         .orElseThrow(() -> unknown(id));
   }

@@ -1,8 +1,6 @@
 /**
- * Incidents on a server: stored timelines, and the simulations that analyze them.
- *
- * <p>{@link Incidents} is the entry point. Its methods block, and simulations run in the
- * background.
+ * Incidents on a server: their uploads, their storage, and the queue in which the incident job
+ * analyzes them. Start with {@link Incidents}, whose methods block.
  */
 @NullMarked
 package dev.skew.serve.incident;

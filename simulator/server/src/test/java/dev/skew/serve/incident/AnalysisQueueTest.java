@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import dev.skew.incidents.analysis.Work;
+import dev.skew.incidents.document.Documents;
 import dev.skew.rehearse.simulation.TestScenarios;
-import dev.skew.serve.incident.AnalysisQueue.Work;
 import dev.skew.serve.incident.IncidentStore.Analysis;
 import dev.skew.serve.job.Jobs;
 import dev.skew.serve.journal.Database;
@@ -45,7 +46,7 @@ final class AnalysisQueueTest {
 
   private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
   private final CompletableFuture<Object> result = new CompletableFuture<>();
-  private final Work waiting = new Work(1, runner -> result.join());
+  private final Work<?> waiting = new Work<>(1, runner -> result.join());
   private IncidentStore store;
   private AnalysisQueue queue;
 
@@ -108,7 +109,7 @@ final class AnalysisQueueTest {
           return Instant.EPOCH;
         };
     store = new IncidentStore(store.database(), clock.withZone(ZoneOffset.UTC));
-    newServer().submit("a", 1, KIND, new Work(1, runner -> 7));
+    newServer().submit("a", 1, KIND, new Work<>(1, runner -> 7));
     writing.join();
 
     CoordinatedShutdown.get(kit.system()).runAll(CoordinatedShutdown.unknownReason());
@@ -150,8 +151,8 @@ final class AnalysisQueueTest {
 
   @Test
   void anErrorFailsTheAnalysis() {
-    Work overflowing =
-        new Work(
+    Work<?> overflowing =
+        new Work<>(
             1,
             runner -> {
               throw new StackOverflowError();

@@ -3,6 +3,8 @@ package dev.skew.serve.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.skew.incidents.document.Documents;
+import dev.skew.incidents.source.IncidentContent;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +20,7 @@ class IncidentUploadsTest {
 
   @Test
   void sheetsOfMetricsAreRecognizedMergedAndRanked() {
-    IncidentSource.Content content =
-        read(sheet("normal.csv", 0, 20), sheet("anomalous.csv", 20, 900));
+    IncidentContent content = read(sheet("normal.csv", 0, 20), sheet("anomalous.csv", 20, 900));
 
     assertThat(content.timeline().rows()).isEmpty();
     assertThat(Objects.requireNonNull(content.metrics()).ranking().candidates().get(0).service())
@@ -55,11 +56,11 @@ class IncidentUploadsTest {
     assertThat(read(Map.of("timelines", files, "select", "ops")).name()).isEqualTo("ops");
   }
 
-  private static IncidentSource.Content read(Object timeline, Object metrics) {
+  private static IncidentContent read(Object timeline, Object metrics) {
     return read(Map.of("timelines", List.of(timeline), "metricsFiles", List.of(metrics)));
   }
 
-  private static IncidentSource.Content read(Map<String, ?> request) {
+  private static IncidentContent read(Map<String, ?> request) {
     return Documents.read(Documents.write(request), IncidentSource.class).read(null);
   }
 

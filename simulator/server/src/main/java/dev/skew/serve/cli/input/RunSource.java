@@ -7,6 +7,7 @@ import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
@@ -47,11 +48,6 @@ public sealed class RunSource permits RunSelection {
     return source.scenario != null && Files.isRegularFile(source.scenario);
   }
 
-  /** The file or built-in name of {@code --scenario}. */
-  public @Nullable Path scenario() {
-    return source.scenario;
-  }
-
   /** Rejects {@code --model} when the command reads another source. */
   public void requireNoModel() {
     model.requireAbsent();
@@ -66,12 +62,24 @@ public sealed class RunSource permits RunSelection {
       model.requireAbsent();
       return RecordingFile.read(recording).open(services, console);
     }
-    Path file = source.scenario;
-    if (file == null) {
-      throw new BadInputException(
-          "no run specified; use --scenario FILE [--seed N] or --recording FILE");
-    }
-    return new InputRun(
-        RunRequest.of(ScenarioFile.read(file, model.value()).scenario(), seed == null ? 1 : seed));
+    ScenarioFile file =
+        readScenario()
+            .orElseThrow(
+                () ->
+                    new BadInputException(
+                        "no run specified; use --scenario FILE [--seed N] or --recording FILE"));
+    return new InputRun(RunRequest.of(file.scenario(), seed()));
+  }
+
+  /**
+   * Reads the file of {@code --scenario}. It can be a pipe, so call either this or {@link #open}.
+   */
+  public Optional<ScenarioFile> readScenario() {
+    return Optional.ofNullable(source.scenario).map(file -> ScenarioFile.read(file, model.value()));
+  }
+
+  /** The seed of a run that does not come from a recording. */
+  public long seed() {
+    return seed == null ? 1 : seed;
   }
 }

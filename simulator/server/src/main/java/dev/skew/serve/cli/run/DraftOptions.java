@@ -1,15 +1,18 @@
 package dev.skew.serve.cli.run;
 
-import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.incidents.report.DraftReport;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.console.Until;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -24,7 +27,7 @@ final class DraftOptions {
 
   @Option(
       names = "--force",
-      description = "Replace the file of --write or --save-check if it exists.")
+      description = "Replace the file of --write, --save-check or --report if it exists.")
   private boolean force;
 
   @Option(
@@ -39,34 +42,28 @@ final class DraftOptions {
           "Write a drill: the faults last until they are repaired, and actions are removed.")
   private boolean drill;
 
-  @Option(
-      names = "--what-if",
-      paramLabel = "ITEM",
-      description = "Compare --scenario with an action item, such as 'pool web=50'. Repeatable.")
-  List<String> items = new ArrayList<>();
-
-  @Option(
-      names = "--save-check",
-      paramLabel = "FILE",
-      description = "Write --scenario with all action items as a regression check for skew run.")
-  @Nullable Path check;
-
   /**
-   * Validates the options before any work is done, and returns whether there is a file to write.
+   * Validates the options before any work is done.
+   *
+   * @param others the other files that the command will write
    */
-  boolean isGiven() {
-    if (file == null && ((force && check == null) || drill || sooner != null)) {
+  void validate(List<Path> others) {
+    if (file == null && ((force && others.isEmpty()) || drill || sooner != null)) {
       throw new BadInputException("--force, --sooner and --drill require --write FILE");
     }
     if (drill && sooner != null) {
       throw new BadInputException(
           "--sooner and --drill cannot be combined; a drill has no operator actions");
     }
-    Path written = file == null ? check : file;
-    if (written != null && !force && Files.exists(written, LinkOption.NOFOLLOW_LINKS)) {
-      throw new BadInputException(written + ": already exists; add --force to replace it");
+    Set<Path> seen = new LinkedHashSet<>();
+    for (Path written : Stream.concat(file().stream(), others.stream()).toList()) {
+      if (!seen.add(written.toAbsolutePath().normalize())) {
+        throw new BadInputException(written + ": two options write this file; give each its own");
+      }
+      if (!force && Files.exists(written, LinkOption.NOFOLLOW_LINKS)) {
+        throw new BadInputException(written + ": already exists; add --force to replace it");
+      }
     }
-    return file != null;
   }
 
   boolean replaces(Path other) {
@@ -74,27 +71,26 @@ final class DraftOptions {
         && file.toAbsolutePath().normalize().equals(other.toAbsolutePath().normalize());
   }
 
-  boolean testsItems() {
-    return check != null || !items.isEmpty();
-  }
-
   boolean isDrill() {
     return drill;
   }
 
-  Path file() {
-    return Objects.requireNonNull(file);
+  Optional<Path> file() {
+    return Optional.ofNullable(file);
   }
 
-  /** Writes the chosen variant of a draft, and returns that variant. */
-  Draft write(Draft draft) {
-    Until shift = sooner;
-    if (shift != null && !draft.hasActions()) {
-      throw new BadInputException("--sooner: no row was recognized as an operator action");
+  /** A written draft is named after its file. */
+  Optional<String> name() {
+    return file().map(each -> String.valueOf(each.getFileName()).replaceFirst("\\.[^.]*$", ""));
+  }
+
+  Optional<Duration> sooner() {
+    return Optional.ofNullable(sooner).map(Until::sinceStart);
+  }
+
+  void write(DraftReport report) {
+    if (file != null) {
+      OutputFile.replace(file, drill ? report.drillYaml() : report.draft().yaml());
     }
-    Draft named = draft.named(String.valueOf(file().getFileName()).replaceFirst("\\.[^.]*$", ""));
-    Draft variant = shift == null ? named : named.shiftActions(shift.sinceStart());
-    OutputFile.replace(file(), drill ? variant.drillYaml() : variant.yaml());
-    return variant;
   }
 }

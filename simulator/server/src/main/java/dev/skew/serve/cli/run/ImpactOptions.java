@@ -1,30 +1,24 @@
 package dev.skew.serve.cli.run;
 
-import dev.skew.rehearse.incident.draft.Draft;
-import dev.skew.rehearse.incident.fit.CauseTrials;
-import dev.skew.rehearse.incident.fit.CauseTrials.Trial;
-import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.incidents.document.Edits;
+import dev.skew.incidents.report.DraftReport;
+import dev.skew.incidents.source.NamedFile;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.impact.InvalidAnswerException;
 import dev.skew.rehearse.incident.impact.Topic;
-import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
-import dev.skew.serve.cli.console.Console;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Scanner;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options and prompts with which {@code skew import} completes the impact of a draft. */
+/** The options with which {@code skew import} completes the impact of a draft. */
 final class ImpactOptions {
-
-  /** A longer line is no answer. */
-  private static final int MAX_ANSWER_LENGTH = 1_000;
 
   @Option(
       names = "--affected",
@@ -91,15 +85,12 @@ final class ImpactOptions {
   @Option(names = "--no-input", description = "Never ask for a missing fact.")
   private boolean isSilent;
 
-  private List<Trial> trials = List.of();
-
-  static String flag(Topic topic) {
-    return switch (topic) {
-      case START, END -> "--impact-" + topic.label();
-      case ENDING -> "--ended-by";
-      default -> "--" + topic.label();
-    };
-  }
+  @Option(
+      names = "--command",
+      paramLabel = "ROW=COMMAND",
+      description =
+          "Replace the command of a row in the draft, as in 'row-3=end row-1'; with nothing after =, remove it. Repeatable.")
+  private List<String> commands = new ArrayList<>();
 
   private Map<Topic, String> answers() {
     Map<Topic, String> answers = new EnumMap<>(Topic.class);
@@ -127,98 +118,67 @@ final class ImpactOptions {
    * @param hasMetrics whether there are metrics, which use the call graph of a scenario
    */
   void requireAbsent(boolean isChecked, boolean hasMetrics) {
-    Stream.concat(
-            answers().keySet().stream().filter(any -> !isChecked).map(ImpactOptions::flag),
-            Stream.ofNullable(hasMetrics ? null : system).map(any -> "--on"))
-        .findFirst()
-        .or(() -> Optional.of("--causes").filter(any -> listsCauses))
-        .ifPresent(
-            flag -> {
-              throw new BadInputException(flag + " requires --write FILE");
-            });
+    List<String> unused = new ArrayList<>();
+    if (!isChecked) {
+      answers().keySet().forEach(topic -> unused.add(DraftReport.flag(topic)));
+    }
+    if (system != null && !hasMetrics) {
+      unused.add("--on");
+    }
+    if (listsCauses) {
+      unused.add("--causes");
+    }
+    if (!commands.isEmpty()) {
+      unused.add("--command");
+    }
+    if (!unused.isEmpty()) {
+      throw new BadInputException(unused.get(0) + " requires --write FILE");
+    }
   }
 
   boolean hasSystem() {
     return system != null;
   }
 
-  void replayOn(@Nullable Path scenario) {
-    system = scenario;
+  boolean listsCauses() {
+    return listsCauses;
   }
 
-  Draft applyTo(Draft draft) {
-    Path file = system;
-    Draft based = file == null ? draft : draft.on(file.toString(), InputFiles.scenarioText(file));
-    try {
-      return based.withAnswers(answers());
-    } catch (IllegalArgumentException e) {
-      String message = String.valueOf(e.getMessage());
-      for (Topic topic : Topic.values()) {
-        message = message.replaceFirst("^" + topic.label() + ":", flag(topic) + ":");
-      }
-      throw new BadInputException(message);
-    }
+  boolean allowsInput() {
+    return !isSilent;
   }
 
-  /** On a terminal, asks once for each fact that is missing or doubtful. Then fits the cause. */
-  Draft complete(Draft first, boolean mayAsk, SimulationRunner runner, Console console) {
-    boolean asks = mayAsk && !isSilent && console.isInteractive() && console.isTerminal();
-    Scanner in = new Scanner(console.in(), StandardCharsets.UTF_8);
-    Draft draft = first;
-    for (Topic topic : Topic.values()) {
-      for (FactSummary fact :
-          asks && topic != Topic.CAUSE ? draft.questions() : List.<FactSummary>of()) {
-        draft = fact.topic() == topic ? ask(fact, draft, List.of(), in, console) : draft;
-      }
+  /** The facts, and the scenario of {@code --on}. */
+  Edits edits() {
+    Edits edits = Edits.NONE;
+    for (var each : answers().entrySet()) {
+      edits = edits.withAnswer(each.getKey(), each.getValue());
     }
-    Optional<FactSummary> open =
-        draft.questions().stream().filter(fact -> asks && fact.topic() == Topic.CAUSE).findFirst();
-    if ((listsCauses || open.isPresent()) && draft.impact().start().isPresent()) {
-      console.err().println("Trying the likeliest causes...");
-      trials = new CauseTrials(draft, 1, runner).rank();
-    }
-    if (open.isPresent()) {
-      new DraftText(console).trials(trials);
-      draft = ask(open.get(), draft, trials.stream().map(Trial::cause).toList(), in, console);
-    }
-    if (draft.impact().chain().isEmpty()) {
-      return draft;
-    }
-    Trial fitted = new CauseTrials(draft, 1, runner).fit();
-    trials = listsCauses ? trials : List.of(fitted);
-    return draft.withAnswers(Map.of(Topic.CAUSE, fitted.cause()));
+    return system == null ? edits : on(system, edits);
   }
 
-  /** What {@link #complete} found out about causes. */
-  DraftText.Causes causes() {
-    return new DraftText.Causes(trials, listsCauses);
+  static Edits on(Path system, Edits edits) {
+    return edits.withScenario(NamedFile.of(system.toString(), InputFiles.scenarioText(system)));
   }
 
-  /** An answer can also be the number of a choice, or {@code y} for the value that was read. */
-  private static Draft ask(
-      FactSummary fact, Draft draft, List<String> choices, Scanner in, Console console) {
-    console.println(console.paint(Console.Paint.STRONG, fact.topic().question()));
-    if (!fact.value().isEmpty()) {
-      console.println(Console.printable("  %s: %s".formatted(fact.place(), fact.sentence())));
-      console.println(Console.printable("  Read as %s. %s".formatted(fact.value(), fact.doubt())));
-    }
-    String shortcut =
-        !choices.isEmpty() ? "a number, " : fact.value().isEmpty() ? "" : "y to confirm, ";
-    console.println("  Type " + shortcut + fact.topic().form() + ", or press Enter to skip.");
-    while (true) {
-      console.printf("> ");
-      String line = in.findWithinHorizon(".*\\R?", MAX_ANSWER_LENGTH);
-      if (line == null || line.isBlank()) {
-        return draft;
+  Edits withCommands(Edits given) {
+    Edits edits = given;
+    for (String each : commands) {
+      String[] parts = each.split("=", 2);
+      Optional<Integer> row = Timeline.rowOf(parts[0].strip());
+      if (parts.length < 2 || row.isEmpty()) {
+        throw new BadInputException(
+            "--command: expected ROW=COMMAND, such as 'row-3=end row-1', got '" + each + "'");
       }
-      String answer = line.strip().equalsIgnoreCase("y") ? fact.value() : line.strip();
-      int number = answer.matches("\\d") ? Integer.parseInt(answer) : 0;
-      try {
-        boolean isChoice = number >= 1 && number <= choices.size();
-        return draft.withAnswers(Map.of(fact.topic(), isChoice ? choices.get(number - 1) : answer));
-      } catch (IllegalArgumentException e) {
-        console.println(Console.printable("  " + e.getMessage()));
-      }
+      edits = edits.withCommand(row.get(), parts[1]);
     }
+    return edits;
+  }
+
+  /** Names the option in an error that an answer has caused. */
+  static BadInputException namingOption(BadInputException e) {
+    return e.getCause() instanceof InvalidAnswerException answer
+        ? new BadInputException(DraftReport.flag(answer.topic()) + ": " + answer.problem())
+        : e;
   }
 }

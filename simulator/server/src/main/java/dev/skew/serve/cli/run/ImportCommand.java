@@ -1,40 +1,30 @@
 package dev.skew.serve.cli.run;
 
-import dev.skew.alerts.coverage.PresumedPages;
-import dev.skew.incidents.read.TimelineReader;
+import dev.skew.incidents.Fitting;
+import dev.skew.incidents.IncidentJob;
+import dev.skew.incidents.IncidentReport;
+import dev.skew.incidents.IncidentRequest;
+import dev.skew.incidents.Subject;
+import dev.skew.incidents.analysis.Questions;
+import dev.skew.incidents.analysis.TeamMonitoring;
+import dev.skew.incidents.document.Edits;
+import dev.skew.incidents.document.IncidentBuilder;
+import dev.skew.incidents.document.Revision;
+import dev.skew.incidents.report.DraftText;
+import dev.skew.incidents.report.TimelineText;
+import dev.skew.incidents.source.IncidentContent;
 import dev.skew.kernel.text.BadFileException;
-import dev.skew.kernel.text.JsonObject;
-import dev.skew.kernel.text.Suggestions;
-import dev.skew.kernel.text.YamlText;
-import dev.skew.rehearse.incident.ImpactRecorder;
-import dev.skew.rehearse.incident.IncidentComparison;
-import dev.skew.rehearse.incident.RecordedImpact;
-import dev.skew.rehearse.incident.ReplayCheck;
 import dev.skew.rehearse.incident.Row;
 import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.TimelineJson;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
-import dev.skew.rehearse.incident.draft.Draft;
-import dev.skew.rehearse.incident.draft.DraftedScenario;
-import dev.skew.rehearse.incident.draft.ReplayKind;
-import dev.skew.rehearse.incident.fit.Fit;
-import dev.skew.rehearse.incident.impact.FactSummary;
-import dev.skew.rehearse.incident.metrics.Analysis;
-import dev.skew.rehearse.monitor.Monitoring;
-import dev.skew.rehearse.monitor.RuleErrors;
-import dev.skew.rehearse.scenario.Replayed;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
-import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.ScenarioFile;
-import dev.skew.runs.report.AlertWarnings;
-import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.console.TextOrJson;
@@ -44,17 +34,11 @@ import dev.skew.serve.cli.input.MonitoringOptions;
 import dev.skew.serve.cli.input.ProjectOption;
 import dev.skew.serve.cli.input.RunSelection;
 import dev.skew.serve.cli.input.RunSource;
-import dev.skew.serve.incident.ActionItems;
-import dev.skew.serve.incident.ActionItems.Outcome;
-import dev.skew.serve.incident.IncidentException;
-import dev.skew.serve.incident.UntestableItemException;
 import dev.skew.setup.project.Project;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.LongUnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,19 +54,15 @@ import picocli.CommandLine.Option;
           + "PagerDuty and Prometheus (see docs/import.md). With --write, drafts a scenario from the "
           + "timeline and any metrics. With "
           + "--scenario or --recording, injects the timeline's faults and compares its "
-          + "metrics with the run. Otherwise, validates and prints the timeline."
+          + "metrics with the run. Otherwise, validates and prints the timeline.",
+      "",
+      "With --write or --scenario, it can also check your rules, test action items, and move the response."
     })
 public final class ImportCommand extends CliCommand {
 
   @Mixin private TimelineInput files = new TimelineInput();
 
   @Mixin private RunSource source = new RunSource();
-
-  @Option(
-      names = "--incident",
-      paramLabel = "NAME",
-      description = "Incident or Slack channel to select if the file contains several.")
-  private @Nullable String incident;
 
   @Option(
       names = "--begins",
@@ -95,6 +75,8 @@ public final class ImportCommand extends CliCommand {
 
   @Mixin private ImpactOptions impact = new ImpactOptions();
 
+  @Mixin private QuestionOptions asked = new QuestionOptions();
+
   @Mixin private MetricsOptions metrics = new MetricsOptions();
 
   @Mixin private MonitoringOptions options = new MonitoringOptions();
@@ -105,11 +87,33 @@ public final class ImportCommand extends CliCommand {
 
   @Override
   public Integer call() throws BadFileException {
-    boolean writes = output.isGiven();
+    output.validate(asked.files());
+    boolean writes = output.file().isPresent();
     metrics.addFiles(files.takeSheets());
     if (writes) {
       metrics.addFiles(files.takeQueryResults(console));
     }
+    Questions questions = asked.questions();
+    rejectConflicts(questions);
+
+    if (source.isSpecified()) {
+      return compare(questions) ? ExitCode.FAILED : ExitCode.MET;
+    }
+    source.requireNoModel();
+    if (!questions.usesMonitoring()) {
+      options.requireAbsent(
+          "there is no run to monitor without --scenario or --recording, --check-rules or --what-if");
+    }
+    if (writes || metrics.isGiven()) {
+      draft(questions);
+    } else {
+      files.read(false, console).forEach(each -> show(each.timeline()));
+    }
+    return ExitCode.MET;
+  }
+
+  private void rejectConflicts(Questions questions) {
+    boolean writes = output.file().isPresent();
     boolean hasMetrics = metrics.isGiven();
     if (!writes) {
       impact.requireAbsent(source.isSpecified(), hasMetrics);
@@ -122,132 +126,15 @@ public final class ImportCommand extends CliCommand {
       throw new BadInputException(
           "--scenario, --recording and --begins compare a timeline with an existing run, and cannot be combined with --write or metrics");
     }
-    if (output.testsItems() && source.scenario() == null) {
-      throw new BadInputException("--what-if and --save-check require --scenario FILE");
-    }
-
-    List<Timeline> timelines = files.isEmpty() ? List.of(new Timeline("", List.of())) : read();
-    if (source.isSpecified()) {
-      return compare(requireSingle(timelines)) ? ExitCode.FAILED : ExitCode.MET;
-    }
-    source.requireNoModel();
-    options.requireAbsent("there is no run to monitor without --scenario or --recording");
-    if (writes || hasMetrics) {
-      draft(requireSingle(timelines), writes, hasMetrics);
-    } else {
-      timelines.forEach(this::show);
-    }
-    return ExitCode.MET;
-  }
-
-  private List<Timeline> read() throws BadFileException {
-    TimelineReader.Result found = files.read(metrics.isGiven(), incident);
-    found.warnings().forEach(console.err()::println);
-    return selectIncident(found.incidents());
-  }
-
-  private void draft(Timeline timeline, boolean writes, boolean hasMetrics) {
-    Optional<Draft> onProject = impact.hasSystem() ? Optional.empty() : draftOnProject(timeline);
-    try {
-      Draft read = onProject.orElseGet(() -> impact.applyTo(Draft.of(timeline)));
-      boolean mayAsk = !format.isJson() && !output.isDrill();
-      Draft draft = hasMetrics ? read : impact.complete(read, mayAsk, services.runner(), console);
-      Fitted fitted = hasMetrics ? fit(timeline, draft) : null;
-      Draft merged =
-          fitted == null ? draft : draft.withMetrics(fitted.analysis(), fitted.fit().findings());
-      report(timeline, writes ? output.write(merged) : null, fitted);
-    } catch (IllegalArgumentException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  /** An incident that does not fit the project's system is drafted as it is without a project. */
-  private Optional<Draft> draftOnProject(Timeline timeline) {
-    try {
-      Path system = project.find(services).map(Project::system).orElse(null);
-      if (system != null && !output.replaces(system)) {
-        impact.replayOn(system);
-        Draft draft = impact.applyTo(Draft.of(timeline)); // throws if it does not fit
-        ProjectOption.announce(List.of(system), console);
-        return Optional.of(draft);
-      }
-    } catch (BadInputException | IllegalArgumentException e) {
-      impact.replayOn(null);
-      warnOfProject(e);
-    }
-    return Optional.empty();
-  }
-
-  private void warnOfProject(RuntimeException e) {
-    console.warn(
-        "not using the project: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
-  }
-
-  private record Fitted(Analysis analysis, Fit fit) {}
-
-  private Fitted fit(Timeline timeline, Draft draft) {
-    List<Row> rows = timeline.rows();
-    Instant first = rows.isEmpty() ? null : rows.get(0).datetime();
-    Instant last = rows.isEmpty() ? null : rows.get(rows.size() - 1).datetime();
-    Analysis analysis =
-        metrics.analyze(first, last, draft.ownScenario().orElse(null), files, console);
-    return new Fitted(
-        analysis,
-        metrics.fit(analysis, found -> draft.withMetrics(analysis, found).scenario(), 1, console));
-  }
-
-  private void report(Timeline timeline, @Nullable Draft written, @Nullable Fitted fitted) {
-    if (format.isJson()) {
-      console.printJson(
-          json -> {
-            if (written != null) {
-              DraftText.json(json, output.file(), timeline, written, impact.causes());
-            }
-            if (fitted != null) {
-              MetricsText.json(json.putObject("metrics"), fitted.analysis(), fitted.fit());
-            }
-          });
-    } else if (output.isDrill()) {
-      new DraftText(console).drill(output.file());
-    } else {
-      if (fitted != null) {
-        console.println(MetricsText.of(fitted.analysis(), fitted.fit(), written != null));
-      }
-      if (written != null) {
-        new DraftText(console).scenario(output.file(), timeline, written, impact.causes());
-      }
-    }
-  }
-
-  private List<Timeline> selectIncident(List<Timeline> all) {
-    String name = incident;
-    if (name == null) {
-      return all;
-    }
-    List<Timeline> chosen = all.stream().filter(each -> each.incident().equals(name)).toList();
-    if (chosen.isEmpty()) {
+    if (!questions.isEmpty() && (output.isDrill() || !(writes || source.isSpecified()))) {
       throw new BadInputException(
-          files.name() + ": unknown incident " + name + Suggestions.hint(name, names(all)));
+          "--check-rules, --what-if, --suggest-items, --save-check, --shift and --report require --scenario FILE, or --write FILE without --drill");
     }
-    return chosen;
-  }
-
-  private Timeline requireSingle(List<Timeline> timelines) {
-    if (timelines.size() > 1) {
-      throw new BadInputException(
-          "%s contains %d incidents; select one with --incident: %s"
-              .formatted(files.name(), timelines.size(), String.join(", ", names(timelines))));
-    }
-    return timelines.get(0);
-  }
-
-  private static List<String> names(List<Timeline> timelines) {
-    return timelines.stream().map(Timeline::incident).toList();
   }
 
   private void show(Timeline timeline) {
     if (!format.isJson()) {
-      new ImportText(console).write(timeline);
+      new TimelineText(new ImportTerminal(console, false)).write(timeline);
       return;
     }
     for (Row each : timeline.rows()) {
@@ -255,88 +142,121 @@ public final class ImportCommand extends CliCommand {
     }
   }
 
+  private void draft(Questions questions) throws BadFileException {
+    Fitting fitting = Fitting.usual(impact.listsCauses(), metrics.fitRuns());
+    IncidentContent content = files.readOne(metrics.isGiven(), console);
+    content = output.name().map(content::named).orElse(content);
+    Edits edits = impact.hasSystem() ? impact.edits() : onProject(content, impact.edits());
+    if (metrics.isGiven()) {
+      content = metrics.addTo(content, system(content, edits).orElse(null), files, console);
+    }
+    Subject subject =
+        new Subject.ToDraft(
+            content, impact.withCommands(edits), fitting, output.sooner(), Revision.UNSTORED);
+    Function<Scenario, TeamMonitoring> monitoring =
+        questions.usesMonitoring() ? this::monitoringOfDraft : TeamMonitoring::builtIn;
+    run(
+        new IncidentRequest(subject, questions, monitoring, source.seed()),
+        questions.isEmpty() ? services.runner() : this::simulate);
+  }
+
+  /** The team's scenario, if the edits have one. Throws if they do not fit the incident. */
+  private static Optional<Scenario> system(IncidentContent content, Edits edits) {
+    try {
+      return IncidentBuilder.draft(content, edits).ownScenario();
+    } catch (BadInputException e) {
+      throw ImpactOptions.namingOption(e);
+    }
+  }
+
+  /** An incident that does not fit the project's system is drafted as it is without a project. */
+  private Edits onProject(IncidentContent content, Edits edits) {
+    try {
+      Path file = project.find(services).map(Project::system).orElse(null);
+      if (file != null && !output.replaces(file)) {
+        Edits located = ImpactOptions.on(file, edits);
+        system(content, located); // throws if it does not fit
+        ProjectOption.announce(List.of(file), console);
+        return located;
+      }
+    } catch (BadInputException e) {
+      warnOfProject(e);
+    }
+    return edits;
+  }
+
   /** Prints the comparison, and returns whether the replay of a recording diverged. */
-  private boolean compare(Timeline timeline) throws BadFileException {
-    InputRun opened = source.open(services, console);
+  private boolean compare(Questions questions) throws BadFileException {
+    IncidentContent content = files.readOne(false, console);
+    Optional<ScenarioFile> file = source.readScenario();
+    InputRun opened =
+        file.map(each -> runOf(each.scenario())).orElseGet(() -> source.open(services, console));
+    RunRequest run = opened.request();
     if (source.isScenarioFile()) {
-      monitorAsProject(opened.request().scenario());
+      monitorAsProject(run.scenario());
     }
     InputRun input = options.apply(opened, console);
-    AlertingConfig alerting = options.alerting(input, console);
-    LongUnaryOperator clock = clock(timeline, input.request().scenario());
-    RunRequest request = IncidentComparison.request(timeline, input.request(), clock);
-    Monitoring monitoring = new Monitoring(request, alerting.rules());
-    Optional<Draft> record = record(timeline);
-    Optional<RecordedImpact> recorded = record.flatMap(draft -> draft.recorded(clock));
-    Optional<Replayed> replayed = DraftedScenario.replayed(request.scenario(), record);
-    List<Outcome> outcomes =
-        output.testsItems() ? test(request, alerting, recorded, replayed) : List.of();
-    ImpactRecorder recorder =
-        new ImpactRecorder(recorded, Draft.routineEntries(request.scenario()));
-    AlertWarnings warnings =
-        new AlertWarnings(
-            monitoring, alerting, new RuleErrors(monitoring), !options.rulePaths().isEmpty());
-    RunListener listener =
-        new Listeners(List.of(input.withComparison(request, monitoring), recorder, warnings));
-    Report report = RunSelection.simulate(request, listener, services, console);
-    if (options.customizesAlerting(input)) {
-      warnings.messages(report.virtualNanos()).forEach(console::warn);
-    }
-    // A built-in scenario compresses time, so its times cannot agree with the record.
-    Optional<ReplayCheck> check =
-        record
-            .filter(any -> !files.isBuiltIn(report.scenario()))
-            .map(it -> check(it, request, recorder));
-    IncidentComparison compared = IncidentComparison.of(timeline, report, monitoring, clock);
-    IncidentComparison comparison =
-        options.customizesAlerting(input)
-            ? compared.withNotifications(monitoring.alerts(alerting, report.virtualNanos()))
-            : compared;
-    if (!format.isJson()) {
-      new ImportText(console).write(report, comparison, check, outcomes);
-    } else {
-      console.printJson(
-          json -> write(json.putUnlessEmpty("outcomes", outcomes), report, comparison, check));
-    }
+    Subject subject =
+        new Subject.OnRun(
+            content,
+            impact.edits(),
+            run,
+            file.map(ScenarioFile::text),
+            Optional.ofNullable(start).map(Until::sinceStart),
+            Optional.of(run.scenario().name())
+                .filter(files::isBuiltIn)
+                .flatMap(BuiltInIncidents::find));
+    run(
+        new IncidentRequest(subject, questions, scenario -> monitoring(input), run.seed()),
+        (request, listener) -> simulate(request, input.withComparison(request, listener)));
     return input.reportDivergence(services, console);
   }
 
-  /** Compares the action items, and saves the regression check. */
-  private List<Outcome> test(
-      RunRequest request,
-      AlertingConfig alerting,
-      Optional<RecordedImpact> recorded,
-      Optional<Replayed> replayed) {
-    if (!request.commands().isEmpty()) {
-      throw new BadInputException(
-          "the scenario lacks the timeline's faults; draft it with --write");
-    }
-    String text = ScenarioFile.read(Objects.requireNonNull(source.scenario()), null).text();
-    ActionItems replay =
-        new ActionItems(text, request, alerting, recorded, replayed, any -> Optional.empty());
-    SimulationRunner runner =
-        (run, listener) -> RunSelection.simulate(run, listener, services, console);
-    Path file = output.check;
+  private void run(IncidentRequest request, SimulationRunner runner) {
+    boolean mayAsk = impact.allowsInput() && !format.isJson() && !output.isDrill();
+    ImportTerminal terminal = new ImportTerminal(console, mayAsk);
+    IncidentReport report;
     try {
-      if (!output.items.isEmpty()) {
-        ActionItems.validate(output.items);
-      }
-      PresumedPages.note(alerting, request.scenario()).ifPresent(console::note);
-      if (file == null) {
-        return replay.compare(output.items, runner);
-      }
-      String name = DisplayText.quoted(file.toString());
-      String command = "skew run " + name + " --seed " + request.seed() + options.arguments();
-      List<Outcome> outcomes =
-          replay.compare(
-              output.items,
-              runner,
-              check -> OutputFile.replace(file, YamlText.comment(command) + check));
-      console.note("wrote the check; in CI, run: " + command);
-      return outcomes;
-    } catch (IncidentException | UntestableItemException e) {
-      throw new BadInputException(String.valueOf(e.getMessage()));
+      report = new IncidentJob(terminal).run(request, runner);
+    } catch (BadInputException e) {
+      throw ImpactOptions.namingOption(e);
+    } finally {
+      console.clearLive();
     }
+
+    report.draft().ifPresent(output::write);
+    asked.write(report, " --seed " + request.seed() + options.arguments(), console);
+    report.comparison().ifPresent(each -> each.caveats().forEach(console::warn));
+    if (format.isJson()) {
+      console.printJson(
+          json -> report.writeJson(json.putIfPresent("file", output.file().map(Path::toString))));
+    } else if (output.isDrill()) {
+      new DraftText(terminal).drill(output.file().orElseThrow());
+    } else {
+      report.writeText(terminal, output.file());
+    }
+  }
+
+  private Report simulate(RunRequest request, RunListener listener) {
+    return RunSelection.simulate(request, listener, services, console);
+  }
+
+  private InputRun runOf(Scenario scenario) {
+    return new InputRun(RunRequest.of(scenario, source.seed()));
+  }
+
+  private TeamMonitoring monitoringOfDraft(Scenario draft) {
+    console.clearLive();
+    monitorAsProject(draft);
+    return monitoring(options.apply(runOf(draft), console));
+  }
+
+  /** The notes on the files go to standard error, as in other commands, so the result has none. */
+  private TeamMonitoring monitoring(InputRun input) {
+    var origin =
+        TeamMonitoring.Origin.of(!options.rulePaths().isEmpty(), options.customizesAlerting(input));
+    return new TeamMonitoring(
+        input.request().scenario(), options.alerting(input, console), origin, List.of());
   }
 
   /** A scenario on the project's system, such as a draft, gets the project's other files. */
@@ -356,58 +276,7 @@ public final class ImportCommand extends CliCommand {
     }
   }
 
-  /** The timeline as a draft reads it; empty if it cannot be drafted, which a comparison allows. */
-  private Optional<Draft> record(Timeline timeline) {
-    try {
-      return Optional.of(impact.applyTo(Draft.of(timeline)));
-    } catch (IllegalArgumentException e) {
-      console.warn("the replay is not checked: " + e.getMessage());
-      return Optional.empty();
-    }
-  }
-
-  /** The entries of a draft without a fault are the actions of responders. */
-  private static ReplayCheck check(Draft draft, RunRequest request, ImpactRecorder run) {
-    boolean isDrafted = request.scenario().timeline().equals(draft.scenario().timeline());
-    var open = draft.facts().stream().filter(FactSummary::isOpen).map(it -> it.topic().label());
-    return ReplayCheck.of(
-            run, draft.kind() != ReplayKind.NONE || !isDrafted, ImportText::shortClock)
-        .given(open.toList());
-  }
-
-  /** Maps the offsets of rows to virtual time. */
-  private LongUnaryOperator clock(Timeline timeline, Scenario scenario) {
-    Until given = start;
-    if (given == null && files.isBuiltIn(scenario.name())) {
-      return BuiltInIncidents.clock(scenario.name()).orElse(LongUnaryOperator.identity());
-    }
-    long startNanos = given == null ? Draft.incidentStartNanos(timeline, scenario) : given.nanos();
-    return offset -> startNanos + offset;
-  }
-
-  private static void write(
-      JsonObject json, Report report, IncidentComparison comparison, Optional<ReplayCheck> check) {
-    json.put("scenario", report.scenario())
-        .put("seed", report.seed())
-        .put("traceHash", report.traceHash())
-        .putUnlessEmpty("assumptions", report.assumptions())
-        .putUnlessEmpty("warnings", report.warnings());
-    json.putObject("check", check, (out, each) -> each.write(out));
-    json.putObjects(
-        "moments",
-        comparison.entries(),
-        (out, each) -> {
-          out.put("at", each.atNanos() / 1e9);
-          Row row = each.row();
-          if (row != null) {
-            TimelineJson.write(out.putObject("incident"), row);
-          }
-          out.putUnlessEmpty("run", each.simulated());
-          Double value = each.value();
-          Double deviation = each.deviation();
-          if (value != null && deviation != null) {
-            out.put("value", value).put("deviation", deviation);
-          }
-        });
+  private void warnOfProject(BadInputException e) {
+    console.warn("not using the project: " + e.getMessage().lines().findFirst().orElse(""));
   }
 }

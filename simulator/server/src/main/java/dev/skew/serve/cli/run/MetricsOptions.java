@@ -1,14 +1,9 @@
 package dev.skew.serve.cli.run;
 
 import dev.skew.alerts.backtest.MemoryLimit;
-import dev.skew.alerts.backtest.TimeRange;
-import dev.skew.alerts.history.HistoryTime;
-import dev.skew.alerts.history.MetricsDownload;
-import dev.skew.observe.telemetry.LabelMatcher;
-import dev.skew.rehearse.incident.fit.Fit;
+import dev.skew.incidents.source.IncidentContent;
+import dev.skew.incidents.source.MetricsSelection;
 import dev.skew.rehearse.incident.fit.Fitter;
-import dev.skew.rehearse.incident.metrics.Analysis;
-import dev.skew.rehearse.incident.metrics.Finding;
 import dev.skew.rehearse.incident.metrics.MetricsDump;
 import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.incident.metrics.RecordedMetrics;
@@ -22,22 +17,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code skew import} that select an incident's metrics. */
 final class MetricsOptions {
-  /** The detectors need normal operation before the first row, and the recovery after the last. */
-  private static final long MARGIN_MILLIS = Duration.ofMinutes(15).toMillis();
-
-  private static final long DEFAULT_RANGE_MILLIS = Duration.ofHours(1).toMillis();
-  private static final int MAX_RUNS = 1000;
 
   @Option(
       names = "--metrics",
@@ -101,56 +89,31 @@ final class MetricsOptions {
       throw new BadInputException(
           "--from, --to, --match and --fit-runs require --metrics FILE or --prometheus URL");
     }
-    if (runs != null && (runs < 1 || runs > MAX_RUNS)) {
-      throw new BadInputException("--fit-runs: expected 1 to " + MAX_RUNS + ", got " + runs);
-    }
     return isGiven;
   }
 
-  /**
-   * Loads and analyzes the metrics.
-   *
-   * @param first the time of the timeline's first row, if there is one
-   * @param last the time of its last row
-   * @param own the scenario on which the faults are to run
-   */
-  Analysis analyze(
-      @Nullable Instant first,
-      @Nullable Instant last,
-      @Nullable Scenario own,
-      TimelineInput input,
-      Console console) {
-    List<LabelMatcher> matchers = MatchOption.parse(matches);
+  @Nullable Integer fitRuns() {
+    return runs;
+  }
+
+  /** Reads the metrics, and adds their analysis on the scenario on which the faults are to run. */
+  IncidentContent addTo(
+      IncidentContent content, @Nullable Scenario system, TimelineInput input, Console console) {
+    MetricsSelection selection = new MetricsSelection(from, to, MatchOption.parse(matches));
     try {
       console.live("reading metrics");
       RecordedMetrics metrics =
           url == null
-              ? readFiles(input)
-              : download(url, serverRange(first, last), matchers, console);
-      for (LabelMatcher each : matchers) {
-        metrics = metrics.matching(each);
-      }
-      return Analysis.of(metrics, own);
+              ? selection.applyTo(load(files, input))
+              : selection.download(
+                  connection.client(url, System.getenv(), console),
+                  content.timeline(),
+                  Instant.now(),
+                  MemoryLimit.ofHeap(),
+                  console::warn);
+      return content.withMetrics(metrics, system);
     } catch (MetricsException e) {
       throw new BadInputException(String.valueOf(e.getMessage()));
-    } finally {
-      console.clearLive();
-    }
-  }
-
-  Fit fit(
-      Analysis analysis, Function<List<Finding>, Scenario> scenario, long seed, Console console) {
-    int maxRuns = runs == null ? Fitter.DEFAULT_RUNS : runs;
-    int[] started = {0};
-    try {
-      return Fitter.fit(
-          analysis,
-          findings -> {
-            console.live("fitting: run " + ++started[0] + " of at most " + maxRuns);
-            return scenario.apply(findings);
-          },
-          seed,
-          maxRuns);
     } finally {
       console.clearLive();
     }
@@ -169,38 +132,5 @@ final class MetricsOptions {
       }
     }
     return dump.metrics();
-  }
-
-  private RecordedMetrics readFiles(TimelineInput input) {
-    RecordedMetrics all = load(files, input);
-    long now = all.toMillis();
-    return all.between(
-        from == null ? all.fromMillis() : HistoryTime.parse("--from", from, now),
-        to == null ? now : HistoryTime.parse("--to", to, now));
-  }
-
-  private TimeRange serverRange(@Nullable Instant first, @Nullable Instant last) {
-    long now = Instant.now().toEpochMilli();
-    long defaultEnd = last == null ? now : last.toEpochMilli() + MARGIN_MILLIS;
-    long end = Math.min(now, to == null ? defaultEnd : HistoryTime.parse("--to", to, now));
-    long defaultStart =
-        first == null ? end - DEFAULT_RANGE_MILLIS : first.toEpochMilli() - MARGIN_MILLIS;
-    TimeRange range =
-        new TimeRange(from == null ? defaultStart : HistoryTime.parse("--from", from, now), end);
-    if (range.millis() <= 0) {
-      throw new BadInputException("--from must be in the past and before --to, got " + range);
-    }
-    Analysis.requirePeriod("--prometheus", range.fromMillis(), range.toMillis());
-    return range;
-  }
-
-  private RecordedMetrics download(
-      String address, TimeRange range, List<LabelMatcher> matchers, Console console) {
-    return MetricsDownload.load(
-        connection.client(address, System.getenv(), console),
-        matchers.stream().map(LabelMatcher::toString).toList(),
-        range,
-        MemoryLimit.ofHeap(),
-        console::warn);
   }
 }

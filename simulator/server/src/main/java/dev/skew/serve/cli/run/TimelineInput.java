@@ -3,10 +3,13 @@ package dev.skew.serve.cli.run;
 import dev.skew.incidents.read.SlackExport;
 import dev.skew.incidents.read.TimelineFile;
 import dev.skew.incidents.read.TimelineReader;
+import dev.skew.incidents.source.IncidentContent;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.TimeZones;
 import dev.skew.kernel.text.Timestamp;
 import dev.skew.rehearse.catalog.EntryKind;
+import dev.skew.rehearse.incident.Timeline;
 import dev.skew.rehearse.incident.metrics.Analysis;
 import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.incident.sheet.MetricsSheet;
@@ -60,8 +63,14 @@ final class TimelineInput {
           "Date of the incident, for rows without a date or year, or with an ambiguous one.")
   private @Nullable LocalDate date;
 
+  @Option(
+      names = "--incident",
+      paramLabel = "NAME",
+      description = "Incident or Slack channel to select if the file contains several.")
+  private @Nullable String incident;
+
   /** The arguments, for messages. */
-  String name() {
+  private String name() {
     return arguments.stream().map(Path::toString).collect(Collectors.joining(", "));
   }
 
@@ -128,7 +137,46 @@ final class TimelineInput {
     }
   }
 
-  TimelineReader.Result read(boolean hasMetrics, @Nullable String channel) throws BadFileException {
+  /** The incidents in the files, or only the selected one. Prints the warnings about the files. */
+  List<IncidentContent> read(boolean hasMetrics, Console console) throws BadFileException {
+    if (isEmpty()) {
+      return List.of(IncidentContent.withoutTimeline("incident"));
+    }
+    List<TimelineFile> files = files(incident);
+    TimelineReader.Result found =
+        TimelineReader.read(
+            files, new TimelineReader.Options(zone, date, Instant.now(), hasMetrics));
+    found.warnings().forEach(console.err()::println);
+    return selected(found.incidents()).stream()
+        .map(each -> IncidentContent.of(each, files, found.warnings()))
+        .toList();
+  }
+
+  IncidentContent readOne(boolean hasMetrics, Console console) throws BadFileException {
+    List<IncidentContent> all = read(hasMetrics, console);
+    if (all.size() > 1) {
+      List<String> names = all.stream().map(each -> each.timeline().incident()).toList();
+      throw new BadInputException(
+          "%s contains %d incidents; select one with --incident: %s"
+              .formatted(name(), all.size(), String.join(", ", names)));
+    }
+    return all.get(0);
+  }
+
+  private List<Timeline> selected(List<Timeline> all) {
+    String wanted = incident;
+    if (wanted == null) {
+      return all;
+    }
+    List<String> names = all.stream().map(Timeline::incident).toList();
+    if (!names.contains(wanted)) {
+      throw new BadInputException(
+          name() + ": unknown incident " + wanted + Suggestions.hint(wanted, names));
+    }
+    return all.stream().filter(each -> each.incident().equals(wanted)).toList();
+  }
+
+  private List<TimelineFile> files(@Nullable String channel) throws BadFileException {
     List<TimelineFile> files = new ArrayList<>();
     int remaining = TimelineReader.MAX_BYTES;
     for (Path argument : arguments) {
@@ -146,8 +194,7 @@ final class TimelineInput {
       }
       TimelineReader.checkSize(files);
     }
-    return TimelineReader.read(
-        files, new TimelineReader.Options(zone, date, Instant.now(), hasMetrics));
+    return files;
   }
 
   private static List<TimelineFile> slackExport(Path directory, @Nullable String channel)

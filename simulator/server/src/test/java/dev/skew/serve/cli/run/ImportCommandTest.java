@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.skew.incidents.analysis.LeakingShop;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.serve.cli.FakeRunner;
 import dev.skew.serve.cli.Terminal;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ImportCommandTest {
 
@@ -170,26 +173,6 @@ class ImportCommandTest {
   }
 
   @Test
-  void agreementWithAnAssumedSeverityIsNoMatch() throws IOException {
-    String timeline = file("notes.md", "- 2024-03-05 14:32 UTC A meeting starts\n");
-    String draft = directory.resolve("incident.yaml").toString();
-    skew("import", timeline, "--write", draft, "--impact-start", "row-1", "--impact-end", "1m");
-
-    assertThat(
-            skew(
-                    "import",
-                    timeline,
-                    "--scenario",
-                    draft,
-                    "--impact-start",
-                    "row-1",
-                    "--impact-end",
-                    "1m")
-                .out())
-        .contains("Replay check: unchecked", "doubtful: severity");
-  }
-
-  @Test
   void aTerminalAsksUntilAnAnswerIsValidOrSkipped() throws IOException {
     String timeline = file("notes.md", "- 2024-03-05 14:32 UTC A meeting starts\n");
     Path draft = directory.resolve("incident.yaml");
@@ -265,6 +248,80 @@ class ImportCommandTest {
   void placesABuiltInTimelineInItsCompressedScenario() {
     assertThat(skew("import", "gitlab-2017", "--scenario", "gitlab-2017").out())
         .contains("1:30.000  Replication lag pages");
+  }
+
+  @Test
+  void aSavedCheckFailsWithoutItsItemOrItsAlert() throws IOException {
+    String record =
+        Files.writeString(directory.resolve("a.md"), "- 2024-03-05 14:30 UTC Oh").toString();
+    String shop = Files.writeString(directory.resolve("a.yaml"), LeakingShop.MACHINES).toString();
+    String rule =
+        "groups: [{ name: a, interval: 15s, rules: [{ alert: Errors, for: 0s, labels: { severity: page }, expr: 'app_build_info{version=\"v2.2.0\"}' }] }]";
+    String rules = Files.writeString(directory.resolve("rules.yml"), rule).toString();
+    Path file = directory.resolve("check.yaml");
+    String check = file.toString();
+
+    Answer saved =
+        skew(
+            "import",
+            record,
+            "--scenario",
+            shop,
+            "--rules",
+            rules,
+            "--save-check",
+            check,
+            "--what-if",
+            "pool web=50",
+            "--what-if",
+            "alert app_build_info{version=\"v2.2.0\"} for 15s",
+            "--format",
+            "json");
+
+    assertThat(saved.out()).as(saved.err()).contains("\"effect\":\"prevents\"");
+    Answer passed = skew("run", check, "--rules", rules);
+    assertThat(passed.exitCode()).as(passed.out() + passed.err()).isEqualTo(ExitCode.MET);
+    Files.writeString(Path.of(rules), rule.replace("for: 0s", "for: 90s"));
+    assertThat(skew("run", check, "--rules", rules).exitCode()).isEqualTo(ExitCode.FAILED);
+    Files.writeString(Path.of(rules), rule);
+    Files.writeString(file, Files.readString(file).replaceFirst("--size\\s+50", "--size 4"));
+    assertThat(skew("run", check, "--rules", rules).exitCode()).isEqualTo(ExitCode.FAILED);
+    assertThat(skew("import", record, "--scenario", shop, "--save-check", check).err())
+        .contains("already exists");
+    assertThat(skew("import", record, "--what-if", "canary web").err()).contains("--scenario");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--check-rules | require --scenario FILE, or --write",
+        "--write @a --drill --suggest-items | without --drill",
+        "--write @a --check-rules | needs your rules",
+        "--write @a --first-page row-1 | only to a rule check",
+        "--write @a --check-rules --first-page 3 | such as row-3",
+        "--write @a --move 0 | require a shift",
+        "--write @a --shift soon | shift: ",
+        "--write @a --shift -1m --move x | 0-end (end of chaos network partition",
+        "--write @a --shift 1m --sooner 1m | not the recorded incident",
+        "--write @a --command row-1 | expected ROW=COMMAND",
+        "--write @a --command row-9= | no row-9",
+        "--write @a --report @a | two options write this file"
+      })
+  void anOptionThatCannotApplyIsRejectedBeforeAFileIsWritten(String options, String error)
+      throws IOException {
+    Path draft = directory.resolve("a");
+    Stream<String> words =
+        Stream.of(options.split(" ")).map(each -> each.replace("@a", draft.toString()));
+
+    Answer result =
+        skew(
+            Stream.concat(Stream.of("import", file("notes.md", POSTMORTEM)), words)
+                .toArray(String[]::new));
+
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_INPUT);
+    assertThat(result.err()).contains(error);
+    assertThat(draft).doesNotExist();
   }
 
   private String file(String name, String text) throws IOException {

@@ -1,0 +1,105 @@
+package dev.skew.incidents;
+
+import dev.skew.incidents.analysis.Answers;
+import dev.skew.incidents.analysis.TeamMonitoring;
+import dev.skew.incidents.analysis.Work;
+import dev.skew.incidents.document.Incident;
+import dev.skew.incidents.document.IncidentBuilder;
+import dev.skew.incidents.report.DraftReport;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.input.ScenarioFile;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Drafts the scenario of an incident or compares it with a run, and answers questions about it. */
+public final class IncidentJob {
+
+  private final IncidentBuilder builder;
+  private final Function<Scenario, Optional<String>> exceededLimit;
+  private final Dialog dialog;
+
+  /** A job without limits on the size of scenarios. */
+  public IncidentJob(Dialog dialog) {
+    this(text -> ScenarioFile.parse("scenario", text, null), any -> Optional.empty(), dialog);
+  }
+
+  /**
+   * A job within the limits of a server.
+   *
+   * @param parser reads a drafted scenario, and throws if it exceeds a limit
+   * @param exceededLimit says why the scenario of an action item is too large, if it is
+   */
+  public IncidentJob(
+      Function<String, Scenario> parser,
+      Function<Scenario, Optional<String>> exceededLimit,
+      Dialog dialog) {
+    this.builder = new IncidentBuilder(parser);
+    this.exceededLimit = exceededLimit;
+    this.dialog = dialog;
+  }
+
+  /**
+   * Carries out a request on the calling thread.
+   *
+   * @throws BadInputException if the request does not fit the incident
+   */
+  public IncidentReport run(IncidentRequest request, SimulationRunner runner) {
+    return prepare(request).run(runner);
+  }
+
+  /**
+   * The part of {@link #run} before the first simulation, so that a server can reject a request
+   * before it queues the rest. Questions about a draft that is still to be fitted are validated
+   * after the fit.
+   */
+  public Work<IncidentReport> prepare(IncidentRequest request) {
+    if (request.subject() instanceof Subject.ToDraft records) {
+      return draft(records, request);
+    }
+    if (request.subject() instanceof Subject.OnRun given) {
+      return compare(given, request);
+    }
+    Incident incident = ((Subject.Existing) request.subject()).incident();
+    return answer(incident, request.monitoring().apply(incident.scenario()), request);
+  }
+
+  private Work<IncidentReport> draft(Subject.ToDraft records, IncidentRequest request) {
+    Drafting drafting = new Drafting(records, builder, dialog, request.seed());
+    if (drafting.runs() == 0 && !dialog.canAsk()) {
+      return answer(drafting.report(), request);
+    }
+    return new Work<>(
+        drafting.runs() + request.questions().runs(),
+        runner -> {
+          drafting.complete(runner);
+          return answer(drafting.report(), request).run(runner);
+        });
+  }
+
+  private Work<IncidentReport> compare(Subject.OnRun given, IncidentRequest request) {
+    TeamMonitoring monitoring = request.monitoring().apply(given.run().scenario());
+    RunComparison comparison = new RunComparison(given, monitoring);
+    Work<IncidentReport> answers =
+        request.questions().isEmpty()
+            ? Work.done(IncidentReport.EMPTY)
+            : answer(comparison.incident(request.questions()), monitoring, request);
+    return new Work<>(
+        answers.runs() + 1, runner -> answers.run(runner).with(comparison.run(runner)));
+  }
+
+  private Work<IncidentReport> answer(DraftReport draft, IncidentRequest request) {
+    if (request.questions().isEmpty()) {
+      return Work.done(IncidentReport.EMPTY.with(draft));
+    }
+    Incident incident = draft.incident().get();
+    return answer(incident, request.monitoring().apply(incident.scenario()), request)
+        .map(report -> report.with(draft));
+  }
+
+  private Work<IncidentReport> answer(
+      Incident incident, TeamMonitoring monitoring, IncidentRequest request) {
+    return Answers.prepare(incident, request.questions(), monitoring, request.seed(), exceededLimit)
+        .map(answers -> IncidentReport.of(incident.document(), answers));
+  }
+}

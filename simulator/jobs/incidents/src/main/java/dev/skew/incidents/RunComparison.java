@@ -1,0 +1,161 @@
+package dev.skew.incidents;
+
+import dev.skew.incidents.analysis.Questions;
+import dev.skew.incidents.analysis.TeamMonitoring;
+import dev.skew.incidents.analysis.TeamMonitoring.Origin;
+import dev.skew.incidents.document.Incident;
+import dev.skew.incidents.document.IncidentBuilder;
+import dev.skew.incidents.report.ComparisonReport;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.rehearse.incident.ImpactRecorder;
+import dev.skew.rehearse.incident.IncidentComparison;
+import dev.skew.rehearse.incident.ReplayCheck;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.BuiltInIncident;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.ReplayKind;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.InvalidAnswerException;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.report.AlertWarnings;
+import dev.skew.runs.result.DisplayText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+
+/** Runs the user's scenario or recording with the faults of a timeline, and compares the two. */
+final class RunComparison {
+
+  private final Subject.OnRun subject;
+  private final TeamMonitoring team;
+  private final Timeline timeline;
+
+  /** Maps the offsets of rows to virtual time. */
+  private final LongUnaryOperator clock;
+
+  private final RunRequest request;
+  private final Facts facts;
+
+  /**
+   * The timeline as a draft reads it. A comparison also allows one that cannot be drafted.
+   *
+   * @param problem why there is no draft
+   */
+  private record Facts(Optional<Draft> draft, Optional<String> problem) {
+
+    static Facts read(Subject.OnRun subject) {
+      try {
+        return new Facts(
+            Optional.of(IncidentBuilder.draft(subject.content(), subject.edits())),
+            Optional.empty());
+      } catch (BadInputException e) {
+        if (e.getCause() instanceof InvalidAnswerException) {
+          throw e;
+        }
+        return new Facts(
+            Optional.empty(), Optional.of("the replay is not checked: " + e.getMessage()));
+      }
+    }
+  }
+
+  /** Validates the input without simulating anything. */
+  RunComparison(Subject.OnRun subject, TeamMonitoring team) {
+    this.subject = subject;
+    this.team = team;
+    this.timeline = subject.content().timeline();
+    this.clock = clock(subject);
+    try {
+      this.request =
+          IncidentComparison.request(timeline, subject.run().withScenario(team.scenario()), clock);
+    } catch (BadFileException e) {
+      throw new BadInputException(e.problems());
+    }
+    this.facts = Facts.read(subject);
+  }
+
+  private static LongUnaryOperator clock(Subject.OnRun subject) {
+    if (subject.begins().isEmpty() && subject.builtIn().isPresent()) {
+      return subject.builtIn().get().toVirtualNanos();
+    }
+    long startNanos =
+        subject
+            .begins()
+            .map(Duration::toNanos)
+            .orElseGet(
+                () ->
+                    Draft.incidentStartNanos(
+                        subject.content().timeline(), subject.run().scenario()));
+    return offset -> startNanos + offset;
+  }
+
+  /** The incident on the user's scenario, if that can answer the questions. */
+  Incident incident(Questions questions) {
+    if (!request.commands().isEmpty()) {
+      throw new BadInputException(
+          "the scenario lacks the timeline's faults; draft it with --write");
+    }
+    String text = subject.scenarioText().orElseThrow();
+    Scenario scenario = subject.run().scenario();
+    if (subject.builtIn().isPresent()) {
+      return IncidentBuilder.builtIn(
+          new BuiltInIncident(scenario.name(), timeline, text, clock), scenario);
+    }
+    if (questions.needsFacts() && facts.problem.isPresent()) {
+      throw new BadInputException("no verdict is possible, because " + facts.problem.get());
+    }
+    return IncidentBuilder.given(subject.content(), facts.draft, text, scenario, clock);
+  }
+
+  ComparisonReport run(SimulationRunner runner) {
+    AlertingConfig alerting = team.alerting();
+    Monitoring monitoring = new Monitoring(request, alerting.rules());
+    ImpactRecorder impact =
+        new ImpactRecorder(
+            facts.draft.flatMap(draft -> draft.recorded(clock)),
+            Draft.routineEntries(request.scenario()));
+    AlertWarnings alerts =
+        new AlertWarnings(
+            monitoring, alerting, new RuleErrors(monitoring), team.origin() == Origin.OWN_RULES);
+    Report report = runner.run(request, new Listeners(List.of(monitoring, impact, alerts)));
+
+    IncidentComparison moments = IncidentComparison.of(timeline, report, monitoring, clock);
+    List<String> caveats = new ArrayList<>(facts.problem.stream().toList());
+    if (team.origin() != Origin.BUILT_IN) {
+      moments = moments.withNotifications(monitoring.alerts(alerting, report.virtualNanos()));
+      caveats.addAll(alerts.messages(report.virtualNanos()));
+    }
+    // A built-in scenario compresses time, so its times cannot agree with the record.
+    Optional<ReplayCheck> check =
+        subject.builtIn().isPresent()
+            ? Optional.empty()
+            : facts.draft.map(draft -> check(draft, impact));
+    return new ComparisonReport(report, moments, check, caveats);
+  }
+
+  private ReplayCheck check(Draft draft, ImpactRecorder run) {
+    // The entries of a draft without a fault are the actions of responders.
+    boolean hasFault =
+        draft.kind() != ReplayKind.NONE
+            || !request.scenario().timeline().equals(draft.scenario().timeline());
+    List<String> open =
+        draft.facts().stream()
+            .filter(FactSummary::isOpen)
+            .map(fact -> fact.topic().label())
+            .toList();
+    return ReplayCheck.of(run, hasFault, RunComparison::shortClock).given(open);
+  }
+
+  private static String shortClock(long nanos) {
+    return (nanos < 0 ? "-" : "") + DisplayText.shortClock(Math.abs(nanos));
+  }
+}

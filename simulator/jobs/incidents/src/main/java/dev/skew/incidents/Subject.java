@@ -1,0 +1,63 @@
+package dev.skew.incidents;
+
+import dev.skew.incidents.document.Edits;
+import dev.skew.incidents.document.Incident;
+import dev.skew.incidents.document.Revision;
+import dev.skew.incidents.source.IncidentContent;
+import dev.skew.rehearse.incident.draft.BuiltInIncident;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.runs.input.BadInputException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The incident of a request, and where its scenario comes from. */
+public sealed interface Subject {
+
+  /**
+   * Records from which a scenario is drafted.
+   *
+   * @param sooner moves the operator actions of the draft earlier
+   * @param revision what the resulting document is called
+   */
+  record ToDraft(
+      IncidentContent content,
+      Edits edits,
+      Fitting fitting,
+      Optional<Duration> sooner,
+      Revision revision)
+      implements Subject {
+
+    /** With the recorded times, for a document that is not stored. */
+    public ToDraft(IncidentContent content, Edits edits, Fitting fitting) {
+      this(content, edits, fitting, Optional.empty(), Revision.UNSTORED);
+    }
+  }
+
+  /**
+   * Records that are compared with a run of the user's, into which their faults are injected.
+   *
+   * @param edits complete the facts against which the run is checked
+   * @param scenarioText the source of the run's scenario; empty for a recording
+   * @param begins the virtual time of the incident's start; empty to derive it from the scenario
+   * @param builtIn present if both the timeline and the scenario have the name of this incident
+   */
+  record OnRun(
+      IncidentContent content,
+      Edits edits,
+      RunRequest run,
+      Optional<String> scenarioText,
+      Optional<Duration> begins,
+      Optional<BuiltInIncident> builtIn)
+      implements Subject {
+
+    public OnRun {
+      if (content.metrics() != null) {
+        throw new BadInputException(
+            "an incident with metrics is compared with its draft, and not with another scenario");
+      }
+    }
+  }
+
+  /** A stored or built-in incident, whose scenario stays as it is. */
+  record Existing(Incident incident) implements Subject {}
+}

@@ -1,0 +1,109 @@
+package dev.skew.incidents.analysis;
+
+import dev.skew.incidents.document.Incident;
+import dev.skew.incidents.document.IncidentDocument;
+import dev.skew.incidents.document.TimelineChange;
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.RunRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The answers to {@link Questions}. Each is present if it was asked for.
+ *
+ * @param whatIf of the shift or of the action items
+ * @param regressionCheck the text of a scenario
+ */
+public record Answers(
+    Optional<IncidentReplay> replay,
+    Optional<WhatIf> whatIf,
+    Optional<RuleCheck> rules,
+    Optional<String> regressionCheck,
+    Optional<List<String>> suggestedItems) {
+
+  public static final Answers NONE =
+      new Answers(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  /**
+   * Validates the questions without simulating anything.
+   *
+   * @param exceededLimit says why a scenario is too large to run, if it is
+   */
+  public static Work<Answers> prepare(
+      Incident incident,
+      Questions questions,
+      TeamMonitoring monitoring,
+      long seed,
+      Function<Scenario, Optional<String>> exceededLimit) {
+    ActionItems items =
+        new ActionItems(
+            incident.document().scenario(),
+            RunRequest.of(monitoring.scenario(), seed),
+            monitoring.alerting(),
+            incident.document().recorded(),
+            incident.replayed(),
+            exceededLimit);
+    if (questions.testsItems()) {
+      TimelineChange.requireFault(incident.scenario());
+    }
+    Optional<Work<WhatIf>> shift =
+        questions.shift().map(each -> WhatIf.prepare(incident, each, seed));
+    Optional<Work<RuleCheck>> rules =
+        questions.ruleCheck().map(page -> RuleCheck.prepare(incident, monitoring, page, seed));
+    return new Work<>(
+        questions.runs(),
+        runner -> {
+          ItemTrials trials = new ItemTrials(items, questions.items(), runner);
+          // The check comes first, because an item that it cannot test fails the whole request.
+          Optional<String> check = when(questions.savesCheck(), trials::regressionCheck);
+          return new Answers(
+              when(questions.chartsReplay(), () -> IncidentReplay.run(incident, seed, runner)),
+              questions.items().isEmpty()
+                  ? shift.map(work -> work.run(runner))
+                  : Optional.of(trials.compare(incident)),
+              rules.map(work -> work.run(runner)),
+              check,
+              when(questions.suggestsItems(), items::suggestions));
+        });
+  }
+
+  private static <T> Optional<T> when(boolean isAsked, Supplier<T> answer) {
+    return isAsked ? Optional.of(answer.get()) : Optional.empty();
+  }
+
+  /** The replay as it happened, and then each action item; empty if no item was tested. */
+  public List<ActionItems.Outcome> outcomes() {
+    return whatIf.map(WhatIf::outcomes).orElse(List.of());
+  }
+
+  /** How the replay compares with the record, if any answer has simulated it. */
+  public Optional<Check> check() {
+    return replay
+        .map(IncidentReplay::check)
+        .or(() -> whatIf.map(WhatIf::check))
+        .or(() -> rules.map(RuleCheck::check));
+  }
+
+  /** The incident and the answers as an HTML page that loads nothing else. */
+  public String html(IncidentDocument incident) {
+    return new IncidentPage(
+            incident,
+            check().orElse(null),
+            replay.orElse(null),
+            whatIf.orElse(null),
+            rules.orElse(null))
+        .render();
+  }
+
+  public void write(JsonObject json) {
+    json.putIfPresent("replay", replay)
+        .putIfPresent("whatIf", whatIf)
+        .putIfPresent("rules", rules)
+        .putIfPresent("regressionCheck", regressionCheck)
+        .putIfPresent("suggestedItems", suggestedItems);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.skew.incidents.analysis;
+
+import dev.skew.alerts.advice.ReplayedFaults;
+import dev.skew.alerts.coverage.PresumedPages;
+import dev.skew.incidents.document.Documents;
+import dev.skew.incidents.document.Incident;
+import dev.skew.rehearse.incident.ImpactRecorder;
+import dev.skew.rehearse.incident.RecordedImpact;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.monitor.AlertAudit;
+import dev.skew.rehearse.monitor.AlertDelivery;
+import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.RuleErrors;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Listeners;
+import dev.skew.rehearse.simulation.Onlooker;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.RunListener;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.report.RunOverview;
+import dev.skew.runs.result.DisplayText;
+import dev.skew.world.fault.TimelineEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** A finished, monitored run. */
+record MonitoredRun(
+    Report report,
+    Monitoring monitoring,
+    RunOverview overview,
+    AlertAudit audit,
+    ImpactRecorder impact) {
+
+  /** With the built-in rules. */
+  static MonitoredRun of(Incident incident, RunRequest request, SimulationRunner runner) {
+    AlertingConfig rules = AlertingConfig.of(request.scenario().builtInRules());
+    return of(incident.document().recorded(), request, rules, runner);
+  }
+
+  static MonitoredRun of(
+      Optional<RecordedImpact> recorded,
+      RunRequest request,
+      AlertingConfig alerting,
+      SimulationRunner runner) {
+    ImpactRecorder impact = new ImpactRecorder(recorded, Draft.routineEntries(request.scenario()));
+    Monitoring monitoring = new Monitoring(request, alerting.rules());
+    RunOverview overview = RunOverview.reading(request, monitoring);
+    RuleErrors errors = new RuleErrors(monitoring);
+    RunListener errorWatch =
+        new RunListener() {
+          @Override
+          public List<Onlooker> onlookers(Cluster cluster) {
+            return List.of(errors);
+          }
+        };
+    Report report =
+        runner.run(request, new Listeners(List.of(monitoring, errorWatch, overview, impact)));
+    AlertingConfig routed = PresumedPages.routed(alerting, request.scenario());
+    AlertAudit audit = new AlertAudit(monitoring, routed, errors, report.virtualNanos());
+    return new MonitoredRun(report, monitoring, overview, audit, impact);
+  }
+
+  /** The delivered pages that began at or after a time, in order. */
+  List<AlertDelivery> pagesFrom(long nanos) {
+    return audit.pages().stream()
+        .filter(each -> each.notifiedMillis().isPresent())
+        .filter(each -> nanosAt(each.episode().activeAtMillis()) >= nanos)
+        .sorted(Comparator.comparingLong(each -> each.notifiedMillis().orElseThrow()))
+        .toList();
+  }
+
+  double secondsTo(AlertDelivery page, long fromNanos) {
+    return Documents.seconds(nanosAt(page.notifiedMillis().orElseThrow()) - fromNanos);
+  }
+
+  /** The faults of the run's scenario, as the judge of tunings sees them. */
+  ReplayedFaults faults(Scenario scenario) {
+    List<TimelineEntry> entries = new ArrayList<>(scenario.timeline());
+    entries.removeAll(Draft.routineEntries(scenario));
+    return ReplayedFaults.of(monitoring, scenario.withTimeline(entries));
+  }
+
+  /** Describes failed commands and an early stop. */
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    overview.failedCommands().forEach(each -> warnings.add("Command failed: " + each));
+    if (report.virtualNanos() < overview.durationNanos()) {
+      String last =
+          report.violations().stream()
+              .reduce((earlier, later) -> later)
+              .map(it -> " (" + it.invariant() + "): " + it.detail())
+              .orElse("");
+      String at = DisplayText.shortClock(report.virtualNanos());
+      warnings.add("The run stopped at " + at + " on an invariant violation" + last);
+    }
+    return warnings;
+  }
+
+  /** Converts a timestamp of the monitoring system to virtual time. */
+  long nanosAt(long millis) {
+    return (millis - monitoring.millisAt(0)) * 1_000_000;
+  }
+}

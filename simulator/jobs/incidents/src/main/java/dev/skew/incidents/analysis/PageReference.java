@@ -1,0 +1,68 @@
+package dev.skew.incidents.analysis;
+
+import dev.skew.incidents.document.IncidentDocument;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.runs.input.BadInputException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The page with which a rule check compares the team's rules. */
+public sealed interface PageReference {
+
+  /** The row of the recorded page; empty to compare with the built-in rules. */
+  Optional<Integer> rowIn(IncidentDocument incident);
+
+  /** The first page that the timeline reports, or else that of the built-in rules. */
+  record Recorded() implements PageReference {
+    @Override
+    public Optional<Integer> rowIn(IncidentDocument incident) {
+      return Optional.ofNullable(incident.firstPage());
+    }
+  }
+
+  /** The page in a row that the user chose. */
+  record InRow(int index) implements PageReference {
+    @Override
+    public Optional<Integer> rowIn(IncidentDocument incident) {
+      return Optional.of(index);
+    }
+  }
+
+  /** The first page of the built-in rules in the replay. */
+  record BuiltInRules() implements PageReference {
+    @Override
+    public Optional<Integer> rowIn(IncidentDocument incident) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The reference of a rule check; empty if the rules are not checked.
+   *
+   * @param firstPage a row such as {@code row-3}, {@code none}, or null for the recorded page
+   */
+  static Optional<PageReference> parse(boolean checksRules, @Nullable String firstPage) {
+    if (checksRules) {
+      return Optional.of(firstPage == null ? new Recorded() : parse(firstPage));
+    }
+    if (firstPage != null) {
+      throw new BadInputException(
+          "a first page applies only to a rule check; add --check-rules, or checkRules in a request");
+    }
+    return Optional.empty();
+  }
+
+  private static PageReference parse(String text) {
+    if (text.equals("none")) {
+      return new BuiltInRules();
+    }
+    return new InRow(
+        Timeline.rowOf(text)
+            .orElseThrow(
+                () ->
+                    new BadInputException(
+                        "the first page must be a row such as row-3, or none, got '"
+                            + text
+                            + "'")));
+  }
+}

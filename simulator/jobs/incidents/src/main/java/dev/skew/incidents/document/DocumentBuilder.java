@@ -1,0 +1,212 @@
+package dev.skew.incidents.document;
+
+import dev.skew.incidents.document.IncidentDocument.Event;
+import dev.skew.incidents.document.IncidentDocument.ScenarioChange;
+import dev.skew.incidents.source.IncidentContent;
+import dev.skew.incidents.source.NamedFile;
+import dev.skew.rehearse.incident.RecordedImpact;
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.incident.draft.Draft;
+import dev.skew.rehearse.incident.draft.DraftedScenario;
+import dev.skew.rehearse.incident.draft.ReplayKind;
+import dev.skew.rehearse.incident.impact.FactSummary;
+import dev.skew.rehearse.incident.impact.ImpactReader;
+import dev.skew.rehearse.incident.metrics.Analysis;
+import dev.skew.rehearse.incident.metrics.Ranking;
+import dev.skew.rehearse.scenario.Replayed;
+import dev.skew.rehearse.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes an incident on a scenario as an {@link IncidentDocument}.
+ *
+ * @param yaml the source of the scenario
+ */
+record DocumentBuilder(
+    Revision revision,
+    IncidentContent content,
+    Edits edits,
+    String yaml,
+    Scenario scenario,
+    IncidentClock clock) {
+
+  private static final int MAX_WARNINGS = 200;
+
+  /**
+   * The parts of a document that depend on where its scenario comes from.
+   *
+   * @param record the reading of the records, which gives the facts
+   * @param replay the document's field of that name, as is {@code drill}
+   */
+  private record Basis(
+      boolean isBuiltIn,
+      Optional<Draft> record,
+      Optional<RecordedImpact> impact,
+      List<Event> events,
+      String replay,
+      String drill) {}
+
+  /** The scenario is that of the draft. */
+  Incident drafted(Draft draft) {
+    boolean hasDrill = draft.hasFaults() && draft.conflict().isEmpty();
+    String drill = hasDrill ? edits.withModel(draft.drillYaml()) : "";
+    return build(
+        new Basis(
+            false,
+            Optional.of(draft),
+            draft.recorded(),
+            events(draft),
+            draft.kind().label(),
+            drill));
+  }
+
+  /** The scenario was written for a built-in incident, which has no facts to check. */
+  Incident builtIn() {
+    List<TimelineChange> response = response(firstPage(Optional.empty()));
+    String drill = DrillScenarios.withoutResponse(yaml, scenario, response);
+    return build(
+        new Basis(
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            events(null),
+            ReplayKind.CAUSE.label(),
+            drill));
+  }
+
+  /** The user gave the scenario. Rows show their commands only if it has those of their draft. */
+  Incident given(Optional<Draft> record) {
+    Optional<Draft> unedited =
+        record.filter(draft -> draft.scenario().timeline().equals(scenario.timeline()));
+    String replay =
+        unedited.filter(draft -> draft.kind() == ReplayKind.NONE).isPresent()
+            ? ReplayKind.NONE.label()
+            : DraftedScenario.replayed(scenario, record)
+                .map(Replayed::label)
+                .orElse(IncidentDocument.UNKNOWN_REPLAY);
+    Optional<RecordedImpact> impact = record.flatMap(draft -> draft.recorded(clock::virtualNanos));
+    return build(new Basis(false, record, impact, events(unedited.orElse(null)), replay, ""));
+  }
+
+  private Incident build(Basis basis) {
+    Timeline timeline = content.timeline();
+    Analysis metrics = content.metrics();
+    NamedFile system = edits.scenario();
+    Optional<Integer> page = firstPage(basis.impact);
+    IncidentDocument document =
+        new IncidentDocument(
+            revision.id(),
+            content.name(),
+            revision.number(),
+            basis.isBuiltIn,
+            basis.isBuiltIn ? scenario.description().strip() : "",
+            start(),
+            Documents.seconds(clock.virtualNanos(0)),
+            Documents.seconds(scenario.duration().toNanos()),
+            basis.isBuiltIn && clock.isCompressed(),
+            scenario.topology().nodes().stream().map(node -> node.id().name()).toList(),
+            basis.events,
+            page.orElse(null),
+            changes(response(page)),
+            basis.record.map(draft -> facts(draft, timeline)).orElse(List.of()),
+            basis.record.map(Draft::causes).orElse(List.of()),
+            basis.replay,
+            basis.impact.map(IncidentDocument.Impact::of).orElse(null),
+            basis.record.map(Draft::contradictions).orElse(List.of()),
+            scenario.assumptions(),
+            system == null ? null : system.label(),
+            metrics == null ? List.of() : findings(metrics),
+            metrics == null ? null : ranking(metrics.ranking()),
+            edits.fit(),
+            revision
+                .previous()
+                .map(it -> it.notices(basis.events, scenario.model()))
+                .orElse(List.of()),
+            warnings(),
+            yaml,
+            basis.drill,
+            basis.record.flatMap(Draft::conflict).stream().toList());
+    return new Incident(document, clock, scenario, content);
+  }
+
+  private List<Event> events(@Nullable Draft draft) {
+    return new IncidentEvents(content.timeline().rows(), clock)
+        .list(draft, edits, content.metrics());
+  }
+
+  private Optional<Integer> firstPage(Optional<RecordedImpact> impact) {
+    long startNanos = impact.map(it -> clock.offsetNanos(it.startNanos())).orElse(Long.MIN_VALUE);
+    return FirstPage.find(content.timeline().rows(), startNanos);
+  }
+
+  /** The date of virtual time zero; null if there is none, or if the scenario compresses time. */
+  private @Nullable String start() {
+    Timeline timeline = content.timeline();
+    if (clock.isCompressed()) {
+      return null;
+    }
+    long lead = clock.virtualNanos(0);
+    return timeline.rows().isEmpty()
+        ? scenario.start().toString()
+        : timeline.start().map(zero -> zero.minusNanos(lead).toString()).orElse(null);
+  }
+
+  private List<TimelineChange> response(Optional<Integer> page) {
+    Timeline timeline = content.timeline();
+    Function<Row, Long> at = row -> clock.virtualNanos(row.offsetNanos());
+    var actions = timeline.rows().stream().filter(row -> row.kind().matches("action|mitigate"));
+    long pageNanos = page.map(timeline.rows()::get).map(at).orElse(0L);
+    return TimelineChange.response(
+        scenario, pageNanos, actions.map(at).collect(Collectors.toSet()));
+  }
+
+  private List<ScenarioChange> changes(List<TimelineChange> response) {
+    List<ScenarioChange> changes = new ArrayList<>();
+    for (TimelineChange each : TimelineChange.of(scenario.timeline())) {
+      double at = Documents.seconds(each.atNanos());
+      changes.add(new ScenarioChange(each.id(), at, each.description(), response.contains(each)));
+    }
+    return changes;
+  }
+
+  private static List<IncidentDocument.Fact> facts(Draft draft, Timeline timeline) {
+    List<FactSummary> read = FactSummary.of(ImpactReader.read(timeline), timeline);
+    List<FactSummary> facts = draft.facts();
+    List<FactSummary> open = draft.questions();
+    return IntStream.range(0, facts.size())
+        .mapToObj(
+            i -> IncidentDocument.Fact.of(facts.get(i), read.get(i), open.contains(facts.get(i))))
+        .toList();
+  }
+
+  private static List<String> findings(Analysis metrics) {
+    return metrics.findings().stream()
+        .map(each -> each.start() + " " + each.summary() + ": " + each.evidence())
+        .toList();
+  }
+
+  private static IncidentDocument.@Nullable Origins ranking(Ranking ranking) {
+    String summary = String.join(" ", ranking.summary());
+    return ranking.equals(Ranking.NONE)
+        ? null
+        : new IncidentDocument.Origins(summary, ranking.candidates());
+  }
+
+  private List<String> warnings() {
+    List<String> warnings = new ArrayList<>(content.warnings());
+    Optional.ofNullable(content.metrics()).ifPresent(metrics -> warnings.addAll(metrics.notes()));
+    int hidden = warnings.size() - MAX_WARNINGS;
+    if (hidden > 0) {
+      warnings.subList(MAX_WARNINGS, warnings.size()).clear();
+      warnings.add(hidden + " more warnings are not shown");
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,97 @@
+package dev.skew.incidents.report;
+
+import dev.skew.incidents.analysis.ActionItems;
+import dev.skew.incidents.analysis.Answers;
+import dev.skew.incidents.analysis.Check;
+import dev.skew.incidents.analysis.RuleCheck;
+import dev.skew.incidents.analysis.WhatIf;
+import dev.skew.incidents.document.IncidentDocument;
+import dev.skew.incidents.report.TextOutput.Emphasis;
+import dev.skew.rehearse.meter.Units;
+import dev.skew.runs.result.DisplayText;
+import java.util.List;
+
+/** Prints the answers about an incident. Charts are only in the JSON and the HTML page. */
+public record AnswersText(TextOutput out, IncidentDocument incident) {
+
+  public void write(Check check) {
+    new TimelineText(out).write(check.comparison());
+  }
+
+  public void write(Answers answers) {
+    answers.replay().ifPresent(replay -> warnings(replay.warnings()));
+    answers
+        .whatIf()
+        .ifPresent(
+            whatIf -> {
+              if (answers.outcomes().isEmpty()) {
+                shift(whatIf);
+              }
+              answers.outcomes().forEach(this::outcome);
+              warnings(whatIf.warnings());
+            });
+    answers.rules().ifPresent(this::rules);
+    answers.suggestedItems().ifPresent(this::suggestions);
+  }
+
+  private void outcome(ActionItems.Outcome each) {
+    out.paragraph((each.item() + ": " + out.emphasize(Emphasis.STRONG, each.verdict())).strip());
+    out.println("  " + each.summary());
+  }
+
+  private void shift(WhatIf whatIf) {
+    heading("What if we had acted " + whatIf.shift() + "?");
+    out.quote("  " + whatIf.verdict());
+    out.println("");
+    for (WhatIf.Move each : whatIf.moves()) {
+      out.quote(
+          "  Moved from %s to %s: %s (ID %s)"
+              .formatted(
+                  incident.time(each.from()),
+                  incident.time(each.to()),
+                  each.description(),
+                  each.id()));
+    }
+    whatIf
+        .notableMeasures()
+        .forEach(each -> out.quote("  " + each.name() + ": " + each.describe()));
+  }
+
+  private void rules(RuleCheck check) {
+    heading("Would these rules have paged sooner?");
+    out.quote("  " + check.verdict());
+    Double recorded = check.recordedDelay();
+    if (recorded != null && recorded > 0) {
+      out.println(
+          "  The recorded first page came "
+              + Units.wholeSeconds(recorded)
+              + " after the first fault.");
+    }
+    out.println("");
+    for (RuleCheck.Result rule : check.rules()) {
+      Double delay = rule.delay();
+      String when = delay == null ? "" : " " + Units.wholeSeconds(delay) + " after the first fault";
+      out.quote("  " + rule.name() + ": " + rule.stateInWords() + when);
+      if (!rule.detail().isEmpty()) {
+        out.quote("    " + rule.detail());
+      }
+    }
+    warnings(check.warnings());
+  }
+
+  private void suggestions(List<String> items) {
+    heading(
+        items.isEmpty()
+            ? "No action item can be suggested for this replay"
+            : "Action items to test");
+    items.forEach(each -> out.quote("  --what-if " + DisplayText.quoted(each)));
+  }
+
+  private void heading(String text) {
+    out.paragraph(out.emphasize(Emphasis.STRONG, text));
+  }
+
+  private void warnings(List<String> warnings) {
+    warnings.forEach(each -> out.quote("  Note: " + each));
+  }
+}

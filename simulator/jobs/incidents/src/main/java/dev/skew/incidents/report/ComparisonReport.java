@@ -1,0 +1,66 @@
+package dev.skew.incidents.report;
+
+import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.incident.IncidentComparison;
+import dev.skew.rehearse.incident.ReplayCheck;
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.TimelineJson;
+import dev.skew.rehearse.scenario.Assumptions;
+import dev.skew.rehearse.simulation.Report;
+import dev.skew.rehearse.simulation.SampleWarnings;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A timeline beside a run of the user's scenario or recording.
+ *
+ * @param check empty for a built-in incident, and for a timeline that cannot be drafted
+ * @param caveats what was not checked or tested, and pages that were not delivered
+ */
+public record ComparisonReport(
+    Report report,
+    IncidentComparison comparison,
+    Optional<ReplayCheck> check,
+    List<String> caveats) {
+
+  public void writeText(TextOutput out) {
+    TimelineText text = new TimelineText(out);
+    text.write(comparison);
+    check.ifPresent(text::write);
+  }
+
+  /** What every result of the run rests on, and how to reproduce it. */
+  public void writeFooter(TextOutput out) {
+    Assumptions.lines(report.assumptions()).forEach(out::println);
+    SampleWarnings.lines(report.warnings()).forEach(out::println);
+    out.paragraph(
+        "%s, seed %s, trace hash %s"
+            .formatted(report.scenario(), report.seed(), report.traceHash()));
+  }
+
+  public void writeJson(JsonObject json) {
+    json.put("scenario", report.scenario())
+        .put("seed", report.seed())
+        .put("traceHash", report.traceHash())
+        .putUnlessEmpty("assumptions", report.assumptions())
+        .putUnlessEmpty("warnings", report.warnings())
+        .putUnlessEmpty("caveats", caveats);
+    json.putObject("check", check, (out, each) -> each.write(out));
+    json.putObjects(
+        "moments",
+        comparison.entries(),
+        (out, each) -> {
+          out.put("at", each.atNanos() / 1e9);
+          Row row = each.row();
+          if (row != null) {
+            TimelineJson.write(out.putObject("incident"), row);
+          }
+          out.putUnlessEmpty("run", each.simulated());
+          Double value = each.value();
+          Double deviation = each.deviation();
+          if (value != null && deviation != null) {
+            out.put("value", value).put("deviation", deviation);
+          }
+        });
+  }
+}

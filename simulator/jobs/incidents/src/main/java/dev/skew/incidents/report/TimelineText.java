@@ -1,0 +1,114 @@
+package dev.skew.incidents.report;
+
+import dev.skew.incidents.report.TextOutput.Emphasis;
+import dev.skew.rehearse.incident.IncidentComparison;
+import dev.skew.rehearse.incident.IncidentComparison.Entry;
+import dev.skew.rehearse.incident.ReplayCheck;
+import dev.skew.rehearse.incident.Row;
+import dev.skew.rehearse.incident.Row.Measurement;
+import dev.skew.rehearse.incident.Timeline;
+import dev.skew.rehearse.meter.Sentences;
+import dev.skew.runs.result.DisplayText;
+import dev.skew.world.fault.Quantities;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prints an incident's timeline, alone or compared with a run. */
+public record TimelineText(TextOutput out) {
+
+  /** The width of each of the two columns, in characters. */
+  private static final int COLUMN_WIDTH = 46;
+
+  public void write(Timeline timeline) {
+    Instant first = timeline.rows().get(0).datetime();
+    String name = timeline.incident().isEmpty() ? "incident" : timeline.incident();
+    out.println(
+        out.emphasize(Emphasis.STRONG, name)
+            + ", "
+            + Sentences.count(timeline.rows().size(), "row")
+            + (first == null ? "" : " from " + first));
+    for (Row each : timeline.rows()) {
+      out.println(
+          "%14s  %-10s %-12s %s"
+              .formatted(clock(each.offsetNanos()), each.kind(), each.actor(), describe(each)));
+    }
+    out.println("");
+  }
+
+  void write(IncidentComparison comparison) {
+    line("", "incident", "simulation", "deviation");
+    for (Entry each : comparison.entries()) {
+      Row row = each.row();
+      Double deviation = each.deviation();
+      List<String> left = wrap(row == null ? "" : describe(row));
+      List<String> right = wrap(each.simulated());
+      for (int i = 0; i < Math.max(left.size(), right.size()); i++) {
+        line(
+            i == 0 ? clock(each.atNanos()) : "",
+            i < left.size() ? left.get(i) : "",
+            i < right.size() ? right.get(i) : "",
+            i == 0 && deviation != null ? signed(deviation) : "");
+      }
+    }
+  }
+
+  void write(ReplayCheck check) {
+    Emphasis emphasis =
+        switch (check.result()) {
+          case MATCHES -> Emphasis.GOOD;
+          case DIFFERS, NOT_REPRODUCED -> Emphasis.BAD;
+          case UNCHECKED -> Emphasis.STRONG;
+        };
+    out.paragraph("Replay check: " + out.emphasize(emphasis, check.result().label()));
+    out.println("  " + check.summary());
+    String layout = "  %-5s  %-16s  %-24s  %-10s  %s";
+    if (!check.rows().isEmpty()) {
+      out.paragraph(layout.formatted("", "recorded", "replayed", "tolerance", "").stripTrailing());
+    }
+    for (ReplayCheck.Comparison row : check.rows()) {
+      Boolean agrees = row.agrees();
+      String verdict = agrees == null ? "not compared" : agrees ? "agrees" : "DIFFERS";
+      out.println(
+          layout.formatted(row.aspect(), row.recorded(), row.replayed(), row.tolerance(), verdict));
+    }
+  }
+
+  private void line(String at, String left, String right, String deviation) {
+    out.println("%14s  %-46s  %-46s  %s".formatted(at, left, right, deviation).stripTrailing());
+  }
+
+  private static String describe(Row row) {
+    List<String> parts = new ArrayList<>(List.of(row.message(), row.fault()));
+    Measurement measured = row.measured();
+    if (measured != null) {
+      parts.add(measured.expression() + " is " + Quantities.number(measured.value()));
+    }
+    parts.removeIf(String::isEmpty);
+    return (row.isDateOnly() ? "(no time of day) " : "")
+        + String.join(": ", parts).replaceAll("\\p{Cc}+", " ");
+  }
+
+  private static String signed(double deviation) {
+    return deviation == 0 ? "none" : (deviation > 0 ? "+" : "") + Quantities.number(deviation);
+  }
+
+  private static String clock(long nanos) {
+    return (nanos < 0 ? "-" : "") + DisplayText.clock(Math.abs(nanos));
+  }
+
+  /** Returns at least one line; an overlong word gets its own line. */
+  private static List<String> wrap(String text) {
+    List<String> lines = new ArrayList<>();
+    StringBuilder line = new StringBuilder();
+    for (String word : text.split("\\s+", -1)) {
+      if (line.length() > 0 && line.length() + 1 + word.length() > COLUMN_WIDTH) {
+        lines.add(line.toString());
+        line.setLength(0);
+      }
+      line.append(line.length() == 0 ? "" : " ").append(word);
+    }
+    lines.add(line.toString());
+    return lines;
+  }
+}

@@ -1,0 +1,5 @@
+/** Drafts and comparisons as text and JSON. */
+@NullMarked
+package dev.skew.incidents.report;
+
+import org.jspecify.annotations.NullMarked;

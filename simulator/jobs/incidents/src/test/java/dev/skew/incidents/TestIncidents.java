@@ -1,0 +1,88 @@
+package dev.skew.incidents;
+
+import dev.skew.incidents.analysis.PageReference;
+import dev.skew.incidents.analysis.Questions;
+import dev.skew.incidents.analysis.TeamMonitoring;
+import dev.skew.incidents.document.Edits;
+import dev.skew.incidents.document.Incident;
+import dev.skew.incidents.read.TimelineFile;
+import dev.skew.incidents.read.TimelineReader;
+import dev.skew.incidents.source.IncidentContent;
+import dev.skew.kernel.text.BadFileException;
+import dev.skew.observe.alert.RuleFile;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.rehearse.simulation.TestScenarios;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Incidents from the text of a postmortem, and their way through the job. */
+public final class TestIncidents {
+
+  private TestIncidents() {}
+
+  public static IncidentContent read(String markdown) {
+    List<TimelineFile> files = List.of(new TimelineFile("a.md", markdown));
+    var options = new TimelineReader.Options(null, null, Instant.parse("2030-01-01T00:00:00Z"));
+    try {
+      return IncidentContent.of(
+          TimelineReader.read(files, options).incidents().get(0), files, List.of());
+    } catch (BadFileException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  public static Subject toDraft(String markdown, Map<String, String> answers) {
+    return new Subject.ToDraft(read(markdown), Edits.NONE.withAnswers(answers), Fitting.NONE);
+  }
+
+  public static Subject onScenario(String markdown, Map<String, String> answers, String yaml) {
+    return new Subject.OnRun(
+        read(markdown),
+        Edits.NONE.withAnswers(answers),
+        RunRequest.of(TestScenarios.read(yaml), 1),
+        Optional.of(yaml),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public static Incident drafted(String markdown, Map<String, String> answers) {
+    return run(toDraft(markdown, answers), Questions.NONE).draft().orElseThrow().incident().get();
+  }
+
+  public static IncidentReport run(Subject subject, Questions questions) {
+    return new IncidentJob(Dialog.NONE)
+        .run(new IncidentRequest(subject, questions, 1), new Simulation());
+  }
+
+  /** Takes each rule as a flow mapping of YAML. */
+  public static IncidentReport checkRules(Subject subject, PageReference page, String... rules) {
+    var request =
+        new IncidentRequest(
+            subject, Questions.ofRules(page), scenario -> monitoring(scenario, rules), 1);
+    return new IncidentJob(Dialog.NONE).run(request, new Simulation());
+  }
+
+  private static TeamMonitoring monitoring(Scenario scenario, String... rules) {
+    String text =
+        "groups: [{ name: a, interval: 15s, rules: [%s] }]".formatted(String.join(", ", rules));
+    try {
+      RuleFile file = RuleFile.read("rules.yml", text, scenario.monitoring().dialect());
+      var alerting = new AlertingConfig(file.groups(), file.skipped(), Optional.empty());
+      return new TeamMonitoring(scenario, alerting, TeamMonitoring.Origin.OWN_RULES, List.of());
+    } catch (BadFileException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  public static String text(IncidentReport report) {
+    List<String> lines = new ArrayList<>();
+    report.writeText(lines::add, Optional.empty());
+    return String.join("\n", lines);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.skew.serve.cli.run;
+
+import dev.skew.incidents.IncidentReport;
+import dev.skew.incidents.analysis.PageReference;
+import dev.skew.incidents.analysis.Questions;
+import dev.skew.incidents.analysis.Shift;
+import dev.skew.kernel.text.YamlText;
+import dev.skew.runs.file.OutputFile;
+import dev.skew.runs.result.DisplayText;
+import dev.skew.serve.cli.console.Console;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code skew import} that analyze a drafted or a given scenario. */
+final class QuestionOptions {
+
+  @Option(
+      names = "--what-if",
+      paramLabel = "ITEM",
+      description = "Compare the replay with an action item, such as 'pool web=50'. Repeatable.")
+  private List<String> items = new ArrayList<>();
+
+  @Option(
+      names = "--suggest-items",
+      description = "List action items that fit the affected service.")
+  private boolean suggestsItems;
+
+  @Option(
+      names = "--save-check",
+      paramLabel = "FILE",
+      description = "Write the replay with all action items as a regression check for skew run.")
+  private @Nullable Path check;
+
+  @Option(
+      names = "--check-rules",
+      description = "Check whether your --rules would have paged sooner.")
+  private boolean checksRules;
+
+  @Option(
+      names = "--first-page",
+      paramLabel = "ROW",
+      description =
+          "Row of the page that --check-rules compares with, such as row-3, or none for the built-in rules (default: the first page in the timeline).")
+  private @Nullable String firstPage;
+
+  @Option(
+      names = "--shift",
+      paramLabel = "DURATION",
+      description =
+          "Compare the replay with a response that comes this much sooner, such as 10m; -5m is later.")
+  private @Nullable String shift;
+
+  @Option(
+      names = "--move",
+      paramLabel = "ID",
+      description =
+          "Change that --shift moves, such as 0-end. Repeatable (default: the actions and repairs from the first page on).")
+  private List<String> changes = new ArrayList<>();
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description =
+          "Chart the replay, and write it with the record and all results as an HTML page.")
+  private @Nullable Path page;
+
+  Questions questions() {
+    return new Questions(
+        page != null,
+        Shift.parse(shift, changes.isEmpty() ? null : changes),
+        items,
+        check != null,
+        suggestsItems,
+        PageReference.parse(checksRules, firstPage));
+  }
+
+  List<Path> files() {
+    return Stream.concat(Stream.ofNullable(check), Stream.ofNullable(page)).toList();
+  }
+
+  /**
+   * Writes the {@link #files}.
+   *
+   * @param runOptions those with which {@code skew run} repeats the replay, each after a space
+   */
+  void write(IncidentReport report, String runOptions, Console console) {
+    if (check != null) {
+      String command = "skew run " + DisplayText.quoted(check.toString()) + runOptions;
+      OutputFile.replace(
+          check, YamlText.comment(command) + report.answers().regressionCheck().orElseThrow());
+      console.note("wrote the check; in CI, run: " + command);
+    }
+    if (page != null) {
+      OutputFile.replace(page, report.html());
+      console.note("wrote the report to " + page);
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package dev.skew.serve.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.incidents.Fitting;
+import dev.skew.incidents.Subject;
+import dev.skew.incidents.analysis.PageReference;
+import dev.skew.incidents.analysis.Questions;
+import dev.skew.incidents.analysis.Shift;
+import dev.skew.incidents.document.Revision;
+import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.serve.http.routing.HttpProblem;
+import dev.skew.serve.incident.Incidents;
+import dev.skew.world.fault.Quantities;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of {@code skew import} in a request; see {@code startIncidentImport} in {@code
+ * openapi.yaml}.
+ */
+record IncidentImportBody(
+    @Nullable JsonNode scenario,
+    @Nullable Integer model,
+    @Nullable String begins,
+    @Nullable Boolean causes,
+    @Nullable Integer fitRuns,
+    @Nullable String sooner,
+    @Nullable Boolean replay,
+    @Nullable String shift,
+    @Nullable List<String> move,
+    @Nullable List<String> items,
+    @Nullable Boolean saveCheck,
+    @Nullable Boolean suggestItems,
+    @Nullable Boolean checkRules,
+    @Nullable String firstPage,
+    @Nullable JsonNode rules,
+    @Nullable String routing,
+    @Nullable String profile,
+    @Nullable Long seed) {
+
+  boolean hasScenario() {
+    return scenario != null && !scenario.isNull();
+  }
+
+  Questions questions() {
+    return new Questions(
+        isSet(replay),
+        Shift.parse(shift, move),
+        items == null ? List.of() : items,
+        isSet(saveCheck),
+        isSet(suggestItems),
+        PageReference.parse(isSet(checkRules), firstPage));
+  }
+
+  Subject toDraft(Incidents.Records records) {
+    if (model != null || begins != null) {
+      throw HttpProblem.badRequest("model and begins require a scenario");
+    }
+    return new Subject.ToDraft(
+        records.content(),
+        records.edits(),
+        Fitting.usual(isSet(causes), fitRuns),
+        duration("sooner", sooner),
+        Revision.UNSTORED);
+  }
+
+  Subject onRun(Incidents.Records records, RunRequest run, String scenarioText) {
+    if (isSet(causes) || fitRuns != null || sooner != null) {
+      throw HttpProblem.badRequest(
+          "causes, fitRuns and sooner apply to a draft; remove them or the scenario");
+    }
+    return new Subject.OnRun(
+        records.content(),
+        records.edits(),
+        run,
+        Optional.of(scenarioText),
+        duration("begins", begins),
+        records.builtIn().filter(each -> each.name().equals(run.scenario().name())));
+  }
+
+  private static Optional<Duration> duration(String field, @Nullable String text) {
+    return Optional.ofNullable(text)
+        .map(given -> HttpProblem.parse(field, () -> Quantities.duration(given)));
+  }
+
+  private static boolean isSet(@Nullable Boolean flag) {
+    return Boolean.TRUE.equals(flag);
+  }
+}
