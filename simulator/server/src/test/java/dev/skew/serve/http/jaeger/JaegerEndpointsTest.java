@@ -224,6 +224,19 @@ class JaegerEndpointsTest {
   }
 
   @Test
+  void version3FindsABase64IdThatContainsASlash() {
+    String id =
+        ownIds("").stream().filter(each -> base64(each).contains("/")).findFirst().orElseThrow();
+
+    assertThat(get("v3/traces/" + URLEncoder.encode(base64(id), UTF_8)).findValuesAsText("traceId"))
+        .containsOnly(id);
+  }
+
+  private static String base64(String id) {
+    return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(id));
+  }
+
+  @Test
   void version3PrefersTheCurrentNamesAndSummarizesTraces() {
     String id = ownIds("errors=true").get(0);
     String search =
