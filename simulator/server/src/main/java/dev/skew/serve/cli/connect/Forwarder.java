@@ -49,8 +49,10 @@ public final class Forwarder implements AutoCloseable {
   public static final List<String> MONITORING = List.of("prometheus", "alertmanager", "jaeger");
 
   private static final Pattern MONITORING_PATH =
-      Pattern.compile("/([^/]+)(/(?:%s)(?:/.*)?)".formatted(String.join("|", MONITORING)));
-  private static final Pattern DRILL_PATH = Pattern.compile("/skew(/(?:shell|notices|drill.*))");
+      Pattern.compile(
+          "/(?<secret>[^/]+)(?<path>/(?:%s)(?:/.*)?)".formatted(String.join("|", MONITORING)));
+  private static final Pattern DRILL_PATH =
+      Pattern.compile("/skew(?<path>/(?:shell|notices|drill.*))");
   private static final Pattern PARENT = Pattern.compile("[/\\\\]\\.\\.([/\\\\;]|$)");
 
   /** Prometheus accepts these characters, but Java's client does not. */
@@ -115,13 +117,14 @@ public final class Forwarder implements AutoCloseable {
     }
     String path = request.getUri().getPathString();
     Matcher drill = DRILL_PATH.matcher(path);
-    return forward(request, drill.matches() ? drill.group(1) : "/kubernetes" + path);
+    return forward(request, drill.matches() ? drill.group("path") : "/kubernetes" + path);
   }
 
   private CompletionStage<HttpResponse> monitoring(HttpRequest request) {
     Matcher path = MONITORING_PATH.matcher(request.getUri().getPathString());
-    return path.matches() && AccessTokens.matches(path.group(1), AccessTokens.hash(pathSecret))
-        ? forward(request, path.group(2))
+    return path.matches()
+            && AccessTokens.matches(path.group("secret"), AccessTokens.hash(pathSecret))
+        ? forward(request, path.group("path"))
         : refuse(request, StatusCodes.NOT_FOUND, "use an address that skew connect printed");
   }
 
@@ -133,32 +136,32 @@ public final class Forwarder implements AutoCloseable {
     if (PARENT.matcher(URLDecoder.decode(path, StandardCharsets.UTF_8)).find()) {
       return refuse(request, StatusCodes.BAD_REQUEST, "the path must not contain ..");
     }
+    String query = request.getUri().rawQueryString().map(text -> "?" + text).orElse("");
     String target =
-        UNESCAPED
-            .matcher(path + request.getUri().rawQueryString().map(query -> "?" + query).orElse(""))
-            .replaceAll(found -> RemoteSandbox.segment(found.group()));
-    String lost = "skew connect cannot reach " + sandbox.server();
+        UNESCAPED.matcher(path + query).replaceAll(found -> RemoteSandbox.segment(found.group()));
     return request
         .entity()
         .withSizeLimit(MAX_BODY_BYTES)
         .toStrict(BODY_TIMEOUT.toMillis(), Long.MAX_VALUE, system)
-        .thenCompose(
-            body ->
-                sandbox.stream(
-                        request.method().value(),
-                        target,
-                        headers(request, body),
-                        body.getData().toArray())
-                    .thenApply(Forwarder::relay)
-                    .exceptionally(failure -> status(StatusCodes.BAD_GATEWAY, lost)))
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof EntityStreamSizeException tooLarge
-                    ? CompletableFuture.completedStage(
-                        status(
-                            StatusCodes.CONTENT_TOO_LARGE,
-                            "the request body exceeds " + tooLarge.limit() + " bytes; send less"))
-                    : CompletableFuture.failedStage(failure));
+        .thenCompose(body -> send(request, target, body))
+        .exceptionallyCompose(Forwarder::refuseIfTooLarge);
+  }
+
+  private CompletionStage<HttpResponse> send(
+      HttpRequest request, String target, HttpEntity.Strict body) {
+    String unreachable = "skew connect cannot reach " + sandbox.server();
+    return sandbox.stream(
+            request.method().value(), target, headers(request, body), body.getData().toArray())
+        .thenApply(Forwarder::relay)
+        .exceptionally(failure -> status(StatusCodes.BAD_GATEWAY, unreachable));
+  }
+
+  private static CompletionStage<HttpResponse> refuseIfTooLarge(Throwable failure) {
+    if (failure.getCause() instanceof EntityStreamSizeException tooLarge) {
+      String message = "the request body exceeds " + tooLarge.limit() + " bytes; send less";
+      return CompletableFuture.completedStage(status(StatusCodes.CONTENT_TOO_LARGE, message));
+    }
+    return CompletableFuture.failedStage(failure);
   }
 
   private static Map<String, String> headers(HttpRequest request, HttpEntity.Strict body) {
@@ -203,7 +206,7 @@ public final class Forwarder implements AutoCloseable {
     return CompletableFuture.completedStage(status(code, text));
   }
 
-  /** In the form whose message kubectl prints. */
+  /** An error as a Kubernetes Status, whose message kubectl prints. */
   private static HttpResponse status(StatusCode code, String message) {
     return Bodies.json(
         code,

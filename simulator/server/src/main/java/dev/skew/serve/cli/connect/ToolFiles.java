@@ -56,6 +56,12 @@ public final class ToolFiles implements AutoCloseable {
           namespace: "%5$s"
       """;
 
+  /** The lines of a kubeconfig that name a cluster, a user, a context or a server. */
+  private static final Pattern ENTRY = Pattern.compile("[- ]*(name|server): .*");
+
+  private static final Pattern OWN_ENTRY =
+      Pattern.compile(".*(name: skew-.*|https://127\\.0\\.0\\.1:\\d+)");
+
   private final Path directory;
   private final FileChannel lock;
 
@@ -106,16 +112,19 @@ public final class ToolFiles implements AutoCloseable {
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
-    List<String> entries =
-        (Files.isSymbolicLink(file) ? "" : Files.readString(file, ISO_8859_1))
-            .lines()
-            .filter(line -> line.matches("[- ]*(name|server): .*"))
-            .toList();
-    if (entries.size() != 4
-        || !entries.stream()
-            .allMatch(line -> line.matches(".*(name: skew-.*|https://127\\.0\\.0\\.1:\\d+)"))) {
+    if (Files.isSymbolicLink(file) || !hasOnlyOwnEntries(Files.readString(file, ISO_8859_1))) {
       throw refusal(file, "has entries that skew connect did not write");
     }
+  }
+
+  private static boolean hasOnlyOwnEntries(String kubeconfig) {
+    List<String> entries = entriesOf(kubeconfig);
+    return entries.size() == entriesOf(KUBECONFIG).size()
+        && entries.stream().allMatch(OWN_ENTRY.asMatchPredicate());
+  }
+
+  private static List<String> entriesOf(String kubeconfig) {
+    return kubeconfig.lines().filter(ENTRY.asMatchPredicate()).toList();
   }
 
   private static FileChannel lock(Path directory) throws IOException {
@@ -149,7 +158,8 @@ public final class ToolFiles implements AutoCloseable {
 
   /**
    * The variables for a client. If the kubeconfig is deleted, client-go tries a pod's own cluster
-   * and then localhost:8080; the other two replace both with a port on which nothing can listen.
+   * and then localhost:8080; the two {@code KUBERNETES_} variables send it to a port on which
+   * nothing can listen instead.
    */
   public Map<String, String> environment() {
     Map<String, String> variables = new LinkedHashMap<>();

@@ -19,10 +19,10 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 /** Serves the site that the visualizer module generates from the manual's Markdown. */
 final class Manual {
 
-  /** The generator needs the site's path, which only the server knows. It gets this one. */
+  /** The placeholder in generated files for the site's path, which only the server knows. */
   private static final String BASE = "/__manual__/";
 
-  /** The generator colors code with style attributes. */
+  /** Allows inline styles, with which the generator colors code. */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self' 'unsafe-inline';"
           + " connect-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none';"

@@ -28,10 +28,10 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * Lists what a trainer can inject into a sandbox's system. The list depends on neither the timeline
  * nor the seed.
  *
- * @param blocking aims the catalogs, which takes a while in a large system
+ * @param blocking finds the targets of all faults, which takes a while in a large system
  */
 public record ApplicableFaultEndpoints(Sandboxes sandboxes, Executor blocking) {
-  /** Of a fault that repeats, or whose command needs a duration. */
+  /** How long a fault lasts if it repeats, or if its command needs a duration. */
   private static final long PERIOD_MILLIS = 10 * 60_000;
 
   public List<Endpoint> all() {
@@ -73,7 +73,7 @@ public record ApplicableFaultEndpoints(Sandboxes sandboxes, Executor blocking) {
     return String.join(" && sleep " + every + " && ", Collections.nCopies(times, once));
   }
 
-  /** A missed scrape has none, because no command causes it. */
+  /** The commands of a routine event. A missed scrape has none, and so is not listed. */
   private static List<TimelineEntry> entries(RoutineEvent event, Scenario scenario) {
     return event.draw(scenario, 0, 0).entries();
   }

@@ -34,6 +34,7 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams, 
   /** A stream asks the run for more this often, and only while its client reads. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
+  /** A silent stream emits an empty part this often, so that its access is confirmed again. */
   private static final Duration CONFIRM_INTERVAL = Duration.ofSeconds(5);
 
   private static final String STEPPED =
@@ -116,12 +117,13 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams, 
               return ShellAnswer.NOTHING;
             })
         .thenApply(output -> outcome(change, session.effects(), output))
-        .thenCompose(
-            outcome ->
-                query(
-                    call,
-                    run ->
-                        run.remote(api).equals(server) ? outcome.get() : api.error(503, RELOADED)));
+        .thenCompose(outcome -> queryIfServedBy(call, server, outcome, api.error(503, RELOADED)));
+  }
+
+  /** Reads from the run, unless it has been reloaded and so has another server. */
+  private <T> CompletionStage<T> queryIfServedBy(
+      Call call, RemoteApi.Server server, Supplier<T> read, T ifReloaded) {
+    return query(call, run -> run.remote(api).equals(server) ? read.get() : ifReloaded);
   }
 
   /**
@@ -158,9 +160,7 @@ record RemoteApiEndpoint(RemoteApi api, ShellEndpoints shells, Streams streams, 
     return Source.tick(Duration.ZERO, POLL_INTERVAL, feed)
         .mapAsync(
             1,
-            tick ->
-                query(call, run -> run.remote(api).equals(server) ? feed.next().get() : end)
-                    .exceptionally(failure -> end))
+            tick -> queryIfServedBy(call, server, feed.next(), end).exceptionally(failure -> end))
         .takeWhile(part -> !part.isLast(), true)
         .map(part -> ByteString.fromString(part.text()))
         .filterNot(ByteString::isEmpty)

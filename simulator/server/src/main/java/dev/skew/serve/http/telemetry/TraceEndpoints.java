@@ -22,6 +22,12 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Endpoints for the traces of requests. */
 public record TraceEndpoints(Sandboxes sandboxes) {
 
+  private static final int DEFAULT_LIMIT = 20;
+  private static final int MAX_LIMIT = 200;
+
+  /** A trace is found by the start of its ID, if that has at least this many digits. */
+  private static final int MIN_ID_DIGITS = 6;
+
   public List<Endpoint> all() {
     return List.of(
         Access.ON_CALL.get("/api/sandboxes/{id}/traces", this::search),
@@ -29,10 +35,7 @@ public record TraceEndpoints(Sandboxes sandboxes) {
   }
 
   private CompletionStage<HttpResponse> search(Call call) {
-    String limit = call.parameter("limit").orElse("20");
-    if (!limit.matches("[1-9]\\d?|1\\d\\d|200")) {
-      throw HttpProblem.badRequest("limit must be from 1 to 200, got " + limit);
-    }
+    int limit = call.parameter("limit").map(TraceEndpoints::limit).orElse(DEFAULT_LIMIT);
     TraceStore.Query query =
         new TraceStore.Query(
             call.parameter("service").orElse(""),
@@ -45,12 +48,19 @@ public record TraceEndpoints(Sandboxes sandboxes) {
         call.id(),
         run -> {
           TraceStore store = run.premises().traces();
-          List<RequestTrace> found = store.search(query, Integer.parseInt(limit));
+          List<RequestTrace> found = store.search(query, limit);
           return Bodies.json(
               json ->
                   json.put("enabled", store.isSearchable())
                       .putObjects("traces", found, TraceEndpoints::summary));
         });
+  }
+
+  private static int limit(String text) {
+    if (!text.matches("[1-9]\\d{0,8}") || Integer.parseInt(text) > MAX_LIMIT) {
+      throw HttpProblem.badRequest("limit must be from 1 to " + MAX_LIMIT + ", got " + text);
+    }
+    return Integer.parseInt(text);
   }
 
   private static long minNanos(Call call) {
@@ -81,34 +91,34 @@ public record TraceEndpoints(Sandboxes sandboxes) {
   private CompletionStage<HttpResponse> show(Call call) {
     String id = call.variable("trace");
     return sandboxes
-        .query(
-            call.id(),
-            run ->
-                id.length() < 6 ? Optional.<RequestTrace>empty() : run.premises().traces().find(id))
-        .thenApply(
-            found ->
-                body(
-                    found.orElseThrow(
-                        () ->
-                            HttpProblem.notFound(
-                                "no such trace; its request has not ended, or it is no longer retained"))));
+        .query(call.id(), run -> find(run.premises().traces(), id))
+        .thenApply(found -> body(found.orElseThrow(TraceEndpoints::notFound)));
+  }
+
+  private static Optional<RequestTrace> find(TraceStore store, String id) {
+    return id.length() < MIN_ID_DIGITS ? Optional.empty() : store.find(id);
+  }
+
+  private static HttpProblem notFound() {
+    return HttpProblem.notFound(
+        "no such trace; its request has not ended, or it is no longer retained");
   }
 
   private static HttpResponse body(RequestTrace trace) {
     return Bodies.json(
         json ->
             json.put("traceId", trace.id())
-                .putObjects(
-                    "spans",
-                    trace.spans(),
-                    (out, each) ->
-                        describe(out, each)
-                            .put("spanId", each.id())
-                            .put("parentSpanId", each.parentId())
-                            .put("depth", each.depth())
-                            .put("kind", each.kind())
-                            .put("offset", trace.offsetNanos(each) / 1e9)
-                            .put("error", each.span().isError())
-                            .put("attributes", each.attributes())));
+                .putObjects("spans", trace.spans(), (out, span) -> writeSpan(out, trace, span)));
+  }
+
+  private static void writeSpan(JsonObject json, RequestTrace trace, TraceSpan span) {
+    describe(json, span)
+        .put("spanId", span.id())
+        .put("parentSpanId", span.parentId())
+        .put("depth", span.depth())
+        .put("kind", span.kind())
+        .put("offset", trace.offsetNanos(span) / 1e9)
+        .put("error", span.span().isError())
+        .put("attributes", span.attributes());
   }
 }
