@@ -153,8 +153,7 @@ record Get(Request request) {
             .toList();
     List<String> tables = new ArrayList<>();
     for (Kind kind : kinds) {
-      String titles = kind.columns().replaceFirst(isWide ? "\\|" : "\\|.*", isWide ? "," : "");
-      List<String> columns = List.of(titles.split(",", -1));
+      List<String> columns = isWide ? kind.wideColumns() : kind.columns();
       List<List<String>> rows = new ArrayList<>();
       rows.add(
           row(

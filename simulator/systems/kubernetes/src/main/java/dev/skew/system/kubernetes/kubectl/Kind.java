@@ -58,6 +58,8 @@ public enum Kind {
   private final String title;
   private final String apiVersion;
   private final String shortName;
+
+  /** The titles, separated by commas. Those after a bar are only in {@code -o wide}. */
   private final String columns;
 
   Kind(ObjectKind stored, String columns) {
@@ -152,8 +154,13 @@ public enum Kind {
     return this == DEPLOYMENT || this == STATEFUL_SET;
   }
 
-  /** The titles, separated by commas. Those after a bar are only in {@code -o wide}. */
-  public String columns() {
-    return columns;
+  /** The titles of the columns that are always shown. */
+  public List<String> columns() {
+    return List.of(columns.replaceFirst("\\|.*", "").split(",", -1));
+  }
+
+  /** The same, followed by the titles that only {@code -o wide} shows. */
+  public List<String> wideColumns() {
+    return List.of(columns.split("[,|]", -1));
   }
 }

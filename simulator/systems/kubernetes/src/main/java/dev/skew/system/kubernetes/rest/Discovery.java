@@ -3,8 +3,10 @@ package dev.skew.system.kubernetes.rest;
 import static dev.skew.system.kubernetes.kubectl.Resource.map;
 
 import dev.skew.rehearse.shell.RemoteApi.Response;
-import dev.skew.system.kubernetes.api.Trees;
+import dev.skew.system.kubernetes.api.Manifest;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
+import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 import dev.skew.system.kubernetes.fault.Configurations;
 import dev.skew.system.kubernetes.kubectl.Kind;
 import dev.skew.system.kubernetes.kubectl.ObjectView;
@@ -16,33 +18,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The documents from which clients learn the kinds, and the other paths without objects. */
 record Discovery(ObjectView view) {
 
-  private static final String PROTOBUF =
-      "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
-
-  /**
-   * A document in protobuf whose only field is {@code swagger: "2.0"}, so no client checks a kind.
-   */
-  private static final String OPENAPI_V2 = "\n\0032.0";
-
-  private static final List<String> READ = List.of("get", "list", "watch");
-  private static final List<String> ALL =
+  private static final List<String> READ_VERBS = List.of("get", "list", "watch");
+  private static final List<String> ALL_VERBS =
       List.of("create", "delete", "get", "list", "patch", "update", "watch");
 
   Response handle(String path) {
     if (path.equals("openapi/v2")) {
-      return new Response(200, PROTOBUF, OPENAPI_V2);
+      return OpenApi.version2();
     }
     if (path.equals("manifests")) {
       return new Response(200, "application/yaml", manifests());
     }
     if (path.matches("(healthz|livez|readyz)(/.*)?")) {
-      throw StatusException.withCode(
-          404,
+      throw StatusException.of(
+          StatusReason.NotFound,
           "Skew does not simulate the health of the control plane, which always answers; use kubectl get nodes");
     }
     Object document = documents().get(path);
@@ -57,197 +50,137 @@ record Discovery(ObjectView view) {
    * default namespace.
    */
   private String manifests() {
-    return view
-        .hosts()
-        .premises()
-        .find(KubernetesCluster.class)
-        .map(KubernetesCluster::settings)
-        .stream()
-        .map(
-            settings ->
-                settings.objects().stream()
-                    .map(each -> "---\n" + Yaml.write(Configurations.of(each, settings)))
-                    .collect(
-                        Collectors.joining("", "# Namespace: " + settings.namespace() + "\n", "")))
-        .collect(Collectors.joining());
+    Optional<KubernetesCluster> cluster = view.hosts().premises().find(KubernetesCluster.class);
+    if (cluster.isEmpty()) {
+      return "";
+    }
+    KubernetesSettings settings = cluster.get().settings();
+    StringBuilder text = new StringBuilder("# Namespace: " + settings.namespace() + "\n");
+    for (Manifest object : settings.objects()) {
+      text.append("---\n").append(Yaml.write(Configurations.of(object, settings)));
+    }
+    return text.toString();
   }
 
+  /** The JSON documents, by path. */
   private Map<String, Object> documents() {
-    Map<String, Object> all = new TreeMap<>();
+    Map<String, Object> byPath = new TreeMap<>();
     List<Object> groups = new ArrayList<>();
-    Map<String, Object> schemas = new TreeMap<>();
-    resources()
-        .forEach(
-            (apiVersion, resources) -> {
-              String root = root(apiVersion);
-              all.put(
-                  root,
-                  map(
-                      "kind",
-                      "APIResourceList",
-                      "apiVersion",
-                      "v1",
-                      "groupVersion",
-                      apiVersion,
-                      "resources",
-                      resources));
-              all.put("openapi/v3/" + root, openApi(apiVersion));
-              schemas.put(root, map("serverRelativeURL", "/openapi/v3/" + root));
-              if (apiVersion.contains("/")) {
-                groups.add(group(apiVersion));
-                all.put("apis/" + apiVersion.replaceFirst("/.*", ""), group(apiVersion));
-              }
-            });
-    all.put(
-        "api",
-        Trees.map(
-            "kind",
-            "APIVersions",
-            "versions",
-            List.of("v1"),
-            "serverAddressByClientCIDRs",
-            List.of()));
-    all.put("apis", map("kind", "APIGroupList", "apiVersion", "v1", "groups", groups));
-    all.put("openapi/v3", map("paths", schemas));
-    all.put("version", version());
-    return all;
+    Map<String, Object> openApiIndex = new TreeMap<>();
+    for (Map.Entry<ApiVersion, List<Document>> entry : resources().entrySet()) {
+      ApiVersion api = entry.getKey();
+      byPath.put(api.root(), resourceList(api, entry.getValue()));
+      byPath.put("openapi/v3/" + api.root(), OpenApi.version3(view, api));
+      openApiIndex.put(api.root(), map("serverRelativeURL", "/openapi/v3/" + api.root()));
+      if (!api.isCore()) {
+        groups.add(group(api));
+        byPath.put("apis/" + api.group(), group(api));
+      }
+    }
+    byPath.put("api", coreVersions());
+    byPath.put("apis", Document.of("v1", "APIGroupList").put("groups", groups).toMap());
+    byPath.put("openapi/v3", map("paths", openApiIndex));
+    byPath.put("version", serverVersion());
+    return byPath;
   }
 
-  private Map<String, Object> version() {
-    String[] numbers = view.version().substring(1).split("\\.", -1);
-    Map<String, Object> version =
-        map(
-            "major",
-            numbers[0],
-            "minor",
-            numbers[1],
-            "gitVersion",
-            view.version(),
-            "platform",
-            "linux/amd64");
+  private static Map<String, Object> coreVersions() {
+    return new Document()
+        .put("kind", "APIVersions")
+        .put("versions", List.of("v1"))
+        .put("serverAddressByClientCIDRs", List.of())
+        .toMap();
+  }
+
+  private Map<String, Object> serverVersion() {
+    String[] numbers = view.version().substring("v".length()).split("\\.", -1);
+    Document version =
+        new Document()
+            .put("major", numbers[0])
+            .put("minor", numbers[1])
+            .put("gitVersion", view.version())
+            .put("platform", "linux/amd64");
     // Generated clients require these fields.
     List.of("gitCommit", "gitTreeState", "buildDate", "goVersion", "compiler")
         .forEach(field -> version.put(field, ""));
-    return version;
+    return version.toMap();
   }
 
-  private static String root(String apiVersion) {
-    return (apiVersion.contains("/") ? "apis/" : "api/") + apiVersion;
+  private static Map<String, Object> group(ApiVersion api) {
+    Object version = map("groupVersion", api.toString(), "version", api.version());
+    return Document.of("v1", "APIGroup")
+        .put("name", api.group())
+        .put("versions", List.of(version))
+        .put("preferredVersion", version)
+        .toMap();
   }
 
-  private static Map<String, Object> group(String apiVersion) {
-    String[] parts = apiVersion.split("/", -1);
-    Object version = map("groupVersion", apiVersion, "version", parts[1]);
-    return map(
-        "kind",
-        "APIGroup",
-        "apiVersion",
-        "v1",
-        "name",
-        parts[0],
-        "versions",
-        List.of(version),
-        "preferredVersion",
-        version);
+  private static Map<String, Object> resourceList(ApiVersion api, List<Document> resources) {
+    return Document.of("v1", "APIResourceList")
+        .put("groupVersion", api.toString())
+        .put("resources", resources.stream().map(Document::toMap).toList())
+        .toMap();
   }
 
-  /** By API version. A client resolves an ambiguous name, such as pods, by this order. */
-  private Map<String, List<Object>> resources() {
-    Map<String, List<Object>> all = new LinkedHashMap<>();
-    for (Kind kind :
-        view.kinds().stream()
-            .sorted(Comparator.comparing(Kind::group).thenComparing(Kind::plural))
-            .toList()) {
-      List<Object> resources = all.computeIfAbsent(kind.apiVersion(), each -> new ArrayList<>());
-      Map<String, Object> resource =
-          resource(
-              kind.plural(),
-              kind.title(),
-              kind.isNamespaced(),
-              kind.stored().isPresent() ? ALL : READ);
-      resource.putAll(
-          map(
-              "singularName", kind.singular(),
-              "shortNames",
-                  Optional.of(kind.shortName()).filter(name -> !name.isEmpty()).map(List::of),
-              "categories", Kind.ALL.contains(kind) ? List.of("all") : List.of()));
-      resources.add(resource);
-      subresources(kind).forEach(name -> resources.add(subresource(kind, name)));
+  /** A client resolves an ambiguous name, such as pods, by the order of these API versions. */
+  private Map<ApiVersion, List<Document>> resources() {
+    List<Kind> kinds = new ArrayList<>(view.kinds());
+    kinds.sort(Comparator.comparing(Kind::group).thenComparing(Kind::plural));
+    Map<ApiVersion, List<Document>> all = new LinkedHashMap<>();
+    for (Kind kind : kinds) {
+      List<Document> resources =
+          all.computeIfAbsent(ApiVersion.parse(kind.apiVersion()), api -> new ArrayList<>());
+      resources.add(resourceOf(kind));
+      Subresource.advertisedFor(kind).forEach(each -> resources.add(subresourceOf(kind, each)));
     }
+    Document reviews =
+        resource(Reviews.RESOURCE, Reviews.KIND, /* isNamespaced= */ false, List.of("create"));
+    all.put(ApiVersion.parse(Reviews.API_VERSION), List.of(reviews));
     all.put(
-        Reviews.API_VERSION,
-        List.of(resource(Reviews.RESOURCE, Reviews.KIND, false, List.of("create"))));
-    List<String> verbs = List.of("get", "list");
-    all.put(
-        Usage.API_VERSION,
-        List.of(
-            resource("nodes", "NodeMetrics", false, verbs),
-            resource("pods", "PodMetrics", true, verbs)));
+        ApiVersion.parse(Usage.API_VERSION), List.of(metricsOf(Kind.NODE), metricsOf(Kind.POD)));
     return all;
   }
 
-  static List<String> subresources(Kind kind) {
-    return switch (kind) {
-      case POD -> List.of("eviction", "log");
-      case DEPLOYMENT, STATEFUL_SET, REPLICA_SET -> List.of("scale");
-      default -> List.of();
-    };
-  }
-
-  private static Object subresource(Kind kind, String name) {
-    String path = kind.plural() + "/" + name;
-    if (name.equals("log")) {
-      return resource(path, kind.title(), true, List.of("get"));
+  private static Document resourceOf(Kind kind) {
+    List<String> verbs = kind.stored().isPresent() ? ALL_VERBS : READ_VERBS;
+    Document resource = resource(kind.plural(), kind.title(), kind.isNamespaced(), verbs);
+    resource.put("singularName", kind.singular());
+    if (!kind.shortName().isEmpty()) {
+      resource.put("shortNames", List.of(kind.shortName()));
     }
-    boolean isScale = name.equals("scale");
-    Map<String, Object> resource =
-        isScale
-            ? resource(path, "Scale", true, List.of("get", "patch", "update"))
-            : resource(path, "Eviction", true, List.of("create"));
-    resource.putAll(map("group", isScale ? "autoscaling" : "policy", "version", "v1"));
+    if (Kind.ALL.contains(kind)) {
+      resource.put("categories", List.of("all"));
+    }
     return resource;
   }
 
-  private static Map<String, Object> resource(
-      String name, String kind, boolean isNamespaced, List<String> verbs) {
-    return map(
-        "name", name, "singularName", "", "kind", kind, "namespaced", isNamespaced, "verbs", verbs);
+  private static Document subresourceOf(Kind kind, Subresource subresource) {
+    String name = kind.plural() + "/" + subresource.segment();
+    return switch (subresource) {
+      case SCALE ->
+          resource(name, "Scale", kind.isNamespaced(), List.of("get", "patch", "update"))
+              .put("group", "autoscaling")
+              .put("version", "v1");
+      case EVICTION ->
+          resource(name, "Eviction", kind.isNamespaced(), List.of("create"))
+              .put("group", "policy")
+              .put("version", "v1");
+      default -> resource(name, kind.title(), kind.isNamespaced(), List.of("get"));
+    };
   }
 
-  /**
-   * Tells kubectl that the server validates fields. Without their schemas, it computes patches from
-   * its built-in types.
-   */
-  private Map<String, Object> openApi(String apiVersion) {
-    Map<String, Object> paths = new TreeMap<>();
-    for (Kind kind :
-        view.kinds().stream().filter(each -> each.apiVersion().equals(apiVersion)).toList()) {
-      Object type =
-          map(
-              "group",
-              kind.group(),
-              "version",
-              apiVersion.replaceFirst(".*/", ""),
-              "kind",
-              kind.title());
-      Object operation =
-          map(
-              "x-kubernetes-group-version-kind", type,
-              "parameters", List.of(map("name", "fieldValidation", "in", "query")),
-              "requestBody",
-                  map(
-                      "content",
-                      map("application/merge-patch+json", map("schema", map("type", "object")))));
-      String scope = kind.isNamespaced() ? "/namespaces/{namespace}/" : "/";
-      paths.put(
-          "/" + root(apiVersion) + scope + kind.plural() + "/{name}", map("patch", operation));
-    }
-    return Trees.map(
-        "openapi",
-        "3.0.0",
-        "info",
-        map("title", "Kubernetes", "version", view.version()),
-        "paths",
-        paths);
+  private static Document metricsOf(Kind kind) {
+    return resource(
+        kind.plural(), kind.title() + "Metrics", kind.isNamespaced(), List.of("get", "list"));
+  }
+
+  private static Document resource(
+      String name, String kind, boolean isNamespaced, List<String> verbs) {
+    return new Document()
+        .put("name", name)
+        .put("singularName", "")
+        .put("kind", kind)
+        .put("namespaced", isNamespaced)
+        .put("verbs", verbs);
   }
 }

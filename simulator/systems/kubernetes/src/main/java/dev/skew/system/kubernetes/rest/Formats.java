@@ -8,33 +8,62 @@ import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.kubectl.Documents;
 import dev.skew.system.kubernetes.kubectl.Kind;
 import dev.skew.system.kubernetes.kubectl.Resource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The form in which a client has asked for objects. It is always JSON, which each client accepts.
  *
- * @param as empty for whole objects, or a kind such as {@code Table}
- * @param includeObject how much of its object a row of a table has
+ * @param rowObject how much of its object a row of a table has
  */
-record Formats(Kind kind, String as, String includeObject) {
+record Formats(Kind kind, Form form, RowObject rowObject) {
 
   static final String JSON = "application/json";
 
-  private static final String META = "meta.k8s.io/v1";
-  private static final String METADATA = "PartialObjectMetadata";
-  private static final Pattern AS =
-      Pattern.compile("application/json;[^,]*\\bas=(Table|" + METADATA + ")");
+  private static final String META_VERSION = "meta.k8s.io/v1";
+  private static final String METADATA_KIND = "PartialObjectMetadata";
+  private static final String TABLE_KIND = "Table";
+  private static final Pattern ACCEPTED_KIND =
+      Pattern.compile("application/json;[^,]*\\bas=(" + TABLE_KIND + "|" + METADATA_KIND + ")");
+
+  /** What the header {@code Accept} asks for. */
+  enum Form {
+    WHOLE,
+    METADATA,
+    TABLE;
+
+    static Form of(String accept) {
+      Matcher accepted = ACCEPTED_KIND.matcher(accept.replace(" ", ""));
+      if (!accepted.find()) {
+        return WHOLE;
+      }
+      return accepted.group(1).equals(TABLE_KIND) ? TABLE : METADATA;
+    }
+  }
+
+  /** What the parameter {@code includeObject} asks for. */
+  enum RowObject {
+    NONE,
+    METADATA,
+    WHOLE;
+
+    static RowObject of(String includeObject) {
+      return switch (includeObject) {
+        case "None" -> NONE;
+        case "Object" -> WHOLE;
+        default -> METADATA;
+      };
+    }
+  }
 
   static Formats of(Request request, Kind kind) {
-    Matcher as = AS.matcher(request.headers().getOrDefault("accept", "").replace(" ", ""));
-    return new Formats(kind, as.find() ? as.group(1) : "", request.parameter("includeObject"));
+    return new Formats(
+        kind,
+        Form.of(request.headers().getOrDefault("accept", "")),
+        RowObject.of(request.parameter("includeObject")));
   }
 
   static Response json(int status, Object document) {
@@ -42,125 +71,81 @@ record Formats(Kind kind, String as, String includeObject) {
   }
 
   Map<String, Object> list(List<Resource> objects, long version) {
-    Object metadata = map("resourceVersion", Long.toString(version));
-    if (as.equals("Table")) {
-      return table(objects, metadata, true);
+    if (form == Form.TABLE) {
+      return table(objects, Long.toString(version), columns());
     }
-    return Trees.map(
-        "apiVersion",
-        as.isEmpty() ? kind.apiVersion() : META,
-        "kind",
-        (as.isEmpty() ? kind.title() : as) + "List",
-        "metadata",
-        metadata,
-        "items",
-        objects.stream().map(each -> single(each, false)).toList());
+    return Document.of(apiVersion(), title() + "List")
+        .put("metadata", map("resourceVersion", Long.toString(version)))
+        .put("items", objects.stream().map(this::single).toList())
+        .toMap();
   }
 
-  /**
-   * @param hasColumns false for the later events of a watch, whose tables have only rows
-   */
-  Map<String, Object> single(Resource object, boolean hasColumns) {
-    return switch (as) {
-      case "Table" ->
-          table(List.of(object), map("resourceVersion", ObjectCache.versionOf(object)), hasColumns);
+  Map<String, Object> single(Resource object) {
+    return switch (form) {
+      case WHOLE -> object.body();
       case METADATA -> metadata(object);
-      default -> object.body();
+      case TABLE -> table(List.of(object), ObjectCache.versionOf(object), columns());
     };
+  }
+
+  /** An object after the first of a watch, whose table does not repeat the columns. */
+  Map<String, Object> subsequent(Resource object) {
+    return form == Form.TABLE
+        ? table(List.of(object), ObjectCache.versionOf(object), List.of())
+        : single(object);
   }
 
   /** An object that carries only the position of a watch. */
   Map<String, Object> bookmark(Map<String, Object> metadata) {
-    return map(
-        "apiVersion",
-        as.isEmpty() ? kind.apiVersion() : META,
-        "kind",
-        as.isEmpty() ? kind.title() : as,
-        "metadata",
-        metadata);
+    return Document.of(apiVersion(), title()).put("metadata", metadata).toMap();
+  }
+
+  private String apiVersion() {
+    return form == Form.WHOLE ? kind.apiVersion() : META_VERSION;
+  }
+
+  private String title() {
+    return switch (form) {
+      case WHOLE -> kind.title();
+      case METADATA -> METADATA_KIND;
+      case TABLE -> TABLE_KIND;
+    };
   }
 
   private static Map<String, Object> metadata(Resource object) {
-    return map(
-        "apiVersion",
-        META,
-        "kind",
-        METADATA,
-        "metadata",
-        Trees.copy(object.body().get("metadata")));
+    return Document.of(META_VERSION, METADATA_KIND)
+        .put("metadata", Trees.copy(object.body().get("metadata")))
+        .toMap();
   }
 
-  private Map<String, Object> table(List<Resource> objects, Object metadata, boolean hasColumns) {
-    List<Object> columns = new ArrayList<>();
-    String[] groups = kind.columns().split("\\|", -1);
-    for (int priority = 0; hasColumns && priority < groups.length; priority++) {
-      for (String title : groups[priority].split(",", -1)) {
-        String name = title.charAt(0) + title.substring(1).toLowerCase(Locale.ROOT);
-        columns.add(
-            map(
-                "name",
-                name,
-                "type",
-                "string",
-                "format",
-                name.equals("Name") ? "name" : "",
-                "description",
-                "",
-                "priority",
-                priority));
-      }
-    }
-    return Trees.map(
-        "apiVersion",
-        META,
-        "kind",
-        "Table",
-        "metadata",
-        metadata,
-        "columnDefinitions",
-        columns,
-        "rows",
-        objects.stream().map(this::row).toList());
+  private Map<String, Object> table(List<Resource> objects, String version, List<?> columns) {
+    return Document.of(META_VERSION, TABLE_KIND)
+        .put("metadata", map("resourceVersion", version))
+        .put("columnDefinitions", columns)
+        .put("rows", objects.stream().map(this::row).toList())
+        .toMap();
+  }
+
+  private List<Map<String, Object>> columns() {
+    return kind.wideColumns().stream().map(this::column).toList();
+  }
+
+  /** kubectl shows a column with a priority above 0 only with {@code -o wide}. */
+  private Map<String, Object> column(String title) {
+    return new Document()
+        .put("name", title.charAt(0) + title.substring(1).toLowerCase(Locale.ROOT))
+        .put("type", "string")
+        .put("format", title.equals("NAME") ? "name" : "")
+        .put("description", "")
+        .put("priority", kind.columns().contains(title) ? 0 : 1)
+        .toMap();
   }
 
   private Map<String, Object> row(Resource object) {
-    return map(
-        "cells",
-        object.cells(),
-        "object",
-        switch (includeObject) {
-          case "None" -> Map.of();
-          case "Object" -> object.body();
-          default -> metadata(object);
-        });
-  }
-
-  /** The subresource {@code scale} of a workload. */
-  static Map<String, Object> scale(Resource workload) {
-    Map<String, Object> metadata = Trees.copy(workload.body().get("metadata"));
-    metadata
-        .keySet()
-        .retainAll(List.of("name", "namespace", "uid", "resourceVersion", "creationTimestamp"));
-    String selector =
-        Trees.copy(Trees.get(workload.body(), "spec", "selector", "matchLabels"))
-            .entrySet()
-            .stream()
-            .map(Object::toString)
-            .collect(Collectors.joining(","));
-    return map(
-        "apiVersion",
-        "autoscaling/v1",
-        "kind",
-        "Scale",
-        "metadata",
-        metadata,
-        "spec",
-        map("replicas", Objects.requireNonNull(Trees.get(workload.body(), "spec", "replicas"))),
-        "status",
-        map(
-            "replicas",
-            Objects.requireNonNullElse(Trees.get(workload.body(), "status", "replicas"), 0),
-            "selector",
-            selector));
+    return switch (rowObject) {
+      case NONE -> map("cells", object.cells());
+      case METADATA -> map("cells", object.cells(), "object", metadata(object));
+      case WHOLE -> map("cells", object.cells(), "object", object.body());
+    };
   }
 }

@@ -57,28 +57,22 @@ final class KubectlLines {
     return line(target, "kubectl scale", reference(target), "--replicas=" + replicas);
   }
 
-  /**
-   * @param graceSeconds empty for those of the pod
-   */
-  static String delete(Target target, String graceSeconds) {
-    String grace =
-        graceSeconds.isEmpty()
-            ? ""
-            : graceSeconds.equals("0")
-                ? " --force --grace-period=0"
-                : " --grace-period=" + graceSeconds;
-    return line(target, "kubectl delete", reference(target), "--wait=false") + grace;
+  /** Without {@code graceSeconds}, the pod's own grace period applies. */
+  static String delete(Target target, OptionalInt graceSeconds) {
+    String line = line(target, "kubectl delete", reference(target), "--wait=false");
+    if (graceSeconds.isEmpty()) {
+      return line;
+    }
+    String force = graceSeconds.getAsInt() == 0 ? " --force" : "";
+    return line + force + " --grace-period=" + graceSeconds.getAsInt();
   }
 
-  /** Only a drain evicts with kubectl, so this is the command that it records. */
-  static String evict(Target target, String graceSeconds) {
-    return ChaosLine.chaos(
-            new KubeAction.Evict(
-                target.key(),
-                graceSeconds.isEmpty()
-                    ? OptionalInt.empty()
-                    : OptionalInt.of(Integer.parseInt(graceSeconds))))
-        .toString();
+  /**
+   * kubectl has no command for one eviction, so this is the action that a drain records for each
+   * pod.
+   */
+  static String evict(Target target, OptionalInt graceSeconds) {
+    return ChaosLine.chaos(new KubeAction.Evict(target.key(), graceSeconds)).toString();
   }
 
   /**
@@ -91,12 +85,8 @@ final class KubectlLines {
       return scale(target, replicas);
     }
     if (differsOnlyAt(old, result, List.of("spec", "unschedulable"))) {
-      return line(
-          target,
-          Boolean.TRUE.equals(result.get("spec", "unschedulable"))
-              ? "kubectl cordon"
-              : "kubectl uncordon",
-          target.name());
+      boolean isCordon = Boolean.TRUE.equals(result.get("spec", "unschedulable"));
+      return line(target, isCordon ? "kubectl cordon" : "kubectl uncordon", target.name());
     }
     if (target.kind().isWorkload()
         && result.get(RESTARTED.toArray(String[]::new)) != null
@@ -109,23 +99,21 @@ final class KubectlLines {
       return line(
           target, "kubectl rollout undo", reference(target), "--to-revision=" + revision.get());
     }
-    // The client's own patch is shorter than one that replaces whole lists, and keeps other
-    // changes.
-    return given
-        .map(Patches::withoutArrangement)
-        .filter(patch -> hasResult(old, patch, result))
-        .map(
-            patch ->
-                line(target, "kubectl patch", reference(target), "-p", Documents.inline(patch)))
-        .orElseGet(
-            () ->
-                line(
-                    target,
-                    "kubectl patch",
-                    reference(target),
-                    "--type=merge",
-                    "-p",
-                    Documents.inline(Patches.between(old.tree(), result.tree()))));
+    return patch(target, old, result, given);
+  }
+
+  /**
+   * Prefers the client's own patch, which is shorter than one that replaces whole lists, and keeps
+   * concurrent changes.
+   */
+  private static String patch(
+      Target target, Manifest old, Manifest result, Optional<Object> given) {
+    Optional<Object> own = given.map(Patches::withoutArrangement);
+    if (own.isPresent() && hasResult(old, own.get(), result)) {
+      return line(target, "kubectl patch", reference(target), "-p", Documents.inline(own.get()));
+    }
+    String difference = Documents.inline(Patches.between(old.tree(), result.tree()));
+    return line(target, "kubectl patch", reference(target), "--type=merge", "-p", difference);
   }
 
   private static boolean differsOnlyAt(Manifest old, Manifest result, List<String> path) {

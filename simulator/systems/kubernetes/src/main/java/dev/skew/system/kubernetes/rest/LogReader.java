@@ -86,13 +86,13 @@ final class LogReader {
     if (isPrevious || !Parameters.flag(request, "follow")) {
       return new Response(200, TEXT, text);
     }
-    unseen();
+    readToEnd(); // Following starts after the lines that exist now.
     StringBuilder unsent = new StringBuilder(text);
     return new Feed(TEXT, () -> follow(unsent));
   }
 
   private Part follow(StringBuilder unsent) {
-    String text = unsent + text(unseen().stream());
+    String text = unsent + text(readToEnd().stream());
     unsent.setLength(0);
     long nowNanos = cache.clock().nowNanos();
     sentNanos = text.isEmpty() ? sentNanos : nowNanos;
@@ -101,7 +101,7 @@ final class LogReader {
   }
 
   /** Returns the lines after the position, and moves it to the end. */
-  private List<LogRecord> unseen() {
+  private List<LogRecord> readToEnd() {
     List<LogRecord> recent =
         log.all().stream().filter(each -> each.ingestedNanos() >= seenNanos).toList();
     List<LogRecord> unseen = recent.stream().skip(seenLines).toList();

@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes.rest;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.RemoteApi.Clock;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.kubectl.Kind;
 import dev.skew.system.kubernetes.kubectl.ObjectView;
@@ -16,11 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives objects their resource versions, and keeps the recent changes for watches. It compares
  * snapshots when a client asks, so the run neither knows about watchers nor waits for them.
+ *
+ * <p>Each change has a version of its own. The retained changes are in order, and end at the
+ * current version.
  */
 final class ObjectCache {
 
@@ -31,9 +36,7 @@ final class ObjectCache {
 
   private static final long MAX_SNAPSHOT_NANOS = 5 * SimTime.SECOND;
 
-  /**
-   * A snapshot also lasts this many times as long as it took, so a large one leaves the run time.
-   */
+  /** A snapshot lasts this many times as long as it took, so that watches cannot starve the run. */
   private static final int REST_FACTOR = 20;
 
   /**
@@ -47,7 +50,17 @@ final class ObjectCache {
    * @param objects by UID
    */
   private record Snapshot(
-      long takenNanos, long lifeNanos, long knownSince, Map<String, Resource> objects) {}
+      long takenNanos, long lifeNanos, long knownSince, Map<String, Resource> objects) {
+
+    /** The wall clock can be set back, so a snapshot from the future also expires. */
+    boolean hasExpired(long nowNanos) {
+      return Math.abs(nowNanos - takenNanos) >= lifeNanos;
+    }
+
+    Snapshot withKnownSince(long version) {
+      return new Snapshot(takenNanos, lifeNanos, version, objects);
+    }
+  }
 
   private final Hosts hosts;
   private final Clock clock;
@@ -86,57 +99,69 @@ final class ObjectCache {
     return list(target.kind()).stream().filter(target::contains).findFirst();
   }
 
-  /** The current objects. */
+  /** The current objects. Takes a new snapshot, and records how it differs from the last one. */
   List<Resource> list(Kind kind) {
     long startNanos = clock.nowNanos();
+    Map<String, Resource> current = readByUid(kind);
     Snapshot old = snapshots.get(kind);
-    Map<String, Resource> gone = new LinkedHashMap<>(old == null ? Map.of() : old.objects());
-    Map<String, Resource> current = new LinkedHashMap<>();
-    ObjectView view = view();
-    for (Resource each : view.list(kind)) {
-      Resource served = ServedObjects.of(view, each);
-      current.put(served.text("metadata.uid"), served);
+    if (old == null) {
+      current.replaceAll((uid, object) -> stamped(object, Long.toString(version)));
+    } else {
+      // An object that was replaced under the same name is deleted before its successor is added.
+      recordDeletions(old, current.keySet());
+      current.replaceAll((uid, object) -> recordIfChanged(old.objects().get(uid), object));
     }
-    // An object that was replaced under the same name is deleted before its successor is added.
-    gone.keySet().removeAll(current.keySet());
-    gone.values()
-        .forEach(
-            each ->
-                changes.add(
-                    new Revision(++version, each, stamped(each, Long.toString(version)), true)));
-    current.replaceAll(
-        (uid, object) ->
-            old == null
-                ? stamped(object, Long.toString(version))
-                : updated(old.objects().get(uid), object));
-    long lifeNanos = Math.max(SNAPSHOT_NANOS, REST_FACTOR * (clock.nowNanos() - startNanos));
-    snapshots.put(
-        kind,
-        new Snapshot(
-            startNanos,
-            Math.min(lifeNanos, MAX_SNAPSHOT_NANOS),
-            old == null ? version : old.knownSince(),
-            current));
-    while (changes.size() > MAX_CHANGES) {
-      Revision dropped = changes.remove();
-      snapshots.computeIfPresent(
-          dropped.after().kind(),
-          (key, each) ->
-              new Snapshot(each.takenNanos(), each.lifeNanos(), dropped.version(), each.objects()));
-    }
+    long knownSince = old == null ? version : old.knownSince();
+    long restNanos = REST_FACTOR * (clock.nowNanos() - startNanos);
+    long lifeNanos = Math.min(Math.max(restNanos, SNAPSHOT_NANOS), MAX_SNAPSHOT_NANOS);
+    snapshots.put(kind, new Snapshot(startNanos, lifeNanos, knownSince, current));
+    dropOldChanges();
     return List.copyOf(current.values());
   }
 
-  private Resource updated(@Nullable Resource before, Resource object) {
+  private Map<String, Resource> readByUid(Kind kind) {
+    ObjectView view = view();
+    Map<String, Resource> objects = new LinkedHashMap<>();
+    for (Resource each : view.list(kind)) {
+      Resource served = ServedObjects.of(view, each);
+      objects.put(served.text("metadata.uid"), served);
+    }
+    return objects;
+  }
+
+  private void recordDeletions(Snapshot old, Set<String> currentUids) {
+    for (Map.Entry<String, Resource> entry : old.objects().entrySet()) {
+      if (!currentUids.contains(entry.getKey())) {
+        recordChange(entry.getValue(), entry.getValue(), /* isDeleted= */ true);
+      }
+    }
+  }
+
+  /** Returns the object with its resource version, which is new only if the object has changed. */
+  private Resource recordIfChanged(@Nullable Resource before, Resource object) {
     if (before != null) {
       Resource same = stamped(object, versionOf(before));
       if (same.body().equals(before.body())) {
         return same;
       }
     }
-    Resource after = stamped(object, Long.toString(++version));
-    changes.add(new Revision(version, before, after, false));
+    return recordChange(before, object, /* isDeleted= */ false);
+  }
+
+  private Resource recordChange(@Nullable Resource before, Resource object, boolean isDeleted) {
+    version++;
+    Resource after = stamped(object, Long.toString(version));
+    changes.add(new Revision(version, before, after, isDeleted));
     return after;
+  }
+
+  /** A watch of the same kind can no longer start before a change that is dropped. */
+  private void dropOldChanges() {
+    while (changes.size() > MAX_CHANGES) {
+      Revision dropped = changes.remove();
+      snapshots.computeIfPresent(
+          dropped.after().kind(), (kind, snapshot) -> snapshot.withKnownSince(dropped.version()));
+    }
   }
 
   private static Resource stamped(Resource object, String version) {
@@ -168,14 +193,14 @@ final class ObjectCache {
   /** The changes of a kind after a version, up to {@link #version}. */
   List<Revision> after(Kind kind, long since) {
     Snapshot last = snapshots.get(kind);
-    if (last == null || Math.abs(clock.nowNanos() - last.takenNanos()) >= last.lifeNanos()) {
+    if (last == null || last.hasExpired(clock.nowNanos())) {
       list(kind);
     }
     long oldest = Objects.requireNonNull(snapshots.get(kind)).knownSince();
     requireReached(since);
     if (since < oldest) {
-      throw StatusException.withCode(
-          410, "too old resource version: %d (%d)".formatted(since, oldest));
+      throw StatusException.of(
+          StatusReason.Expired, "too old resource version: %d (%d)".formatted(since, oldest));
     }
     return changes.stream()
         .filter(each -> each.version() > since && each.after().kind() == kind)

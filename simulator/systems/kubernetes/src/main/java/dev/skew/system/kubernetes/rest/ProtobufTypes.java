@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes.rest;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import dev.skew.system.kubernetes.api.StatusReason;
 import io.kubernetes.client.proto.Meta;
 import io.kubernetes.client.proto.V1;
 import io.kubernetes.client.proto.V1Apps;
@@ -27,8 +28,9 @@ final class ProtobufTypes {
     FileDescriptor file = kind.equals("DeleteOptions") ? Meta.getDescriptor() : file(apiVersion);
     Descriptor type = file.findMessageTypeByName(kind);
     if (type == null) {
-      throw StatusException.withCode(
-          415, "the kind %s of %s is not simulated".formatted(kind, apiVersion));
+      throw StatusException.of(
+          StatusReason.UnsupportedMediaType,
+          "the kind %s of %s is not simulated".formatted(kind, apiVersion));
     }
     return type;
   }

@@ -10,6 +10,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.rehearse.shell.RemoteApi.Request;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.api.Trees;
 import io.kubernetes.client.proto.Runtime.Unknown;
 import java.time.Instant;
@@ -28,10 +29,29 @@ final class RequestBody {
 
   private static final byte[] MAGIC = {'k', '8', 's', 0};
 
-  /** Go sends most zeros in protobuf, but leaves them out of JSON. In these fields, they count. */
-  private static final Pattern OPTIONAL =
+  /** Go sends most zeros in protobuf, but leaves them out of JSON. */
+  private static final List<Object> ZERO_VALUES = List.of("", 0L, false, Map.of());
+
+  /**
+   * The names of the fields in which a zero differs from an absent value, and is therefore kept.
+   */
+  private static final Pattern KEEPS_ZERO =
       Pattern.compile(
-          "replicas|parallelism|completions|partition|emptyDir|.*Limit|(.*[gG]racePeriod|toleration|stabilizationWindow)Seconds|ttlSecondsAfterFinished|m(in|ax)(Surge|Available|Unavailable)|runAs.*|automountServiceAccountToken");
+          String.join(
+              "|",
+              "replicas",
+              "parallelism",
+              "completions",
+              "partition",
+              "emptyDir",
+              ".*Limit",
+              ".*[gG]racePeriodSeconds",
+              "tolerationSeconds",
+              "stabilizationWindowSeconds",
+              "ttlSecondsAfterFinished",
+              "(min|max)(Surge|Available|Unavailable)",
+              "runAs.*",
+              "automountServiceAccountToken"));
 
   private RequestBody() {}
 
@@ -39,8 +59,9 @@ final class RequestBody {
   static Object read(Request request) {
     byte[] bytes = request.body().get();
     if (bytes.length > MAX_BYTES) {
-      throw StatusException.withCode(
-          413, "the simulation accepts objects of up to " + MAX_BYTES + " bytes");
+      throw StatusException.of(
+          StatusReason.RequestEntityTooLarge,
+          "the simulation accepts objects of up to " + MAX_BYTES + " bytes");
     }
     try {
       if (Arrays.equals(Arrays.copyOf(bytes, MAGIC.length), MAGIC)) {
@@ -101,8 +122,8 @@ final class RequestBody {
               Object value = field.isMapField() ? entries((List<?>) given) : tree(given);
               if (ProtobufTypes.isInline(field)) {
                 fields.putAll(Trees.copy(value));
-              } else if (OPTIONAL.matcher(field.getName()).matches()
-                  || !List.of("", 0L, false, Map.of()).contains(value)) {
+              } else if (KEEPS_ZERO.matcher(field.getName()).matches()
+                  || !ZERO_VALUES.contains(value)) {
                 fields.put(field.getName(), value);
               }
             });

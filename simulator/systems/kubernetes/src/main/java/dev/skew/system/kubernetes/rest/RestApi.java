@@ -2,6 +2,7 @@ package dev.skew.system.kubernetes.rest;
 
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.RemoteApi;
+import dev.skew.system.kubernetes.api.StatusReason;
 
 /** Registers the Kubernetes API of a sandbox. */
 public final class RestApi implements RemoteApi {
@@ -18,6 +19,6 @@ public final class RestApi implements RemoteApi {
 
   @Override
   public Response error(int status, String message) {
-    return StatusException.withCode(status, message).response();
+    return StatusException.of(StatusReason.of(status), message).response();
   }
 }

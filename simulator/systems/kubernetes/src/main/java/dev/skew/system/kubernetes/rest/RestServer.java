@@ -8,6 +8,7 @@ import dev.skew.rehearse.shell.RemoteApi.Clock;
 import dev.skew.rehearse.shell.RemoteApi.Feed;
 import dev.skew.rehearse.shell.RemoteApi.Request;
 import dev.skew.system.kubernetes.api.ApiException;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.kubectl.Kind;
 import dev.skew.system.kubernetes.kubectl.KubectlException;
 import dev.skew.system.kubernetes.kubectl.ObjectView;
@@ -47,12 +48,13 @@ final class RestServer implements RemoteApi.Server {
 
   private Answer route(Request request) {
     if (request.headers().containsKey("impersonate-user")) {
-      throw StatusException.withCode(
-          403, "Skew has no Kubernetes users or roles, so it cannot impersonate one");
+      throw StatusException.of(
+          StatusReason.Forbidden,
+          "Skew has no Kubernetes users or roles, so it cannot impersonate one");
     }
     ObjectView view = cache.view();
     List<String> path = request.path();
-    int start = path.get(0).equals("api") ? 2 : path.get(0).equals("apis") ? 3 : path.size();
+    int start = indexOfResource(path);
     if (path.size() <= start) {
       requireGet(request);
       return new Discovery(view).handle(String.join("/", path));
@@ -66,27 +68,27 @@ final class RestServer implements RemoteApi.Server {
     if (apiVersion.equals(Reviews.API_VERSION) && request.method().equals("POST")) {
       return Reviews.handle(request, String.join("/", rest));
     }
-    // After any refusal of an autoscaler, kubectl tries the old version and reports only its error.
-    String served =
-        request.method().equals("POST") && apiVersion.equals("autoscaling/v1")
-            ? Kind.AUTOSCALER.apiVersion()
-            : apiVersion;
-    List<Kind> kinds =
-        view.kinds().stream().filter(kind -> kind.apiVersion().equals(served)).toList();
-    Target target = Target.parse(kinds, rest);
-    if (target.subresource().matches(Reviews.CONNECTIONS)) {
-      throw StatusException.withCode(
-          403,
-          "Skew's Kubernetes API does not support %s; the drill's own shell has kubectl exec and curl"
-              .formatted(target.subresource()));
-    }
-    if (!target.subresource().matches("|status")
-        && !Discovery.subresources(target.kind()).contains(target.subresource())) {
-      throw StatusException.unknownPath(target.subresource());
-    }
+    Target target = Target.parse(kindsOf(view, apiVersion, request), rest);
     return request.method().equals("GET")
         ? read(request, target)
         : new Writes(cache, request, target).handle();
+  }
+
+  /** The number of segments before the resource; all of them if the path has no resources. */
+  private static int indexOfResource(List<String> path) {
+    return switch (path.get(0)) {
+      case "api" -> 2; // api/VERSION
+      case "apis" -> 3; // apis/GROUP/VERSION
+      default -> path.size();
+    };
+  }
+
+  private static List<Kind> kindsOf(ObjectView view, String apiVersion, Request request) {
+    // After any refusal of an autoscaler, kubectl tries the old version and reports only its error.
+    boolean createsOldAutoscaler =
+        request.method().equals("POST") && apiVersion.equals("autoscaling/v1");
+    String served = createsOldAutoscaler ? Kind.AUTOSCALER.apiVersion() : apiVersion;
+    return view.kinds().stream().filter(kind -> kind.apiVersion().equals(served)).toList();
   }
 
   private static void requireGet(Request request) {
@@ -108,20 +110,21 @@ final class RestServer implements RemoteApi.Server {
   }
 
   private Answer read(Request request, Target target) {
+    Subresource subresource = Subresource.of(target);
     Formats format = Formats.of(request, target.kind());
     if (Parameters.flag(request, "watch")) {
       return new Feed(Formats.JSON, new Watch(cache, request, target, format));
     }
-    if (target.name().isEmpty()) {
+    if (target.isCollection()) {
       return list(request, target, format);
     }
     Resource object = cache.get(target);
     cache.requireReached(Parameters.count(request, "resourceVersion").orElse(0));
-    return switch (target.subresource()) {
-      case "log" -> new LogReader(cache, request, object).answer();
-      case "scale" -> Formats.json(200, Formats.scale(object));
-      case "eviction" -> throw StatusException.unsupported("reading an eviction");
-      default -> Formats.json(200, format.single(object, true));
+    return switch (subresource) {
+      case LOG -> new LogReader(cache, request, object).answer();
+      case SCALE -> Formats.json(200, Scales.of(object));
+      case EVICTION -> throw StatusException.unsupported("reading an eviction");
+      case NONE, STATUS -> Formats.json(200, format.single(object));
     };
   }
 }

@@ -14,9 +14,6 @@ final class Reviews {
   static final String RESOURCE = "selfsubjectaccessreviews";
   static final String KIND = "SelfSubjectAccessReview";
 
-  /** The subresources that need a real container. */
-  static final String CONNECTIONS = "exec|attach|portforward|proxy|ephemeralcontainers";
-
   private Reviews() {}
 
   static Response handle(Request request, String resource) {
@@ -35,14 +32,9 @@ final class Reviews {
     String subresource =
         String.valueOf(Trees.get(review, "spec", "resourceAttributes", "subresource"));
     Map<String, Object> reply = Trees.copy(review);
-    reply.putAll(
-        map(
-            "apiVersion",
-            API_VERSION,
-            "kind",
-            KIND,
-            "status",
-            map("allowed", !subresource.matches(CONNECTIONS))));
+    reply.put("apiVersion", API_VERSION);
+    reply.put("kind", KIND);
+    reply.put("status", map("allowed", !Subresource.needsRealContainer(subresource)));
     return Formats.json(201, reply);
   }
 }

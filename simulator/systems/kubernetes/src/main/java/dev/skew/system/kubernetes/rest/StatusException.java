@@ -35,21 +35,17 @@ final class StatusException extends RuntimeException {
     this.details = details;
   }
 
-  static StatusException withCode(int code, String message) {
-    return new StatusException(StatusReason.of(code), message, Map.of());
-  }
-
   static StatusException badRequest(String message) {
-    return withCode(400, message);
+    return of(StatusReason.BadRequest, message);
   }
 
   static StatusException unsupported(String what) {
-    return withCode(405, what + " is not supported by Skew's Kubernetes API");
+    return of(StatusReason.MethodNotAllowed, what + " is not supported by Skew's Kubernetes API");
   }
 
   static StatusException unknownPath(String part) {
-    return withCode(
-        404,
+    return of(
+        StatusReason.NotFound,
         "the server could not find the requested resource (Skew does not serve %s here)"
             .formatted(part));
   }
@@ -67,6 +63,10 @@ final class StatusException extends RuntimeException {
             Optional.of(kind.group()).filter(group -> !group.isEmpty())));
   }
 
+  static StatusException of(StatusReason reason, String message) {
+    return new StatusException(reason, message, Map.of());
+  }
+
   static StatusException of(ApiException refusal) {
     return refusal
         .violation()
@@ -78,11 +78,11 @@ final class StatusException extends RuntimeException {
                     Cause.FieldValueInvalid,
                     each.field().isEmpty() ? "object" : each.field(),
                     each.problem()))
-        .orElseGet(() -> new StatusException(refusal.reason(), refusal.getMessage(), Map.of()));
+        .orElseGet(() -> of(refusal.reason(), refusal.getMessage()));
   }
 
   static StatusException of(KubectlException refusal) {
-    return new StatusException(refusal.reason(), refusal.detail(), Map.of());
+    return of(refusal.reason(), refusal.detail());
   }
 
   /** Clients build the message about an invalid object from the details. */

@@ -36,6 +36,10 @@ record Target(Kind kind, String namespace, String name, String subresource) {
         rest.size() > 2 ? rest.get(2) : "");
   }
 
+  boolean isCollection() {
+    return name.isEmpty();
+  }
+
   Target named(String other) {
     return new Target(kind, namespace, other, "");
   }

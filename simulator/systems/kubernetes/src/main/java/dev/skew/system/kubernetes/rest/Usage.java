@@ -6,6 +6,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.shell.RemoteApi.Request;
 import dev.skew.rehearse.shell.RemoteApi.Response;
 import dev.skew.system.kubernetes.api.Resources;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.kubectl.Kind;
 import dev.skew.system.kubernetes.kubectl.ObjectView;
@@ -29,53 +30,40 @@ record Usage(ObjectCache cache) {
             .flatMap(each -> metrics(view, each).stream())
             .toList();
     String kind = target.kind().title() + "Metrics";
-    if (target.name().isEmpty()) {
-      return Formats.json(
-          200,
-          Trees.map(
-              "apiVersion",
-              API_VERSION,
-              "kind",
-              kind + "List",
-              "metadata",
-              Map.of(),
-              "items",
-              found));
+    if (target.isCollection()) {
+      Document list =
+          Document.of(API_VERSION, kind + "List").put("metadata", Map.of()).put("items", found);
+      return Formats.json(200, list.toMap());
     }
     if (found.isEmpty()) {
-      throw StatusException.withCode(
-          404,
+      throw StatusException.of(
+          StatusReason.NotFound,
           "%s.metrics.k8s.io \"%s\" not found"
               .formatted(kind.toLowerCase(Locale.ROOT), target.name()));
     }
     return Formats.json(200, found.get(0));
   }
 
+  /** Empty if the object reports no usage. */
   private Optional<Map<String, Object>> metrics(ObjectView view, Resource object) {
-    Map<String, Object> metrics =
-        object.kind() == Kind.NODE
-            ? map("usage", view.nodeUsage(object).map(Usage::amounts))
-            : map("containers", containers(view, object));
-    if (metrics.isEmpty()) {
-      return Optional.empty();
+    if (object.kind() == Kind.NODE) {
+      return view.nodeUsage(object).map(used -> header(object).put("usage", amounts(used)).toMap());
     }
+    List<?> containers = containers(view, object);
+    return containers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(header(object).put("containers", containers).toMap());
+  }
+
+  private Document header(Resource object) {
     String now = Instant.ofEpochSecond(cache.clock().nowNanos() / SimTime.SECOND).toString();
     Map<String, Object> metadata = Trees.copy(object.body().get("metadata"));
     metadata.keySet().retainAll(List.of("name", "namespace", "labels"));
     metadata.put("creationTimestamp", now);
-    metrics.putAll(
-        map(
-            "apiVersion",
-            API_VERSION,
-            "kind",
-            object.kind().title() + "Metrics",
-            "metadata",
-            metadata,
-            "timestamp",
-            now,
-            "window",
-            "15s"));
-    return Optional.of(metrics);
+    return Document.of(API_VERSION, object.kind().title() + "Metrics")
+        .put("metadata", metadata)
+        .put("timestamp", now)
+        .put("window", "15s");
   }
 
   private static List<?> containers(ObjectView view, Resource pod) {

@@ -20,15 +20,26 @@ final class Watch implements Supplier<Part> {
 
   private static final long MAX_NANOS = 60 * SimTime.MINUTE;
 
+  private enum EventType {
+    ADDED,
+    MODIFIED,
+    DELETED,
+    BOOKMARK,
+    ERROR
+  }
+
   private final ObjectCache cache;
   private final Formats format;
   private final Predicate<Resource> selector;
   private final boolean hasBookmarks;
   private final long endNanos;
   private final StringBuilder unsent = new StringBuilder();
+
+  /** The resource version up to which changes have been written. */
   private long version;
+
   private long sentNanos;
-  private boolean hasColumns = true;
+  private boolean hasSentObject;
 
   Watch(ObjectCache cache, Request request, Target target, Formats format) {
     this.cache = cache;
@@ -45,7 +56,7 @@ final class Watch implements Supplier<Part> {
       cache.requireReached(version);
       version = cache.version();
       if (options.sendsInitialEvents()) {
-        current.stream().filter(selector).forEach(each -> add("ADDED", each));
+        current.stream().filter(selector).forEach(each -> add(EventType.ADDED, each));
       }
     }
     if (options.marksEndOfInitialEvents()) {
@@ -61,7 +72,7 @@ final class Watch implements Supplier<Part> {
       cache.after(format.kind(), version).forEach(this::add);
       version = cache.version();
     } catch (StatusException unknownVersion) {
-      write("ERROR", unknownVersion.status());
+      write(EventType.ERROR, unknownVersion.status());
       isLast = true;
     }
     if (unsent.isEmpty() && nowNanos - sentNanos >= IDLE_NANOS) {
@@ -81,24 +92,26 @@ final class Watch implements Supplier<Part> {
   private void add(ObjectCache.Revision change) {
     boolean matched = change.before() != null && selector.test(change.before());
     boolean matches = !change.isDeleted() && selector.test(change.after());
-    if (matched || matches) {
-      add(!matched ? "ADDED" : matches ? "MODIFIED" : "DELETED", change.after());
+    if (matches) {
+      add(matched ? EventType.MODIFIED : EventType.ADDED, change.after());
+    } else if (matched) {
+      add(EventType.DELETED, change.after());
     }
   }
 
-  private void add(String type, Resource object) {
-    write(type, format.single(object, hasColumns));
-    hasColumns = false;
+  private void add(EventType type, Resource object) {
+    write(type, hasSentObject ? format.subsequent(object) : format.single(object));
+    hasSentObject = true;
   }
 
   private void addBookmark(Map<String, Object> annotations) {
     write(
-        "BOOKMARK",
+        EventType.BOOKMARK,
         format.bookmark(
             map("resourceVersion", Long.toString(version), "annotations", annotations)));
   }
 
-  private void write(String type, Object object) {
-    unsent.append(Documents.inline(map("type", type, "object", object))).append('\n');
+  private void write(EventType type, Object object) {
+    unsent.append(Documents.inline(map("type", type.name(), "object", object))).append('\n');
   }
 }

@@ -1,8 +1,7 @@
 package dev.skew.system.kubernetes.rest;
 
-import dev.skew.kernel.text.YamlData;
 import dev.skew.rehearse.shell.RemoteApi.Request;
-import dev.skew.system.kubernetes.api.Trees;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.rest.StatusException.Cause;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -67,16 +66,7 @@ record WriteOptions(Operation operation, boolean isDryRun, Validation validation
         validation.isEmpty() ? Validation.Warn : Validation.valueOf(validation));
   }
 
-  /** A deletion can also ask for a dry run in its body. */
-  static boolean asksForDryRun(Object deleteOptions) {
-    Object given = Trees.get(deleteOptions, "dryRun");
-    Stream<?> stages = given instanceof List<?> list ? list.stream() : Stream.ofNullable(given);
-    return stages
-        .filter(each -> each != YamlData.Null.VALUE)
-        .anyMatch(each -> isDryRun(each.toString(), new OptionErrors("DeleteOptions")));
-  }
-
-  private static boolean isDryRun(String stage, OptionErrors errors) {
+  static boolean isDryRun(String stage, OptionErrors errors) {
     errors.requireOneOf("dryRun", stage, List.of("All"));
     return !stage.isEmpty();
   }
@@ -97,8 +87,8 @@ record WriteOptions(Operation operation, boolean isDryRun, Validation validation
       case "application/strategic-merge-patch" -> Operation.STRATEGIC_PATCH;
       case "application/apply-patch" -> Operation.APPLY;
       default ->
-          throw StatusException.withCode(
-              415,
+          throw StatusException.of(
+              StatusReason.UnsupportedMediaType,
               "the body of the request was in an unknown format - accepted media types include: application/json-patch+json, application/merge-patch+json, application/strategic-merge-patch+json, application/apply-patch+yaml");
     };
   }

@@ -14,11 +14,12 @@ import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
 import dev.skew.system.kubernetes.api.Patches;
 import dev.skew.system.kubernetes.api.Pod;
-import dev.skew.system.kubernetes.api.Scalable;
+import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.system.kubernetes.cluster.KubernetesCluster;
 import dev.skew.system.kubernetes.kubectl.Kind;
 import dev.skew.system.kubernetes.kubectl.Resource;
+import dev.skew.system.kubernetes.rest.WriteOptions.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,11 +33,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Writes {
 
-  private static final List<String> REPLICAS = List.of("spec", "replicas");
+  private static final int GENERATED_SUFFIX_LENGTH = 5;
+
+  /** Starts the keys of the taints that follow from a node's state. */
+  private static final String MANAGED_TAINT_PREFIX = "node.kubernetes.io/";
 
   private final ObjectCache cache;
   private final Request request;
   private final Target target;
+  private final Subresource subresource;
   private final WriteOptions options;
   private final FieldValidation fields;
 
@@ -44,6 +49,7 @@ final class Writes {
     this.cache = cache;
     this.request = request;
     this.target = target;
+    this.subresource = Subresource.of(target);
     this.options = WriteOptions.of(request);
     this.fields = new FieldValidation(options);
   }
@@ -54,23 +60,38 @@ final class Writes {
   }
 
   private Answer plan() {
-    String operation =
-        request.method() + " " + (target.name().isEmpty() ? "collection" : target.subresource());
     Object body = RequestBody.read(request);
     try {
-      return switch (operation.strip()) {
-        case "POST collection" -> create(body);
-        case "POST eviction" -> evict(body);
-        case "DELETE" -> delete(body);
-        case "PUT" -> replace(body);
-        case "PATCH" -> patch(body);
-        case "PUT scale", "PATCH scale" -> scale(body);
-        default -> throw StatusException.unsupported(request.method() + " on this path");
-      };
+      return dispatch(body)
+          .orElseThrow(() -> StatusException.unsupported(request.method() + " on this path"));
     } catch (InvalidDataException e) {
       String name = Objects.toString(Trees.get(body, "metadata", "name"), target.name());
       throw ApiException.invalid(target.named(name).key(), e);
     }
+  }
+
+  /** Empty if the path does not support the method. */
+  private Optional<Answer> dispatch(Object body) {
+    Operation operation = options.operation();
+    if (target.isCollection()) {
+      return operation == Operation.CREATE ? Optional.of(create(body)) : Optional.empty();
+    }
+    boolean isUpdate = operation == Operation.REPLACE || operation.isPatch();
+    return switch (subresource) {
+      case NONE -> changeObject(operation, body);
+      case SCALE -> isUpdate ? Optional.of(scale(body)) : Optional.empty();
+      case EVICTION -> operation == Operation.CREATE ? Optional.of(evict(body)) : Optional.empty();
+      case STATUS, LOG -> Optional.empty();
+    };
+  }
+
+  private Optional<Answer> changeObject(Operation operation, Object body) {
+    return switch (operation) {
+      case CREATE -> Optional.empty();
+      case REPLACE -> Optional.of(replace(body));
+      case DELETE -> Optional.of(delete(new DeleteOptions(body, request)));
+      case JSON_PATCH, MERGE_PATCH, STRATEGIC_PATCH, APPLY -> Optional.of(patch(body));
+    };
   }
 
   /** Empty if machines stand for pods; the shell then decides what it can change. */
@@ -90,16 +111,9 @@ final class Writes {
 
   private Answer create(Object given) {
     ApiServer api = requireCluster("creating an object");
-    Object body = decode(given, null);
-    if (Trees.get(body, "metadata", "name") == null
-        && Trees.get(body, "metadata", "generateName") instanceof String prefix) {
-      String suffix = Long.toString(cache.clock().nowNanos() / 1_000, Character.MAX_RADIX);
-      body =
-          Trees.with(
-              body, List.of("metadata", "name"), prefix + suffix.substring(suffix.length() - 5));
-    }
+    Object body = withGeneratedName(decode(given, null));
     String name = Objects.toString(Trees.get(body, "metadata", "name"), "");
-    Manifest manifest = manifest(body, target.name().isEmpty() ? name : target.name());
+    Manifest manifest = manifest(body, target.isCollection() ? name : target.name());
     api.checkCreate(manifest);
     api.checkPut(manifest);
     Target created = target.named(manifest.key().name());
@@ -108,6 +122,17 @@ final class Writes {
         201,
         ServedObjects.complete(target.kind(), manifest.tree()),
         () -> cache.find(created).map(Resource::body));
+  }
+
+  /** Names an object that has only a {@code generateName}. The suffix comes from the clock. */
+  private Object withGeneratedName(Object body) {
+    if (Trees.get(body, "metadata", "name") == null
+        && Trees.get(body, "metadata", "generateName") instanceof String prefix) {
+      String micros = Long.toString(cache.clock().nowNanos() / 1_000, Character.MAX_RADIX);
+      String suffix = micros.substring(micros.length() - GENERATED_SUFFIX_LENGTH);
+      return Trees.with(body, List.of("metadata", "name"), prefix + suffix);
+    }
+    return body;
   }
 
   /**
@@ -154,7 +179,7 @@ final class Writes {
 
   /** Fields have no managers, so a server-side apply adds and changes fields, but removes none. */
   private Answer patch(Object patch) {
-    if (options.operation() == WriteOptions.Operation.APPLY && cache.find(target).isEmpty()) {
+    if (options.operation() == Operation.APPLY && cache.find(target).isEmpty()) {
       return create(patch);
     }
     Resource live = cache.get(target);
@@ -175,18 +200,8 @@ final class Writes {
     ApiObject<?> stored = cache.view().store().find(target.key()).orElseThrow();
     Manifest old = stored.isMirror() ? stored.manifest().withDefaults() : stored.manifest();
     Map<String, Object> changes =
-        Patches.between(live.body(), FieldForms.served(target.kind(), desired));
-    if (Trees.get(changes, "spec", "taints") instanceof List<?> taints) {
-      changes =
-          Trees.with(
-              changes,
-              List.of("spec", "taints"),
-              taints.stream()
-                  .filter(
-                      each ->
-                          !String.valueOf(Trees.get(each, "key")).startsWith("node.kubernetes.io/"))
-                  .toList());
-    }
+        withoutManagedTaints(
+            Patches.between(live.body(), FieldForms.served(target.kind(), desired)));
     Manifest result =
         old.replacedBy(FieldForms.asStored(Patches.merge(old.tree(), changes), old.tree()));
     api().ifPresent(api -> api.checkPut(result));
@@ -201,13 +216,26 @@ final class Writes {
         () -> cache.find(target).map(Resource::body));
   }
 
+  /** A client that adds a taint sends the whole list, including those that the server has set. */
+  private static Map<String, Object> withoutManagedTaints(Map<String, Object> changes) {
+    if (!(Trees.get(changes, "spec", "taints") instanceof List<?> taints)) {
+      return changes;
+    }
+    List<?> ofOperators =
+        taints.stream()
+            .filter(
+                taint -> !String.valueOf(Trees.get(taint, "key")).startsWith(MANAGED_TAINT_PREFIX))
+            .toList();
+    return Trees.with(changes, List.of("spec", "taints"), ofOperators);
+  }
+
   /** Checks the preconditions of a request. */
   private void requireUnchanged(Resource live, @Nullable Object expected) {
     for (String field : List.of("resourceVersion", "uid")) {
       String given = Objects.toString(Trees.get(expected, field), "");
       if (!given.isEmpty() && !given.equals(live.text("metadata." + field))) {
-        throw StatusException.withCode(
-            409,
+        throw StatusException.of(
+            StatusReason.Conflict,
             "Operation cannot be fulfilled on %s \"%s\": the object has been modified; please apply your changes to the latest version and try again"
                 .formatted(target.kind().resource(), target.name()));
       }
@@ -216,92 +244,60 @@ final class Writes {
 
   private Answer scale(Object body) {
     Resource live = cache.get(target);
-    Object scale = Formats.scale(live);
+    Object scale = Scales.of(live);
     Object desired =
         fields.check(
             ProtobufTypes.of("autoscaling/v1", "Scale"),
             options.operation().isPatch() ? patched(scale, body) : body,
             scale);
     requireUnchanged(live, Trees.get(desired, "metadata"));
-    long replicas = replicas(desired);
+    long replicas = Scales.desiredReplicas(desired);
     return perform(
         KubectlLines.scale(target, replicas),
         200,
-        Trees.with(scale, REPLICAS, replicas),
-        () -> cache.find(target).map(Formats::scale));
-  }
-
-  /** Clients leave out a zero, but a malformed body must not scale a workload down. */
-  private static long replicas(Object scale) {
-    Object spec = Trees.get(scale, "spec");
-    if (!(scale instanceof Map<?, ?>) || (spec != null && !(spec instanceof Map<?, ?>))) {
-      throw StatusException.badRequest("a Scale and its spec must be objects");
-    }
-    Object given = Objects.requireNonNullElse(Trees.get(spec, "replicas"), 0L);
-    if (!(given instanceof Long || given instanceof Integer)) {
-      throw invalidReplicas(
-          "\"" + given + "\"", "must be an integer from 0 to " + Scalable.MAX_REPLICAS);
-    }
-    long count = ((Number) given).longValue();
-    if (count < 0) {
-      throw invalidReplicas(count, "must be greater than or equal to 0");
-    }
-    if (count > Scalable.MAX_REPLICAS) {
-      throw invalidReplicas(
-          count, "the simulation is limited to " + Scalable.MAX_REPLICAS + " replicas");
-    }
-    return count;
-  }
-
-  private static InvalidDataException invalidReplicas(Object value, String problem) {
-    return new InvalidDataException(
-        List.copyOf(REPLICAS), "Invalid value: " + value + ": " + problem);
+        Trees.with(scale, Scales.REPLICAS, replicas),
+        () -> cache.find(target).map(Scales::of));
   }
 
   private Answer evict(Object body) {
     Object eviction = fields.check(ProtobufTypes.of("policy/v1", "Eviction"), body, null);
-    Object deletion = Trees.copy(Trees.get(eviction, "deleteOptions"));
+    DeleteOptions deletion =
+        new DeleteOptions(Trees.copy(Trees.get(eviction, "deleteOptions")), request);
     checkDelete(cache.get(target), deletion);
     ApiServer api = requireCluster("eviction");
     api.checkEvict((Pod) api.get(target.key()));
     Object success = StatusException.success();
-    return WriteOptions.asksForDryRun(deletion)
+    return deletion.isDryRun()
         ? Formats.json(201, success)
-        : perform(KubectlLines.evict(target, grace(deletion)), 201, success, Optional::empty);
+        : perform(
+            KubectlLines.evict(target, deletion.graceSeconds()), 201, success, Optional::empty);
   }
 
-  private Answer delete(Object deletion) {
+  private Answer delete(DeleteOptions deletion) {
     Resource live = cache.get(target);
     checkDelete(live, deletion);
-    return WriteOptions.asksForDryRun(deletion)
+    return deletion.isDryRun()
         ? Formats.json(200, live.body())
         : perform(
-            KubectlLines.delete(target, grace(deletion)),
+            KubectlLines.delete(target, deletion.graceSeconds()),
             200,
             live.body(),
-            () -> Optional.of(remains(live)));
+            () -> Optional.of(deletionReply(live)));
   }
 
-  private void checkDelete(Resource live, Object deletion) {
-    requireUnchanged(live, Trees.get(deletion, "preconditions"));
-    if (option(deletion, "propagationPolicy").equals("Orphan")
-        || option(deletion, "orphanDependents").equalsIgnoreCase("true")) {
+  private void checkDelete(Resource live, DeleteOptions deletion) {
+    requireUnchanged(live, deletion.preconditions());
+    if (deletion.orphansDependents()) {
       throw StatusException.unsupported("a deletion that orphans dependents");
     }
     ObjectKey key = target.key();
     api().ifPresent(api -> api.checkDelete(key));
   }
 
-  /** Empty for that of the pod. */
-  private String grace(Object deletion) {
-    String seconds = option(deletion, "gracePeriodSeconds");
-    return seconds.matches("\\d{1,9}") ? seconds : "";
-  }
-
   /**
    * A client waits for the UID in this reply to disappear, so it must not be that of a successor.
    */
-  private Object remains(Resource deleted) {
+  private Object deletionReply(Resource deleted) {
     String uid = deleted.text("metadata.uid");
     Map<String, Object> status = StatusException.success();
     status.put(
@@ -311,11 +307,6 @@ final class Writes {
         .filter(each -> each.text("metadata.uid").equals(uid))
         .map(Resource::body)
         .orElse(target.kind() == Kind.POD ? deleted.body() : status);
-  }
-
-  /** The options of a deletion can be in its body or in its parameters. */
-  private String option(Object deletion, String name) {
-    return Objects.toString(Trees.get(deletion, name), request.parameter(name));
   }
 
   /**

@@ -16,7 +16,7 @@ class ClusterQueriesTest extends ClusterShell {
       if (!List.of(Kind.DAEMON_SET, Kind.INGRESS, Kind.NETWORK_POLICY, Kind.LIMIT_RANGE)
           .contains(kind)) {
         String get = "kubectl get -A " + kind.plural();
-        assertThat(run(get + " -o wide")).contains(kind.columns().replaceAll("[,|]", " ") + "\n");
+        assertThat(run(get + " -o wide")).contains(String.join(" ", kind.wideColumns()) + "\n");
         assertThat(YamlData.parse(session.type(get + " -o yaml").out()))
             .isEqualTo(YamlData.parse(session.type(get + " -o json").out()));
         assertThat(run("kubectl describe -A " + kind.plural())).startsWith("Name: ");
