@@ -26,6 +26,7 @@ import java.util.TreeMap;
  */
 record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
   private static final long WEEK_SECONDS = 7 * 86_400;
+  private static final long MIB = 1 << 20;
 
   List<IncidentTarget> all() {
     List<Placed> servers = Placed.in(scope);
@@ -50,17 +51,24 @@ record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
     addQuota(key.namespace(), values);
     for (Manifest each : settings.objects()) {
       if (each.key().equals(key) && each.preview() instanceof CronJob job) {
-        values.put(IncidentTarget.PERIOD, Long.toString(longestPause(job.spec())));
-        if (isRetried(job.spec())) {
-          values.put("retries", Integer.toString(job.spec().job().backoffLimit()));
-        }
+        addSchedule(job.spec(), values);
       }
     }
-    String kind =
-        key.kind() == ObjectKind.CRON_JOB
-            ? "cronjob"
-            : isLocal && server.isPresent() ? "workload" : "pods";
-    return new IncidentTarget(kind, key.name(), values);
+    return new IncidentTarget(catalogKind(key, isLocal && server.isPresent()), key.name(), values);
+  }
+
+  private static String catalogKind(ObjectKey key, boolean runsLocalServer) {
+    if (key.kind() == ObjectKind.CRON_JOB) {
+      return "cronjob";
+    }
+    return runsLocalServer ? "workload" : "pods";
+  }
+
+  private static void addSchedule(CronJob.Spec cron, Map<String, String> values) {
+    values.put(IncidentTarget.PERIOD, Long.toString(longestPause(cron)));
+    if (isRetried(cron)) {
+      values.put("retries", Integer.toString(cron.job().backoffLimit()));
+    }
   }
 
   /** Whether a new pod follows one that has failed. */
@@ -70,7 +78,7 @@ record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
         && cron.job().template().spec().restartPolicy().equals(PodSpec.NEVER);
   }
 
-  /** In seconds, over one week. */
+  /** The longest time between two runs in the first week, in seconds, and at most a week. */
   private static long longestPause(CronJob.Spec job) {
     long longest = job.isSuspended() ? WEEK_SECONDS : 0;
     for (long at = 0; at < WEEK_SECONDS && longest < WEEK_SECONDS; ) {
@@ -81,7 +89,7 @@ record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
     return longest;
   }
 
-  /** A size that is missing leaves out the faults that need it. */
+  /** Adds only positive sizes. The catalog skips a fault that needs a size which is absent. */
   private void addSizes(KubernetesSettings.Use use, Map<String, String> values) {
     ImageSpec image = settings.imageOf(use.container().program());
     Resources limits = use.container().limits();
@@ -89,9 +97,9 @@ record WorkloadTargets(KubernetesSettings settings, FaultScope scope) {
     Map<String, Long> sizes = new TreeMap<>();
     sizes.put("replicas", (long) use.replicas());
     sizes.put("redundant", use.replicas() - 1L);
-    sizes.put("memory", image.memoryBytes() >> 20);
-    sizes.put("limit", limits.memoryBytes() >> 20);
-    sizes.put("headroom", (limits.memoryBytes() - image.memoryBytes()) >> 20);
+    sizes.put("memory", image.memoryBytes() / MIB);
+    sizes.put("limit", limits.memoryBytes() / MIB);
+    sizes.put("headroom", (limits.memoryBytes() - image.memoryBytes()) / MIB);
     sizes.put("cpu", image.milliCpu());
     sizes.put("cpuLimit", limits.milliCpu());
     scope

@@ -2,6 +2,7 @@ package dev.skew.system.kubernetes.api;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,20 +29,24 @@ public record ChangeCause(String text, String author) {
   /** Annotates a workload that gets a new template, unless the change brings its own cause. */
   static Manifest stamp(@Nullable Manifest old, Manifest next, String author) {
     ObjectKind kind = next.key().kind();
-    if ((kind != ObjectKind.DEPLOYMENT && kind != ObjectKind.STATEFUL_SET)
-        || (old != null
-            && Objects.equals(old.get("spec", "template"), next.get("spec", "template")))) {
-      return next;
-    }
-    String given = annotation(next);
-    if (!given.isEmpty()
-        && parse(given).author.isEmpty()
-        && (old == null || !given.equals(annotation(old)))) {
+    boolean hasRevisions = kind == ObjectKind.DEPLOYMENT || kind == ObjectKind.STATEFUL_SET;
+    if (!hasRevisions || isUnchanged(old, next, "spec", "template") || bringsOwnCause(old, next)) {
       return next;
     }
     return next.with(
         List.of("metadata", "annotations", Deployment.CHANGE_CAUSE),
         new ChangeCause(describe(old, next), author).toString());
+  }
+
+  private static boolean isUnchanged(@Nullable Manifest old, Manifest next, String... path) {
+    return old != null && Objects.equals(old.get(path), next.get(path));
+  }
+
+  /** An annotation that is unchanged or names an author is left over from an earlier revision. */
+  private static boolean bringsOwnCause(@Nullable Manifest old, Manifest next) {
+    String given = annotation(next);
+    boolean isNew = old == null || !given.equals(annotation(old));
+    return isNew && !given.isEmpty() && parse(given).author.isEmpty();
   }
 
   private static String annotation(Manifest manifest) {
@@ -50,18 +55,12 @@ public record ChangeCause(String text, String author) {
 
   private static String describe(@Nullable Manifest old, Manifest next) {
     List<String> images = old == null ? List.of() : containers(old).map(Container::image).toList();
-    return containers(next)
-        .filter(each -> !images.contains(each.image()))
-        .findFirst()
-        .map(each -> "release " + each.tag())
-        .orElseGet(
-            () ->
-                old != null
-                        && Objects.equals(
-                            old.get("spec", "template", "spec"),
-                            next.get("spec", "template", "spec"))
-                    ? "restart"
-                    : "configuration change");
+    Optional<Container> released =
+        containers(next).filter(each -> !images.contains(each.image())).findFirst();
+    if (released.isPresent()) {
+      return "release " + released.get().tag();
+    }
+    return isUnchanged(old, next, "spec", "template", "spec") ? "restart" : "configuration change";
   }
 
   private static Stream<Container> containers(Manifest workload) {

@@ -17,13 +17,15 @@ import java.util.stream.Stream;
 record ClusterNames(KubernetesCluster kubernetes, Cluster cluster, PlacedPrograms placed) {
   private static final String DOMAIN = ".svc.cluster.local";
 
+  private static final String API_SERVER = "kubernetes.default" + DOMAIN;
+  private static final String API_SERVER_IP = "10.96.0.1";
+
+  /** Resolves an address, or a name with the search domains of a pod in a namespace. */
   Optional<Peer> peer(String name, String namespace) {
     List<String> searched =
         List.of(name + "." + namespace + DOMAIN, name + DOMAIN, name + ".cluster.local", name);
-    if (searched.contains("kubernetes.default" + DOMAIN)) {
-      return Optional.of(
-          Peer.hosted(
-              "kubernetes.default" + DOMAIN, "10.96.0.1", path -> new Response(403, "", "")));
+    if (searched.contains(API_SERVER)) {
+      return Optional.of(Peer.hosted(API_SERVER, API_SERVER_IP, path -> new Response(403, "", "")));
     }
     return kubernetes.store().all(Service.class).stream()
         .filter(each -> searched.contains(fullName(each)) || name.equals(each.clusterIp()))
@@ -43,29 +45,29 @@ record ClusterNames(KubernetesCluster kubernetes, Cluster cluster, PlacedProgram
         isHeadless
             ? service.endpoints().stream().flatMap(this::ip).toList()
             : List.of(service.clusterIp());
+    if (addresses.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean needsLookup = !addresses.contains(name);
     Optional<NameResolution.Failure> failure =
-        placed
-            .programOf(service.key())
-            .filter(program -> !addresses.contains(name))
-            .flatMap(
-                program ->
-                    cluster
-                        .find(PublicHosts.class)
-                        .flatMap(each -> each.applications().lookupFailure(program)));
+        needsLookup ? lookupFailure(service) : Optional.empty();
     return Optional.of(
-            Peer.internal(
-                fullName(service),
-                addresses,
-                failure,
-                port ->
-                    service.spec().ports().stream()
-                        .filter(each -> each.number() == port)
-                        .flatMap(
-                            each ->
-                                service.endpoints().stream()
-                                    .flatMap(pod -> listener(pod, each.target())))
-                        .toList()))
-        .filter(peer -> !addresses.isEmpty());
+        Peer.internal(fullName(service), addresses, failure, port -> backends(service, port)));
+  }
+
+  private Optional<NameResolution.Failure> lookupFailure(Service service) {
+    Optional<PublicHosts> hosts = cluster.find(PublicHosts.class);
+    return placed
+        .programOf(service.key())
+        .flatMap(program -> hosts.flatMap(each -> each.applications().lookupFailure(program)));
+  }
+
+  /** The ready pods that accept a connection to a port of a service. */
+  private List<NodeId> backends(Service service, int port) {
+    return service.spec().ports().stream()
+        .filter(each -> each.number() == port)
+        .flatMap(each -> service.endpoints().stream().flatMap(pod -> listener(pod, each.target())))
+        .toList();
   }
 
   private Optional<Peer> pod(String address) {
@@ -88,13 +90,13 @@ record ClusterNames(KubernetesCluster kubernetes, Cluster cluster, PlacedProgram
   private Stream<NodeId> listener(Pod pod, String port) {
     return kubernetes.worker(pod).stream()
         .filter(worker -> worker.server().map(host -> host.handle().isUp()).orElse(true))
-        .filter(
-            worker ->
-                worker.containers().stream()
-                    .anyMatch(
-                        each ->
-                            each.process().isPresent()
-                                && kubernetes.registry().listens(each.spec(), port)))
+        .filter(worker -> listens(worker, port))
         .map(PodWorker::address);
+  }
+
+  private boolean listens(PodWorker worker, String port) {
+    return worker.containers().stream()
+        .filter(container -> container.process().isPresent())
+        .anyMatch(container -> kubernetes.registry().listens(container.spec(), port));
   }
 }

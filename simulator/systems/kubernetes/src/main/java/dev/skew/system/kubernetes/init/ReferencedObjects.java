@@ -6,10 +6,11 @@ import dev.skew.rehearse.init.InitSupport;
 import dev.skew.system.kubernetes.api.Trees;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -23,13 +24,19 @@ final class ReferencedObjects {
 
   private static final Pattern KEY = Pattern.compile("[\\w.-]{1,100}");
 
-  private record Credential(String variable, String secret, String key) {}
+  private record Credential(String variable, String secret, String key) {
+
+    Map<String, Object> toVariable() {
+      Object reference = Entries.of("secretKeyRef", Entries.of("name", secret, "key", key));
+      return Entries.of("name", variable, "valueFrom", reference);
+    }
+  }
 
   private record Key(String kind, String namespace, String name) {}
 
   private final Sources sources;
   private final UnaryOperator<String> namespaces;
-  private final Map<Key, Map<String, Object>> data = new LinkedHashMap<>();
+  private final Map<Key, Map<String, Object>> secrets = new LinkedHashMap<>();
   private final Map<Key, Object> claims = new LinkedHashMap<>();
 
   /**
@@ -42,35 +49,42 @@ final class ReferencedObjects {
 
   /**
    * The variables of a container that are plain addresses, and one that comes from a secret, so
-   * that a fault can rotate that.
+   * that a fault can rotate the secret.
    */
   List<Object> variables(Source workload, YamlValue container, Map<String, String> addresses) {
     Map<String, Object> variables = new LinkedHashMap<>();
     addresses.forEach(
         (name, value) -> variables.put(name, Entries.of("name", name, "value", value)));
     variables.keySet().removeIf(name -> !isFree(name));
-    if (container.textAt("name").equals(workload.containers().get(0).textAt("name"))
-        && !workload.kind().equals("CronJob")) {
-      credentials(workload, container)
-          .filter(
-              each ->
-                  isFree(each.variable)
-                      && KEY.matcher(each.key).matches()
-                      && !variables.containsKey(each.variable))
-          .min(Comparator.comparing(each -> !CREDENTIAL.matcher(each.variable).find()))
-          .ifPresent(
-              each -> {
-                data.computeIfAbsent(
-                        new Key("Secret", namespaces.apply(workload.namespace()), each.secret),
-                        key -> new TreeMap<>())
-                    .put(each.key, "redacted");
-                Object reference =
-                    Entries.of("secretKeyRef", Entries.of("name", each.secret, "key", each.key));
-                variables.put(
-                    each.variable, Entries.of("name", each.variable, "valueFrom", reference));
-              });
+    boolean isMainContainer =
+        container.textAt("name").equals(workload.containers().get(0).textAt("name"));
+    if (isMainContainer && !workload.kind().equals("CronJob")) {
+      Optional<Credential> credential = bestCredential(workload, container, variables.keySet());
+      if (credential.isPresent()) {
+        addSecret(workload, credential.get());
+        variables.put(credential.get().variable(), credential.get().toVariable());
+      }
     }
     return List.copyOf(variables.values());
+  }
+
+  /** The first usable variable from a secret, preferably one that is named like a credential. */
+  private Optional<Credential> bestCredential(
+      Source workload, YamlValue container, Set<String> takenVariables) {
+    List<Credential> usable =
+        credentials(workload, container)
+            .filter(each -> isFree(each.variable) && !takenVariables.contains(each.variable))
+            .filter(each -> KEY.matcher(each.key).matches())
+            .toList();
+    return usable.stream()
+        .filter(each -> CREDENTIAL.matcher(each.variable).find())
+        .findFirst()
+        .or(() -> usable.stream().findFirst());
+  }
+
+  private void addSecret(Source workload, Credential credential) {
+    Key secret = new Key("Secret", namespaces.apply(workload.namespace()), credential.secret);
+    secrets.computeIfAbsent(secret, key -> new TreeMap<>()).put(credential.key, "redacted");
   }
 
   private Stream<Credential> credentials(Source workload, YamlValue container) {
@@ -93,7 +107,10 @@ final class ReferencedObjects {
     return Stream.concat(single, imported).filter(each -> !each.secret.isEmpty());
   }
 
-  /** A foreign value in a variable that a simulated server reads would stop it. */
+  /**
+   * Whether a draft may set a variable. A simulated server fails on a team's value in one that it
+   * reads.
+   */
   private static boolean isFree(String variable) {
     return KEY.matcher(variable).matches()
         && Plugins.of(InitSupport.class).stream().noneMatch(each -> each.readsVariable(variable));
@@ -113,7 +130,7 @@ final class ReferencedObjects {
 
   List<Map<String, Object>> objects() {
     List<Map<String, Object>> objects = new ArrayList<>();
-    data.forEach((key, entries) -> objects.add(object(key, "stringData", entries)));
+    secrets.forEach((key, entries) -> objects.add(object(key, "stringData", entries)));
     claims.forEach((key, spec) -> objects.add(object(key, "spec", spec)));
     return objects;
   }

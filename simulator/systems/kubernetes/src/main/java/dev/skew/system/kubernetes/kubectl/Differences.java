@@ -25,7 +25,10 @@ record Differences(ApiClient client) {
   private static final int CONTEXT_LINES = 3;
   private static final long MAX_STEPS = 4_000_000;
 
-  /** Exits with 1 if there are differences, and with 2 after an error. */
+  private static final int EXIT_SAME = 0;
+  private static final int EXIT_DIFFERENT = 1;
+  private static final int EXIT_ERROR = 2;
+
   Turn run(List<String> words) {
     StringBuilder out = new StringBuilder();
     return KubectlException.guard(
@@ -33,13 +36,15 @@ record Differences(ApiClient client) {
               ManifestSource.read(client.request(), words).forEach(each -> out.append(of(each)));
               return Turn.done(ShellAnswer.NOTHING);
             })
-        .andThen(
-            done ->
-                Turn.done(
-                    new ShellAnswer(
-                        out.toString(),
-                        done.err(),
-                        done.exitCode() != 0 ? 2 : out.isEmpty() ? 0 : 1)));
+        .andThen(done -> Turn.done(answer(out.toString(), done)));
+  }
+
+  private static ShellAnswer answer(String differences, ShellAnswer comparison) {
+    if (comparison.exitCode() != 0) {
+      return new ShellAnswer(differences, comparison.err(), EXIT_ERROR);
+    }
+    return new ShellAnswer(
+        differences, comparison.err(), differences.isEmpty() ? EXIT_SAME : EXIT_DIFFERENT);
   }
 
   private String of(ManifestSource source) {
@@ -54,6 +59,10 @@ record Differences(ApiClient client) {
     Manifest live = client.cluster().store().find(key).map(ApiObject::manifest).orElse(null);
     LineDiff diff =
         of(text(live, merged, "before"), text(merged, live, "after"), steps -> charge(key, steps));
+    return diff.isEmpty() ? "" : header(key) + diff.unified(CONTEXT_LINES);
+  }
+
+  private String header(ObjectKey key) {
     String file =
         String.join(
             ".",
@@ -63,11 +72,12 @@ record Differences(ApiClient client) {
             key.name());
     Times times = new Times(client.request().hosts().premises());
     String date = Dates.format(times.date(client.request().nowNanos()), "%F %T.%N +0000");
-    return diff.isEmpty()
-        ? ""
-        : "diff -u -N /tmp/LIVE/%1$s /tmp/MERGED/%1$s\n--- /tmp/LIVE/%1$s\t%2$s\n+++ /tmp/MERGED/%1$s\t%2$s\n"
-                .formatted(file, date)
-            + diff.unified(CONTEXT_LINES);
+    return """
+        diff -u -N /tmp/LIVE/%1$s /tmp/MERGED/%1$s
+        --- /tmp/LIVE/%1$s\t%2$s
+        +++ /tmp/MERGED/%1$s\t%2$s
+        """
+        .formatted(file, date);
   }
 
   private void charge(ObjectKey key, long steps) {

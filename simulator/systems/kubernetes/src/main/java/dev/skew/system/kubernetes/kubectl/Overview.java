@@ -36,58 +36,68 @@ record Overview(ObjectStore store, Times times) {
   }
 
   private PodRow row(Pod pod) {
-    List<Object> cells = new Rows(times).of(pod);
     return new PodRow(
         pod.name(),
         pod.workload().name(),
         pod.node(),
-        cells.get(0).toString(),
-        cells.get(1).toString(),
+        Rows.readiness(pod),
+        Rows.status(pod),
         pod.restarts(),
         times.age(pod.createdNanos()));
   }
 
+  /** The revisions of all workloads, newest first. */
   private List<ChangeRow> changes() {
     List<Dated> all = new ArrayList<>();
     for (ApiObject<?> workload : store.all()) {
-      for (Revision each : Revisions.of(workload).values()) {
-        ChangeCause cause = ChangeCause.parse(each.changeCause());
-        long atNanos = startNanos(workload, each);
-        List<String> difference =
-            Revisions.deployedAs(workload, each.number() - 1)
-                .map(before -> difference(before, each))
-                .orElse(List.of());
-        all.add(
-            new Dated(
-                atNanos,
-                new ChangeRow(
-                    workload.name(),
-                    each.number(),
-                    times.age(atNanos),
-                    cause.author(),
-                    cause.text(),
-                    difference)));
-      }
+      Revisions.of(workload).values().forEach(revision -> all.add(change(workload, revision)));
     }
     all.sort(
-        Comparator.comparingLong((Dated each) -> -each.atNanos())
-            .thenComparing(each -> -each.row().revision()));
+        Comparator.comparingLong(Dated::atNanos)
+            .thenComparingInt(each -> each.row().revision())
+            .reversed());
     return all.stream().map(Dated::row).toList();
   }
 
-  /** A rollback reuses a replica set, so only its events tell when that revision began. */
+  private Dated change(ApiObject<?> workload, Revision revision) {
+    ChangeCause cause = ChangeCause.parse(revision.changeCause());
+    long atNanos = startNanos(workload, revision);
+    List<String> difference =
+        Revisions.deployedAs(workload, revision.number() - 1)
+            .map(before -> difference(before, revision))
+            .orElse(List.of());
+    ChangeRow row =
+        new ChangeRow(
+            workload.name(),
+            revision.number(),
+            times.age(atNanos),
+            cause.author(),
+            cause.text(),
+            difference);
+    return new Dated(atNanos, row);
+  }
+
   private long startNanos(ApiObject<?> workload, Revision revision) {
-    for (ReplicaSet set : workload.dependents(ReplicaSet.class)) {
-      if (set.revision() == revision.number()) {
-        Pattern started =
-            Pattern.compile(
-                "Scaled up replica set " + Pattern.quote(set.name()) + "( from 0 .*| to \\d+)?");
-        return store.events().list().stream()
-            .filter(each -> started.matcher(each.event().message()).matches())
-            .mapToLong(Events.Entry::lastNanos)
-            .reduce(set.createdNanos(), Math::max);
-      }
-    }
+    return workload.dependents(ReplicaSet.class).stream()
+        .filter(set -> set.revision() == revision.number())
+        .findFirst()
+        .map(this::lastStartNanos)
+        .orElseGet(() -> firstPodNanos(workload, revision));
+  }
+
+  /** A rollback reuses a replica set, so only its events tell when that revision began. */
+  private long lastStartNanos(ReplicaSet set) {
+    Pattern started =
+        Pattern.compile(
+            "Scaled up replica set " + Pattern.quote(set.name()) + "( from 0 .*| to \\d+)?");
+    return store.events().list().stream()
+        .filter(each -> started.matcher(each.event().message()).matches())
+        .mapToLong(Events.Entry::lastNanos)
+        .reduce(set.createdNanos(), Math::max);
+  }
+
+  /** A stateful set does not date its revisions, so the oldest pod with a revision's image does. */
+  private static long firstPodNanos(ApiObject<?> workload, Revision revision) {
     return workload.dependents(Pod.class).stream()
         .filter(
             pod ->

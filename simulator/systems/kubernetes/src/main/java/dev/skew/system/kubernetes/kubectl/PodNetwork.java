@@ -13,11 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The tools that test names and ports from a pod, and {@code kubectl run} and {@code debug}. Those
- * create no object: the tool runs at once, whatever the image.
+ * The tools that test names and ports from a pod, and {@code kubectl run} and {@code debug}. These
+ * two commands create no object: the tool runs at once, whatever the image.
  */
 record PodNetwork(Request request, Origin origin) {
   static final Options RUN =
@@ -30,6 +31,16 @@ record PodNetwork(Request request, Origin origin) {
           .values("--image", "--target", "--profile", "-c --container");
   static final String TOOLS =
       "curl, wget, nc, nslookup, dig, host, getent and cat /etc/resolv.conf";
+
+  private static final Set<String> NETWORK_TOOLS =
+      Set.of("curl", "wget", "nc", "nslookup", "dig", "host", "getent");
+  private static final Set<String> SHELLS = Set.of("sh", "bash");
+
+  private static final String RESOLV_CONF =
+      """
+      search %s.svc.cluster.local svc.cluster.local cluster.local
+      nameserver 10.96.0.10
+      options ndots:5""";
 
   static PodNetwork of(Request request, Pod pod, Kubelet kubelet) {
     String address =
@@ -81,8 +92,10 @@ record PodNetwork(Request request, Origin origin) {
         args.value("--image")
             .orElseThrow(() -> KubectlException.error("required flag(s) \"image\" not set"));
     List<String> command = new ArrayList<>(args.afterDashes());
-    if (command.isEmpty() || (image.contains("curl") && command.get(0).matches("-.*|https?:.*"))) {
-      command.add(0, command.isEmpty() ? "sh" : "curl");
+    if (command.isEmpty()) {
+      command.add("sh");
+    } else if (image.contains("curl") && command.get(0).matches("-.*|https?:.*")) {
+      command.add(0, "curl");
     }
     return start(PodShell.unwrapped(command), Map.of())
         .orElseThrow(
@@ -94,33 +107,26 @@ record PodNetwork(Request request, Origin origin) {
     String program = command.get(0).replaceFirst(".*/", "");
     List<String> words = command.subList(1, command.size());
     if (program.equals("cat") && words.equals(List.of("/etc/resolv.conf"))) {
-      return Optional.of(
-          Turn.print(
-              "search %s.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5"
-                  .formatted(origin.namespace())));
+      return Optional.of(Turn.print(RESOLV_CONF.formatted(origin.namespace())));
     }
-    if (program.matches("(ba)?sh") && (words.size() < 2 || !words.get(0).equals("-c"))) {
+    if (SHELLS.contains(program) && (words.size() < 2 || !words.get(0).equals("-c"))) {
       throw KubectlException.error(
           "an interactive shell in a container is not supported; add a command, such as -- nslookup NAME or -- sh -c 'COMMANDS'");
     }
-    if (!program.matches("curl|wget|nc|nslookup|dig|host|getent|(ba)?sh")) {
-      return Optional.empty();
-    }
+    boolean isInstalled = NETWORK_TOOLS.contains(program) || SHELLS.contains(program);
+    return isInstalled ? Optional.of(call(program, words, environment)) : Optional.empty();
+  }
+
+  private Turn call(String program, List<String> words, Map<String, String> environment) {
     Map<String, String> variables = new TreeMap<>(environment);
     variables.put(Origin.VARIABLE, origin.text());
     Call parent = request.call();
     Call.Environment own = parent.environment();
-    // It has the bastion's files, so that a script cannot change those of the node.
-    return Optional.of(
-        request
-            .session()
-            .run(
-                new Call(
-                    program,
-                    words,
-                    parent.stdin(),
-                    null,
-                    parent.depth() + 1,
-                    new Call.Environment(variables, "/tmp", own.user(), own.isTerminal()))));
+    Call.Environment inContainer =
+        new Call.Environment(variables, "/tmp", own.user(), own.isTerminal());
+    // The call has the bastion's files, so that a script cannot change those of the node.
+    return request
+        .session()
+        .run(new Call(program, words, parent.stdin(), null, parent.depth() + 1, inContainer));
   }
 }

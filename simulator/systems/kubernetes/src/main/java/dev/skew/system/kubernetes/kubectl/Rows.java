@@ -198,9 +198,9 @@ record Rows(Times times) {
         pod.restarts() > 0 && lastRestart.isPresent()
             ? " (" + times.age(lastRestart.getAsLong()) + " ago)"
             : "";
-    long ready = isLost(pod) ? 0 : containers.stream().filter(Rows::serves).count();
+
     return List.of(
-        ready + "/" + pod.spec().containers().size(),
+        readiness(pod),
         status(pod),
         pod.restarts() + since,
         age,
@@ -208,6 +208,12 @@ record Rows(Times times) {
         orNone(pod.node()),
         NONE,
         NONE);
+  }
+
+  /** The ready containers of a pod and all of them, such as {@code 1/2}. */
+  static String readiness(Pod pod) {
+    long ready = isLost(pod) ? 0 : pod.status().containers().stream().filter(Rows::serves).count();
+    return ready + "/" + pod.spec().containers().size();
   }
 
   private static boolean serves(ContainerStatus container) {

@@ -38,7 +38,7 @@ record Times(Premises premises, RemoteApi.Clock clock) {
     return premises.dateNanos(null) - premises.nowNanos() + virtualNanos;
   }
 
-  /** As in objects. */
+  /** A time in the format of API objects. */
   String time(long virtualNanos) {
     return Dates.format(clock.at(date(virtualNanos)), "%FT%TZ");
   }
@@ -55,7 +55,7 @@ record Times(Premises premises, RemoteApi.Clock clock) {
     return virtualNanos != ObjectStore.UNKNOWN_NANOS;
   }
 
-  /** As in descriptions. */
+  /** A time in the format of {@code kubectl describe}. */
   String longTime(long virtualNanos) {
     return isKnown(virtualNanos)
         ? Dates.format(clock.at(date(virtualNanos)), "%a, %d %b %Y %T +0000")
@@ -84,13 +84,26 @@ record Times(Premises premises, RemoteApi.Clock clock) {
     long seconds = nanos / SimTime.SECOND;
     long minutes = seconds / 60;
     long hours = minutes / 60;
+    long days = hours / 24;
+    if (minutes < 2) {
+      return seconds + "s";
+    }
     if (minutes < 10) {
-      return seconds < 120 ? seconds + "s" : minutes + "m" + rest(seconds % 60, "s");
+      return minutes + "m" + rest(seconds % 60, "s");
+    }
+    if (hours < 3) {
+      return minutes + "m";
     }
     if (hours < 8) {
-      return minutes < 180 ? minutes + "m" : hours + "h" + rest(minutes % 60, "m");
+      return hours + "h" + rest(minutes % 60, "m");
     }
-    return hours < 48 ? hours + "h" : hours / 24 + "d" + rest(hours < 8 * 24 ? hours % 24 : 0, "h");
+    if (days < 2) {
+      return hours + "h";
+    }
+    if (days < 8) {
+      return days + "d" + rest(hours % 24, "h");
+    }
+    return days + "d";
   }
 
   private static String rest(long amount, String unit) {

@@ -65,24 +65,11 @@ record WorkloadObjects(ObjectStore store, Workload workload, List<KubeEvents.Eve
   /** Later revisions must be added first: a pod belongs to the latest one with its image. */
   private void addReplicaSet(Deployment owner, int number, Workload.Revision revision) {
     String image = revision.image();
-    boolean isLatest = replicaSetOf(owner, image).isEmpty();
-    List<KubePod> pods =
-        workload.pods().stream().filter(pod -> isLatest && pod.image().equals(image)).toList();
-    boolean hasPods = !workload.pods().isEmpty();
-    int replicas = hasPods ? pods.size() : owner.replicas();
-    int ready =
-        hasPods ? (int) pods.stream().filter(KubePod::isReady).count() : owner.status().ready();
+    ReplicaSet.Status status = replicaSetStatus(owner, image);
     String name = KubePod.replicaSet(owner.name(), image, revision.variables());
-    long createdNanos =
-        events.stream()
-            .filter(each -> each.cause().isOfDeployment() && each.container().equals(name))
-            .findFirst()
-            .filter(each -> each.cause() == KubeEvents.Cause.SCALED_UP)
-            .map(KubeEvents.Event::atNanos)
-            .orElse(owner.createdNanos());
     // Two templates can have the same hash.
     boolean isTaken = store.find(MachineObjects.key(ObjectKind.REPLICA_SET, name)).isPresent();
-    Object spec = spec(replicas, image, revision.variables());
+    Object spec = spec(status.replicas(), image, revision.variables());
     Object annotations =
         map(
             ReplicaSet.REVISION,
@@ -92,8 +79,36 @@ record WorkloadObjects(ObjectStore store, Workload workload, List<KubeEvents.Eve
     Manifest manifest =
         manifest(ObjectKind.REPLICA_SET, isTaken ? name + "-" + number : name, spec)
             .with(List.of("metadata", "annotations"), annotations);
-    ReplicaSet set = (ReplicaSet) store.mirror(manifest, owner, createdNanos);
-    set.setStatus(new ReplicaSet.Status(replicas, ready, ready));
+    ReplicaSet set =
+        (ReplicaSet) store.mirror(manifest, owner, replicaSetCreatedNanos(owner, name));
+    set.setStatus(status);
+  }
+
+  /**
+   * For a client program, which has no pods on machines, the counts are those of the deployment.
+   */
+  private ReplicaSet.Status replicaSetStatus(Deployment owner, String image) {
+    if (workload.pods().isEmpty()) {
+      return new ReplicaSet.Status(
+          owner.replicas(), owner.status().ready(), owner.status().ready());
+    }
+    boolean isSuperseded = replicaSetOf(owner, image).isPresent();
+    if (isSuperseded) {
+      return new ReplicaSet.Status(0, 0, 0);
+    }
+    List<KubePod> pods = workload.pods().stream().filter(pod -> pod.image().equals(image)).toList();
+    int ready = (int) pods.stream().filter(KubePod::isReady).count();
+    return new ReplicaSet.Status(pods.size(), ready, ready);
+  }
+
+  /** A replica set is as old as its deployment, unless its first event scales it up. */
+  private long replicaSetCreatedNanos(Deployment owner, String name) {
+    return events.stream()
+        .filter(each -> each.cause().isOfDeployment() && each.container().equals(name))
+        .findFirst()
+        .filter(each -> each.cause() == KubeEvents.Cause.SCALED_UP)
+        .map(KubeEvents.Event::atNanos)
+        .orElse(owner.createdNanos());
   }
 
   private static Optional<ApiObject<?>> replicaSetOf(ApiObject<?> owner, String image) {
