@@ -72,6 +72,7 @@ final class Draft extends RaftState {
     if (peers[peer] == progress) {
       return;
     }
+    progress.checkCanFollow(peers[peer]);
     if (!ownsPeers) {
       peers = peers.clone();
       ownsPeers = true;

@@ -1,9 +1,23 @@
 package dev.skew.world.raft;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.topology.NodeId;
 
 /**
  * A leader's view of one member's log, including its own. Meaningful only on a leader.
+ *
+ * <p>Every progress that Raft stores meets these invariants:
+ *
+ * <ul>
+ *   <li>{@code match} is at least 0, and does not decrease until all progress is reset, as at an
+ *       election.
+ *   <li>{@code next} is at least 1, and greater than {@code match} in mode {@code REPLICATE}. In
+ *       other modes it need not be: probing goes back below {@code match} if a member has lost its
+ *       log.
+ *   <li>{@code pendingSnapshot}, {@code probeSent} and {@code inflights} are each set only in their
+ *       own mode.
+ * </ul>
  *
  * @param member the tracked member
  * @param learner whether it is a non-voting member
@@ -54,6 +68,25 @@ public record Progress(
   static Progress unknown(NodeId member, boolean learner, long next) {
     return new Progress(
         member, learner, Mode.PROBE, 0, next, 0, false, false, Inflights.EMPTY, NO_LEASE);
+  }
+
+  /** Asserts the invariants. The constructor cannot: the Java API lets it accept any values. */
+  void checkCanFollow(Progress previous) {
+    check(match >= previous.match, "match index went back from %d to %d", previous.match, match);
+    check(next >= 1, "next index %d is before the log", next);
+    if (mode == Mode.REPLICATE) {
+      check(next > match, "next index %d is not after match index %d", next, match);
+    } else {
+      check(
+          inflights.count() == 0,
+          "%d messages in flight outside mode REPLICATE",
+          inflights.count());
+    }
+    check(
+        mode == Mode.SNAPSHOT || pendingSnapshot == 0,
+        "snapshot %d is pending outside mode SNAPSHOT",
+        pendingSnapshot);
+    check(mode == Mode.PROBE || !probeSent, "a probe at %d is pending outside mode PROBE", next);
   }
 
   boolean isPaused(int window) {
