@@ -9,6 +9,7 @@ import dev.skew.system.postgres.fault.PostgresAction.Reinit;
 import dev.skew.system.postgres.fault.PostgresAction.Restart;
 import dev.skew.system.postgres.fault.PostgresAction.Switchover;
 import dev.skew.system.postgres.patroni.ClusterState;
+import dev.skew.system.postgres.patroni.HandoverRequest;
 import dev.skew.system.postgres.patroni.Operations;
 import dev.skew.system.postgres.patroni.Patroni;
 import dev.skew.system.postgres.server.DatabaseHost;
@@ -63,7 +64,8 @@ final class PatroniActions {
                       .make(
                           "move the leader key from a healthy leader to a standby",
                           args -> new Switchover(args.get(CANDIDATE))),
-                  (action, api, response) -> api.handOver(true, action.candidate(), response))
+                  (action, api, response) ->
+                      api.handOver(HandoverRequest.switchover(action.candidate()), response))
               .validate((action, scope) -> checkMember(action.candidate(), scope)),
           toAnyMember(
                   anyMember("failover", Failover.class)
@@ -71,7 +73,8 @@ final class PatroniActions {
                       .make(
                           "promote a member, whatever its lag if there is no leader",
                           args -> new Failover(args.get(REQUIRED_CANDIDATE))),
-                  (action, api, response) -> api.handOver(false, action.candidate(), response))
+                  (action, api, response) ->
+                      api.handOver(HandoverRequest.failover(action.candidate()), response))
               .validate((action, scope) -> checkMember(action.candidate(), scope)),
           toAnyMember(
               anyMember("edit-config", EditConfig.class)

@@ -1,7 +1,5 @@
 package dev.skew.system.postgres.patroni;
 
-import java.util.stream.Stream;
-
 /** The ways in which a valid switchover or failover fails, as opposed to being refused. */
 public enum HandoverFailure {
   DCS_UNAVAILABLE(Operations.DCS_UNAVAILABLE, Operations.DCS_UNAVAILABLE),
@@ -19,11 +17,5 @@ public enum HandoverFailure {
 
   String body(boolean isSwitchover) {
     return isSwitchover ? ofSwitchover : ofFailover;
-  }
-
-  /** Whether a response is one of these. The outcome of an action keeps only the body. */
-  public static boolean includes(String body) {
-    return Stream.of(values())
-        .anyMatch(each -> each.ofSwitchover.equals(body) || each.ofFailover.equals(body));
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 public final class Operations {
 
   /** The response to a request that needs the DCS while it is unreachable. */
-  public static final String DCS_UNAVAILABLE = "DCS is not accessible";
+  static final String DCS_UNAVAILABLE = "DCS is not accessible";
 
   /** A forced reinitialization cancels another action. Here it waits for a short one to end. */
   private static final long FORCE_WAIT_NANOS = 3 * SimTime.SECOND;
@@ -53,47 +53,42 @@ public final class Operations {
         });
   }
 
-  /**
-   * {@code POST /switchover}, or {@code /failover}, which needs no leader.
-   *
-   * @param candidate empty for any
-   */
-  public void handOver(boolean isSwitchover, String candidate, Response response) {
-    String action = isSwitchover ? "switchover" : "failover";
-    withCluster(
-        response,
-        () -> {
-          String leader = dcs.known().leader().orElse("");
-          List<String> members = candidates(leader, candidate);
-          String refusal = refusal(isSwitchover, leader, candidate, members);
-          if (!refusal.isEmpty()) {
-            response.send(false, refusal);
-            return;
-          }
-          ClusterState.Handover request =
-              new ClusterState.Handover(isSwitchover ? leader : "", candidate);
-          patroni
-              .peers()
-              .statuses(
-                  members,
-                  running -> {
-                    if (running.isEmpty()
-                        && !(members.contains(program.self().name())
-                            && server.running().isPresent())) {
-                      response.send(
-                          false, action + " is not possible: no good candidates have been found");
-                    } else {
-                      request(new Pending(isSwitchover, leader, request, response));
-                    }
-                  });
-        });
+  /** {@code POST /switchover} or {@code /failover}. */
+  public void handOver(HandoverRequest request, Response response) {
+    Runnable onUnreachable = () -> fail(request, HandoverFailure.DCS_UNAVAILABLE, response);
+    program.run(() -> dcs.load(() -> checkHandover(request, response), onUnreachable));
   }
 
-  private record Pending(
-      boolean isSwitchover, String formerLeader, ClusterState.Handover request, Response response) {
-    void fail(HandoverFailure failure) {
-      response.send(false, failure.body(isSwitchover));
+  private record Pending(HandoverRequest request, String formerLeader, Response response) {}
+
+  private void checkHandover(HandoverRequest request, Response response) {
+    String leader = dcs.known().leader().orElse("");
+    List<String> members = candidates(leader, request.candidate());
+    String refusal = refusal(request.isSwitchover(), leader, request.candidate(), members);
+    if (!refusal.isEmpty()) {
+      response.send(false, refusal);
+      return;
     }
+    patroni
+        .peers()
+        .statuses(
+            members,
+            runningPeers -> {
+              boolean canLeadItself =
+                  members.contains(program.self().name()) && server.running().isPresent();
+              if (canLeadItself || !runningPeers.isEmpty()) {
+                request(new Pending(request, leader, response));
+              } else {
+                String action = request.isSwitchover() ? "switchover" : "failover";
+                response.send(
+                    false, action + " is not possible: no good candidates have been found");
+              }
+            });
+  }
+
+  private void fail(HandoverRequest request, HandoverFailure failure, Response response) {
+    patroni.failedHandovers().add(request, failure);
+    response.send(false, failure.body(request.isSwitchover()));
   }
 
   private List<String> candidates(String leader, String candidate) {
@@ -134,8 +129,8 @@ public final class Operations {
 
   private void request(Pending pending) {
     ObjectNode json = JsonText.mapper().createObjectNode();
-    if (!pending.request().leader().isEmpty()) {
-      json.put("leader", pending.request().leader());
+    if (pending.request().isSwitchover()) {
+      json.put("leader", pending.formerLeader());
     }
     if (!pending.request().candidate().isEmpty()) {
       json.put("member", pending.request().candidate());
@@ -149,13 +144,13 @@ public final class Operations {
             patroni.wakeUp();
             poll(pending, program.nowNanos() + seconds * SimTime.SECOND);
           } else {
-            pending.fail(HandoverFailure.NOT_WRITTEN);
+            fail(pending.request(), HandoverFailure.NOT_WRITTEN, pending.response());
           }
         });
   }
 
   private void poll(Pending pending, long deadlineNanos) {
-    String verb = pending.isSwitchover() ? "switched over" : "failed over";
+    String verb = pending.request().isSwitchover() ? "switched over" : "failed over";
     Consumer<ClusterState> check =
         cluster -> {
           String leader = cluster.leader().orElse(pending.formerLeader());
@@ -169,9 +164,9 @@ public final class Operations {
                 .response()
                 .send(true, "Successfully " + verb + " to \"" + leader + "\"" + instead);
           } else if (cluster.handover().isEmpty()) {
-            pending.fail(HandoverFailure.ABANDONED);
+            fail(pending.request(), HandoverFailure.ABANDONED, pending.response());
           } else if (program.nowNanos() >= deadlineNanos) {
-            pending.fail(HandoverFailure.TIMED_OUT);
+            fail(pending.request(), HandoverFailure.TIMED_OUT, pending.response());
           } else {
             poll(pending, deadlineNanos);
           }

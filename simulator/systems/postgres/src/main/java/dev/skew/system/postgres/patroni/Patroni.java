@@ -36,6 +36,7 @@ public final class Patroni {
   private final ManagedServer server;
   private final Election election;
   private final HaCycle cycle;
+  private final FailedHandovers failedHandovers = new FailedHandovers();
   private long nextRunWallNanos;
   private long lastRunWallNanos;
   private long leaderUntilWallNanos;
@@ -346,6 +347,10 @@ public final class Patroni {
   /** The requests of operators. */
   public Operations operations() {
     return new Operations(this);
+  }
+
+  public FailedHandovers failedHandovers() {
+    return failedHandovers;
   }
 
   /** The keys as it last read them. */

@@ -10,11 +10,13 @@ import dev.skew.system.postgres.fault.PostgresAction;
 import dev.skew.system.postgres.patroni.ClusterState;
 import dev.skew.system.postgres.patroni.DynamicConfig;
 import dev.skew.system.postgres.patroni.HandoverFailure;
+import dev.skew.system.postgres.patroni.HandoverRequest;
 import dev.skew.world.fault.grammar.ChaosLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The requests to a member's REST API that change the cluster.
@@ -38,7 +40,7 @@ record PatroniChanges(MemberStatus member, Function<Optional<Response>, Turn> th
       return switch (path) {
         case "/config" -> editConfig(PlainData.flatten("", PlainData.of(request)));
         case "/restart" -> restart(request);
-        case "/reinitialize" -> act(new PostgresAction.Reinit(), 503);
+        case "/reinitialize" -> act(new PostgresAction.Reinit());
         default -> handOver(path.substring(1), request);
       };
     }
@@ -110,11 +112,22 @@ record PatroniChanges(MemberStatus member, Function<Optional<Response>, Turn> th
     if (!candidate.isEmpty() && member.site().member(candidate).isEmpty()) {
       return send(412, "candidate does not exists");
     }
-    return act(
-        action.equals("failover")
-            ? new PostgresAction.Failover(candidate)
-            : new PostgresAction.Switchover(candidate),
-        412);
+    return submit(new HandoverRequest(action.equals("switchover"), candidate));
+  }
+
+  /** Patroni refuses a handover with 412, and answers 503 if a valid one fails. */
+  private Turn submit(HandoverRequest request) {
+    PostgresAction action =
+        request.isSwitchover()
+            ? new PostgresAction.Switchover(request.candidate())
+            : new PostgresAction.Failover(request.candidate());
+    Supplier<Optional<HandoverFailure>> failure = member.patroni().failedHandovers().watch(request);
+    return Acts.of(
+        line(action),
+        outcome -> {
+          int errorStatus = failure.get().isPresent() ? 503 : 412;
+          return send(outcome.isDone() ? 200 : errorStatus, outcome.said());
+        });
   }
 
   private Turn restart(JsonNode request) {
@@ -134,18 +147,12 @@ record PatroniChanges(MemberStatus member, Function<Optional<Response>, Turn> th
         (role.isEmpty() || role.equals(member.patroni().role()))
             && (!request.has("restart_pending") || member.isRestartPending());
     return isSelected
-        ? act(new PostgresAction.Restart(), 503)
+        ? act(new PostgresAction.Restart())
         : send(503, "restart conditions are not satisfied");
   }
 
-  /** A request that fails after Patroni has accepted it gets the status 503. */
-  private Turn act(PostgresAction action, int refusedStatus) {
-    return Acts.of(
-        line(action),
-        outcome -> {
-          boolean hasFailed = HandoverFailure.includes(outcome.said());
-          return send(outcome.isDone() ? 200 : hasFailed ? 503 : refusedStatus, outcome.said());
-        });
+  private Turn act(PostgresAction action) {
+    return Acts.of(line(action), outcome -> send(outcome.isDone() ? 200 : 503, outcome.said()));
   }
 
   private ChaosLine line(PostgresAction action) {
