@@ -12,6 +12,7 @@ import dev.skew.world.topology.NodeId;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,11 +21,16 @@ import org.jspecify.annotations.Nullable;
 /** The application's connections to PostgreSQL, one backend each. */
 public final class DirectConnections implements Frontend {
 
+  /** If no sample arrives for this long, the traffic has stopped. */
   private static final long MAX_SAMPLE_GAP_NANOS = 6 * SimTime.SECOND;
 
+  /** The connections of one client process. */
   private static final class Pool {
     final ArrayDeque<Backend> idle = new ArrayDeque<>();
+
+    /** Canceled calls that keep their sessions until the next request arrives. */
     final ArrayDeque<Call> abandoned = new ArrayDeque<>();
+
     final Overlap overlap = new Overlap();
     final NodeId client;
     PoolOpened settings = ON_DEMAND;
@@ -91,6 +97,11 @@ public final class DirectConnections implements Frontend {
       program.send(client, Channel.CLIENT_REPLY, ClientResponse.loggedIn(request.id()));
       return;
     }
+    execute(server, pool, backend, request);
+  }
+
+  private void execute(Postgres server, Pool pool, Backend backend, ClientRequest request) {
+    NodeId client = pool.client;
     Call call = new Call(client, request.id());
     Sample<Pool> sample = samples.begin(pool, request.weight());
     sample.first = backend;
@@ -112,7 +123,10 @@ public final class DirectConnections implements Frontend {
     program.send(client, Channel.CLIENT_REPLY, Statements.failure(request, error));
   }
 
-  /** A full pool gives a simulated request the session of one that a sample stands for. */
+  /**
+   * Takes a session for a simulated request. In a full pool, one of the other requests of a sample
+   * (see {@link Samples}) gives up its session.
+   */
   private @Nullable Backend takeOver(Postgres server, Pool pool) {
     Sample<Pool> other = pool.isFull(pool.busy) ? samples.displace(pool) : null;
     if (other != null) {
@@ -136,6 +150,7 @@ public final class DirectConnections implements Frontend {
     return backend != null;
   }
 
+  /** False if the pool is at its limit, or if its client has disconnected. */
   private boolean mayOpen(Pool pool, int open) {
     return !pool.isFull(open) && pool.equals(pools.get(pool.client));
   }
@@ -147,8 +162,11 @@ public final class DirectConnections implements Frontend {
     while (isAdmitted && (pool.idle.isEmpty() || pool.open() < pool.settings.size())) {
       isAdmitted = open(server, pool);
     }
-    pool.busy += pool.idle.isEmpty() ? 0 : 1;
-    return pool.idle.pollFirst();
+    Backend backend = pool.idle.pollFirst();
+    if (backend != null) {
+      pool.busy++;
+    }
+    return backend;
   }
 
   private static boolean open(Postgres server, Pool pool) {
@@ -164,14 +182,22 @@ public final class DirectConnections implements Frontend {
       giveBack(server, pool, first.dismissFollower(program.wallNanos()));
     }
     giveBack(server, pool, first);
-    if (pool.idle.size() < pool.maxIdle()
-        && mayOpen(pool, pool.open())
-        && pool.overlap.add(
-            sample.weight.count(), samples.ageOf(sample), pool.open(), program.nowNanos())
-        && !server.isStopping()) {
+    growForOverlap(server, sample);
+    catchUp();
+  }
+
+  /** Opens a connection if the real requests of recent samples would have needed another. */
+  private void growForOverlap(Postgres server, Sample<Pool> sample) {
+    Pool pool = sample.client;
+    if (pool.idle.size() >= pool.maxIdle() || !mayOpen(pool, pool.open())) {
+      return;
+    }
+    boolean isNeeded =
+        pool.overlap.add(
+            sample.weight.count(), samples.ageOf(sample), pool.open(), program.nowNanos());
+    if (isNeeded && !server.isStopping()) {
       open(server, pool);
     }
-    catchUp();
   }
 
   private void giveBack(Postgres server, Pool pool, Backend backend) {
@@ -194,11 +220,7 @@ public final class DirectConnections implements Frontend {
   public void onCancel(Call call) {
     Backend backend = active.get(call);
     Pool pool = backend == null ? null : backend.client().map(pools::get).orElse(null);
-    if (backend != null
-        && pool != null
-        && pool.isFull(pool.busy)
-        && backend.followerCount() > 0
-        && backend.waitsFor().type().equals("Lock")) {
+    if (backend != null && pool != null && pool.isFull(pool.busy) && isBlockedSample(backend)) {
       // Real requests wait for this pool, and would take the sessions and block again at once.
       // The sample stands for them until the next one arrives, unless the traffic has stopped.
       pool.abandoned.add(call);
@@ -206,6 +228,10 @@ public final class DirectConnections implements Frontend {
     } else {
       cancel(call);
     }
+  }
+
+  private static boolean isBlockedSample(Backend backend) {
+    return backend.followerCount() > 0 && backend.waitsFor().type().equals("Lock");
   }
 
   private void cancel(Call call) {
@@ -223,16 +249,15 @@ public final class DirectConnections implements Frontend {
   @Override
   public void onDisconnect(NodeId client) {
     if (pools.remove(client) != null) {
-      control
-          .running()
-          .map(Postgres::backends)
-          .ifPresent(
-              backends ->
-                  backends.all().stream()
-                      .filter(each -> each.client().equals(Optional.of(client)))
-                      .filter(each -> each.role() == Role.APP)
-                      .toList()
-                      .forEach(backends::disconnect));
+      control.running().ifPresent(server -> disconnectAll(server, client));
     }
+  }
+
+  private static void disconnectAll(Postgres server, NodeId client) {
+    List<Backend> sessions =
+        server.backends().all().stream()
+            .filter(each -> each.role() == Role.APP && each.client().equals(Optional.of(client)))
+            .toList();
+    sessions.forEach(server.backends()::disconnect);
   }
 }

@@ -8,14 +8,19 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unfinished requests of a frontend that stand for several. While one lasts, the others arrive
- * and take connections of its client.
+ * The unfinished samples of a frontend. A sample is one simulated request that stands for several
+ * real ones.
+ *
+ * <p>The server executes only the <em>first</em> request of a sample. While that lasts, the
+ * <em>others</em> arrive one by one and take connections of the same client, and all end together.
+ * A sample of ten that waits for a lock therefore comes to hold up to ten connections, as the real
+ * requests would.
  *
  * @param <C> the connections of a client
  */
 public final class Samples<C> {
 
-  /** The others do not arrive during a statement that is shorter. */
+  /** During a statement that is shorter than this, no other request of its sample arrives. */
   private static final long BRIEF_NANOS = 10 * SimTime.MILLISECOND;
 
   /**
@@ -30,7 +35,7 @@ public final class Samples<C> {
     public final Weight weight;
     public final long sinceNanos;
 
-    /** The other requests that have a connection. */
+    /** How many other requests have a connection; always less than the weight. */
     public int others;
 
     /** The session of the first request; null while it waits for one. */
@@ -43,11 +48,18 @@ public final class Samples<C> {
       this.weight = weight;
       this.sinceNanos = sinceNanos;
     }
+
+    /** The requests that have a connection, including the first. */
+    public int connected() {
+      return 1 + others;
+    }
   }
 
   private final Program program;
   private final Predicate<Sample<C>> connect;
   private final List<Sample<C>> open = new ArrayList<>();
+
+  /** Whether the last sample that ended was more than brief. */
   private boolean wasSlow;
 
   /**
@@ -72,17 +84,21 @@ public final class Samples<C> {
    */
   public void watch(Sample<C> sample) {
     Backend first = sample.first;
-    if (!sample.isOver
-        && sample.weight.count() > 1
-        && (wasSlow || first == null || !first.isCommitting())) {
+    boolean isExpectedToBeBrief = first != null && first.isCommitting() && !wasSlow;
+    if (!sample.isOver && sample.weight.count() > 1 && !isExpectedToBeBrief) {
       program.after(Math.max(BRIEF_NANOS, sample.weight.spacingNanos()), () -> follow(sample));
     }
   }
 
-  /** The steps grow with the time so far, and each admits the arrivals until its middle. */
+  /**
+   * Admits arrivals in steps of half the age of the sample, so that a long wait needs few timers.
+   * Each step admits the arrivals up to its middle, which makes them neither early nor late on
+   * average.
+   */
   private void follow(Sample<C> sample) {
     long stepNanos = Math.max(BRIEF_NANOS, ageOf(sample) / 2);
-    if (admit(sample, ageOf(sample) + stepNanos / 2) && sample.others + 1 < sample.weight.count()) {
+    if (admit(sample, ageOf(sample) + stepNanos / 2)
+        && sample.connected() < sample.weight.count()) {
       program.after(stepNanos, () -> follow(sample));
     }
   }
@@ -138,7 +154,7 @@ public final class Samples<C> {
 
   /** Returns whether the sample continues and all of its arrivals have a connection. */
   private boolean admit(Sample<C> sample, long ageNanos) {
-    while (!sample.isOver && sample.others + 1 < sample.weight.arrivedAfter(ageNanos)) {
+    while (!sample.isOver && sample.connected() < sample.weight.arrivedAfter(ageNanos)) {
       if (!connect.test(sample)) {
         return false;
       }

@@ -11,9 +11,16 @@ public final class Scans {
   private static final double NEGLIGIBLE_SECONDS = 0.02;
 
   private final Postgres server;
+
+  /** The number of real statements that are scanning. */
   private long scanning;
+
+  /** The time up to which their work has been added to the backlog. */
   private long countedNanos;
+
+  /** The CPU time that has not been reported yet. */
   private double backlogSeconds;
+
   private double runnable;
 
   Scans(Postgres server) {

@@ -1,7 +1,5 @@
 package dev.skew.system.postgres.pooler;
 
-import static dev.skew.kernel.Checks.check;
-
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.log.LogLine.Level;
 import dev.skew.rehearse.shell.Call;
@@ -15,6 +13,7 @@ import dev.skew.system.postgres.engine.Samples;
 import dev.skew.system.postgres.engine.Samples.Sample;
 import dev.skew.system.postgres.engine.ServerControl;
 import dev.skew.system.postgres.engine.Statements;
+import dev.skew.system.postgres.pooler.ClientConnections.Client;
 import dev.skew.world.kv.ClientRequest;
 import dev.skew.world.kv.ClientResponse;
 import dev.skew.world.kv.Login;
@@ -31,10 +30,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * PgBouncer in transaction mode, with one pool for the application in front of the local server.
+ *
+ * <p>A request takes a client connection, and then waits for a server connection. With sampled
+ * traffic, so does each of the other requests of its sample (see {@link Samples}); their server
+ * connections are the <em>followers</em> of the one that executes the statement.
  */
 public final class PgBouncer implements Frontend {
 
@@ -50,23 +52,11 @@ public final class PgBouncer implements Frontend {
   private static final long SERVER_IDLE_NANOS = 600 * SimTime.SECOND;
   private static final long SERVER_LIFETIME_NANOS = 3_600 * SimTime.SECOND;
 
-  /** The connections of one client process. */
-  private static final class Client {
-    final NodeId node;
-    PoolOpened pool = ON_DEMAND;
-    int open;
-    int busy;
-
-    Client(NodeId node) {
-      this.node = node;
-    }
-
-    boolean isFull() {
-      return pool.limit() > 0 && busy >= pool.limit();
-    }
-  }
-
   private record Waiting(ClientRequest request, Sample<Client> sample) {}
+
+  /** A request whose statement has been sent to the server. */
+  private record Execution(
+      Call call, ClientRequest request, Sample<Client> sample, Backend backend, long startNanos) {}
 
   /** The counters of {@code SHOW STATS}. */
   public record Totals(
@@ -74,7 +64,7 @@ public final class PgBouncer implements Frontend {
 
   private final Program program;
   private final ServerControl control;
-  private final Map<NodeId, Client> clients = new TreeMap<>();
+  private final ClientConnections clients;
   private final Map<Call, Waiting> waiting = new LinkedHashMap<>();
   private final Map<Call, Backend> active = new LinkedHashMap<>();
   private final ArrayDeque<Backend> idle = new ArrayDeque<>();
@@ -84,7 +74,6 @@ public final class PgBouncer implements Frontend {
   private final Overlap overlap = new Overlap();
   private PoolerSettings settings;
   private Totals totals = new Totals(0, 0, 0, 0, 0);
-  private int clientCount;
 
   /** The server connections of the other requests of samples. */
   private int followers;
@@ -97,7 +86,8 @@ public final class PgBouncer implements Frontend {
   private boolean isDispatching;
 
   /**
-   * Only until its first server connection does a login wait for one ({@code welcome_msg_ready}).
+   * Whether a server connection has ever been opened. Until then, logins wait for one ({@code
+   * welcome_msg_ready}).
    */
   private boolean knowsServer;
 
@@ -105,10 +95,11 @@ public final class PgBouncer implements Frontend {
     this.program = program;
     this.control = control;
     this.settings = settings;
+    this.clients = new ClientConnections(() -> this.settings.maxClientConn());
     this.samples = new Samples<>(program, this::connectOther);
     this.clientLoad = program.gauge("PgBouncer's client connections");
     this.serverLoad = program.gauge("PgBouncer's pool");
-    program.every(SimTime.SECOND, this::onSecond);
+    program.every(SimTime.SECOND, this::maintainPool);
   }
 
   @Override
@@ -118,15 +109,16 @@ public final class PgBouncer implements Frontend {
       return;
     }
     clientLoad.checkConnections(
-        waiting.size() + active.size() + samples.others(), settings.maxClientConn() - clientCount);
+        waiting.size() + active.size() + samples.others(),
+        settings.maxClientConn() - clients.count());
     reportServerLoad();
-    Client client = clients.computeIfAbsent(from, Client::new);
+    Client client = clients.of(from);
     Sample<Client> other = client.isFull() ? samples.displace(client) : null;
     if (other != null) {
-      client.busy--;
+      client.free(1);
       dismissFollowers(other);
     }
-    if (!take(client)) {
+    if (!clients.take(client)) {
       refuse(from, request, TOO_MANY_CLIENTS);
       return;
     }
@@ -145,30 +137,23 @@ public final class PgBouncer implements Frontend {
     program.send(sample.client.node, Channel.CLIENT_REPLY, ClientResponse.loggedIn(login.id()));
   }
 
-  private boolean take(Client client) {
-    resize(client, Math.max(client.open, Math.max(client.pool.size(), client.busy + 1)));
-    boolean isFree = client.busy != client.open;
-    client.busy += isFree ? 1 : 0;
-    return isFree;
-  }
-
   private boolean connectOther(Sample<Client> sample) {
     Client client = sample.client;
-    if (client.isFull() || !client.equals(clients.get(client.node)) || !take(client)) {
+    if (client.isFull() || !clients.isConnected(client) || !clients.take(client)) {
       return false;
     }
-    seat(sample, sample.others + 1);
+    addFollowers(sample, sample.others + 1);
     return true;
   }
 
   /** Gives server connections to some of the other requests of a sample that is executed. */
-  private void seat(Sample<Client> sample, int count) {
+  private void addFollowers(Sample<Client> sample, int count) {
     Backend first = sample.first;
     idle.removeIf(Backend::isClosed);
     while (first != null
         && first.followerCount() < count
         && control.running().isPresent()
-        && hasServer()) {
+        && ensureIdleServer()) {
       followers++;
       first.addFollower(link(sample.client), program.wallNanos());
     }
@@ -201,14 +186,12 @@ public final class PgBouncer implements Frontend {
 
   @Override
   public void onPoolOpened(NodeId from, PoolOpened pool) {
-    clients.computeIfAbsent(from, Client::new).pool = pool;
+    clients.of(from).pool = pool;
   }
 
   @Override
   public void onDisconnect(NodeId from) {
-    Client client = clients.remove(from);
-    if (client != null) {
-      resize(client, 0);
+    if (clients.disconnect(from)) {
       waiting.forEach(
           (call, each) -> {
             if (call.client().equals(from)) {
@@ -223,23 +206,23 @@ public final class PgBouncer implements Frontend {
   public void setPaused(boolean paused) {
     program.log(Level.INFO, paused ? "PAUSE command issued" : "RESUME command issued");
     isPaused = paused;
-    onSecond();
+    maintainPool();
   }
 
   /** {@code RECONNECT}. */
   public void reconnect() {
     program.log(Level.INFO, "RECONNECT command issued");
     reconnectedNanos = program.wallNanos();
-    onSecond();
+    maintainPool();
   }
 
   /** {@code SET}, which lasts until a restart. */
   public void set(PoolerSettings.Name name, int value) {
     settings = settings.with(name, value);
-    onSecond();
+    maintainPool();
   }
 
-  private void onSecond() {
+  private void maintainPool() {
     long timeoutNanos = settings.queryWaitTimeout().toNanos();
     while (timeoutNanos > 0 && firstWaitNanos() >= timeoutNanos) {
       failFirst(WAIT_TIMEOUT);
@@ -260,15 +243,16 @@ public final class PgBouncer implements Frontend {
     }
     isDispatching = true;
     idle.removeIf(Backend::isClosed);
-    samples.open().forEach(each -> seat(each, each.others));
-    while (!waiting.isEmpty() && hasServer()) {
+    samples.open().forEach(each -> addFollowers(each, each.others));
+    while (!waiting.isEmpty() && ensureIdleServer()) {
       execute(control.running().orElseThrow());
       idle.removeIf(Backend::isClosed);
     }
     isDispatching = false;
   }
 
-  private boolean hasServer() {
+  /** Whether a server connection is idle, after opening one if necessary. */
+  private boolean ensureIdleServer() {
     return !isPaused && (!idle.isEmpty() || openServer());
   }
 
@@ -301,39 +285,43 @@ public final class PgBouncer implements Frontend {
       welcome(next.request(), sample);
       return;
     }
-    long startNanos = program.nowNanos();
     Backend backend = link(sample.client);
-    long count = sample.weight.count();
+    Execution execution = new Execution(call, next.request(), sample, backend, program.nowNanos());
     sample.first = backend;
     active.put(call, backend);
-    executing += count;
+    executing += sample.weight.count();
     reportServerLoad();
-    server
-        .statements()
-        .execute(
-            backend,
-            next.request(),
-            response -> {
-              totals =
-                  new Totals(
-                      totals.transactions() + count,
-                      totals.receivedBytes() + count * next.request().sizeBytes(),
-                      totals.sentBytes() + count * response.sizeBytes(),
-                      totals.queryNanos() + count * (program.nowNanos() - startNanos),
-                      totals.waitNanos() + count * (startNanos - sample.sinceNanos));
-              active.remove(call, backend);
-              executing -= count;
-              reportServerLoad();
-              release(sample);
-              program.send(call.client(), Channel.CLIENT_REPLY, response);
-              giveBack(backend);
-              if (control.running().isPresent()) {
-                grow(sample, program.nowNanos() - startNanos);
-                dispatch();
-                catchUp();
-              }
-            });
-    seat(sample, sample.others);
+    server.statements().execute(backend, next.request(), response -> finish(execution, response));
+    addFollowers(sample, sample.others);
+  }
+
+  private void finish(Execution execution, ClientResponse response) {
+    Sample<Client> sample = execution.sample();
+    addToTotals(execution, response);
+    active.remove(execution.call(), execution.backend());
+    executing -= sample.weight.count();
+    reportServerLoad();
+    release(sample);
+    program.send(execution.call().client(), Channel.CLIENT_REPLY, response);
+    giveBack(execution.backend());
+    if (control.running().isPresent()) {
+      growForOverlap(sample, program.nowNanos() - execution.startNanos());
+      dispatch();
+      catchUp();
+    }
+  }
+
+  private void addToTotals(Execution execution, ClientResponse response) {
+    long count = execution.sample().weight.count();
+    long queryNanos = program.nowNanos() - execution.startNanos();
+    long waitNanos = execution.startNanos() - execution.sample().sinceNanos;
+    totals =
+        new Totals(
+            totals.transactions() + count,
+            totals.receivedBytes() + count * execution.request().sizeBytes(),
+            totals.sentBytes() + count * response.sizeBytes(),
+            totals.queryNanos() + count * queryNanos,
+            totals.waitNanos() + count * waitNanos);
   }
 
   /** The pool cannot grow beyond the connections that the server accepts. */
@@ -342,7 +330,8 @@ public final class PgBouncer implements Frontend {
     serverLoad.setHeld(executing, Math.min(settings.serverLimit(), serverCount() + free));
   }
 
-  private void grow(Sample<Client> sample, long tookNanos) {
+  /** Opens a server connection if the real requests of recent samples would have needed another. */
+  private void growForOverlap(Sample<Client> sample, long tookNanos) {
     if (overlap.add(sample.weight.count(), tookNanos, serverCount(), program.nowNanos())
         && waiting.isEmpty()
         && !isPaused
@@ -386,22 +375,11 @@ public final class PgBouncer implements Frontend {
   }
 
   private void release(Sample<Client> sample) {
-    Client client = sample.client;
-    client.busy -= 1 + sample.others;
+    sample.client.free(sample.connected());
     sample.others = 0;
     samples.end(sample);
     dismissFollowers(sample);
-    int kept = client.pool.size() > 0 ? client.pool.size() : DEFAULT_IDLE_CONNECTIONS;
-    resize(client, Math.min(client.open, Math.max(kept, client.busy)));
-  }
-
-  /** Closes or opens a client's connections, as far as the limit allows. */
-  private void resize(Client client, int wanted) {
-    int change =
-        Math.min(wanted - client.open, Math.max(0, settings.maxClientConn() - clientCount));
-    client.open += change;
-    clientCount += change;
-    check(clientCount >= 0, "PgBouncer has %d clients", clientCount);
+    clients.closeSurplus(sample.client);
   }
 
   public PoolerSettings settings() {
@@ -418,19 +396,17 @@ public final class PgBouncer implements Frontend {
 
   /** The open connections of each client process. */
   public Map<NodeId, Integer> clients() {
-    Map<NodeId, Integer> open = new LinkedHashMap<>();
-    clients.forEach((node, client) -> open.put(node, client.open));
-    return open;
+    return clients.countsByNode();
   }
 
   /** The {@code application_name} of one of those processes. */
   public String applicationOf(NodeId client) {
-    return Frontend.applicationOf(Objects.requireNonNull(clients.get(client)).pool);
+    return clients.applicationOf(client);
   }
 
   /** {@code cl_active}: the clients that do not wait for a server, including idle ones. */
   public int activeClients() {
-    return clientCount - waiting().size();
+    return clients.count() - waiting().size();
   }
 
   /** The client of each request that waits for a server connection. */
@@ -439,18 +415,19 @@ public final class PgBouncer implements Frontend {
     waiting.keySet().forEach(call -> all.add(call.client()));
     samples
         .open()
-        .forEach(each -> all.addAll(Collections.nCopies(unseated(each), each.client.node)));
+        .forEach(
+            each -> all.addAll(Collections.nCopies(othersWithoutServer(each), each.client.node)));
     return all;
   }
 
-  private static int unseated(Sample<Client> sample) {
+  private static int othersWithoutServer(Sample<Client> sample) {
     return sample.others - (sample.first == null ? 0 : sample.first.followerCount());
   }
 
   /** How long the oldest of them has waited. */
   public long maxWaitNanos() {
     return samples.open().stream()
-        .filter(each -> unseated(each) > 0)
+        .filter(each -> othersWithoutServer(each) > 0)
         .mapToLong(samples::ageOf)
         .reduce(firstWaitNanos(), Math::max);
   }

@@ -4,7 +4,6 @@ import dev.skew.kernel.text.YamlText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -47,25 +46,48 @@ record Listing(String title, List<String> columns, List<List<Object>> rows) {
         Stream.of(columns), rows.stream().map(row -> row.stream().map(Object::toString).toList()));
   }
 
-  /** The title replaces the first column. */
-  private String table() {
-    List<StringBuilder> lines = lines().map(cells -> new StringBuilder("|")).toList();
-    StringBuilder rule = new StringBuilder("+");
-    for (int i = title.isEmpty() ? 0 : 1; i < columns.size(); i++) {
-      int column = i;
-      List<String> cells = lines().map(each -> each.get(column)).toList();
-      int width = cells.stream().mapToInt(String::length).max().orElseThrow();
-      String format = (RIGHT_ALIGNED.contains(columns.get(i)) ? " %" : " %-") + width + "s |";
-      rule.append("-".repeat(width + 2)).append('+');
-      IntStream.range(0, cells.size())
-          .forEach(
-              row -> lines.get(row).append(String.format(Locale.ROOT, format, cells.get(row))));
+  /** A column of the table, with the width of its longest cell. */
+  private record Column(int index, int width, boolean isRightAligned) {
+
+    String pad(String cell) {
+      String padding = " ".repeat(width - cell.length());
+      return isRightAligned ? padding + cell : cell + padding;
     }
-    int length = Math.min(title.length(), rule.length() - 2);
-    List<CharSequence> all = new ArrayList<>(lines);
-    all.add(0, "+" + title.substring(0, length) + rule.substring(length + 1));
-    all.add(2, rule);
-    all.add(rule);
-    return String.join("\n", all) + "\n";
+  }
+
+  /** A title names the cluster, and so replaces the first column. */
+  private String table() {
+    int firstShown = title.isEmpty() ? 0 : 1;
+    List<Column> shown =
+        IntStream.range(firstShown, columns.size()).mapToObj(this::column).toList();
+    String border =
+        shown.stream()
+            .map(column -> "-".repeat(column.width()))
+            .collect(Collectors.joining("-+-", "+-", "-+"));
+
+    List<String> table = new ArrayList<>();
+    table.add(withTitle(border));
+    table.add(tableRow(shown, columns));
+    table.add(border);
+    rows.forEach(row -> table.add(tableRow(shown, row)));
+    table.add(border);
+    return String.join("\n", table) + "\n";
+  }
+
+  private Column column(int index) {
+    int width = lines().mapToInt(cells -> cells.get(index).length()).max().orElseThrow();
+    return new Column(index, width, RIGHT_ALIGNED.contains(columns.get(index)));
+  }
+
+  /** Writes as much of the title over a border as fits between its corners. */
+  private String withTitle(String border) {
+    int length = Math.min(title.length(), border.length() - 2);
+    return "+" + title.substring(0, length) + border.substring(length + 1);
+  }
+
+  private static String tableRow(List<Column> shown, List<?> cells) {
+    return shown.stream()
+        .map(column -> column.pad(cells.get(column.index()).toString()))
+        .collect(Collectors.joining(" | ", "| ", " |"));
   }
 }
