@@ -6,10 +6,18 @@ public final class Watch {
   final int watchers;
   final int eventsPerSecond;
 
-  /** The last revision that the clients have received, which they keep when they reconnect. */
+  /**
+   * The last revision that the clients have received, which they keep when they reconnect; -1
+   * before they first connect.
+   */
   long revision = -1;
 
+  /** Whether the clients had received all events at the last delivery. */
   boolean isSynced;
+
+  /**
+   * The fraction of an event that a slow client has read, which counts toward the next delivery.
+   */
   double allowance;
 
   /**

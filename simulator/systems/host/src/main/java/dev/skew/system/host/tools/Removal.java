@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The deletion of files by one command. If it would destroy data in a way that is not simulated,
@@ -65,26 +66,30 @@ final class Removal {
     return wiped.filter(data -> VirtualFiles.isWithin(path, data.directory())).isPresent();
   }
 
-  /** The refusal of the whole command. */
+  /** The refusal of the whole command, if it would cause a serious loss that is not simulated. */
   Optional<Turn> refusal() {
-    return refusal(true);
+    List<String> paths = unsimulatedLosses(Hazard::isSerious);
+    return paths.isEmpty() ? Optional.empty() : Optional.of(refuse(commonPath(paths), paths));
   }
 
-  private Optional<Turn> refusal(boolean isSerious) {
-    List<String> paths = lost(path -> !isWiped(path), isSerious);
-    if (paths.isEmpty()) {
-      return Optional.empty();
-    }
-    // After minor losses, other files of their directory may have been deleted.
-    String kept = isSerious ? commonPath(paths) : String.join(", ", paths);
-    return Optional.of(hazards.refuse(tool.call(), kept, hazard(paths)));
+  /** Names each file that was kept, because others in its directory may have been deleted. */
+  private Turn refuseMinorLosses() {
+    List<String> paths = unsimulatedLosses(loss -> !loss.isSerious());
+    return paths.isEmpty() ? Turn.print("") : refuse(String.join(", ", paths), paths);
   }
 
-  private List<String> lost(Predicate<String> filter, boolean isSerious) {
+  private Turn refuse(String kept, List<String> paths) {
+    return hazards.refuse(tool.call(), kept, hazard(paths));
+  }
+
+  private List<String> unsimulatedLosses(Predicate<Hazard> filter) {
+    return lostPaths(filter).filter(path -> !isWiped(path)).toList();
+  }
+
+  private Stream<String> lostPaths(Predicate<Hazard> filter) {
     return losses.entrySet().stream()
-        .filter(each -> filter.test(each.getKey()) && each.getValue().isSerious() == isSerious)
-        .map(Map.Entry::getKey)
-        .toList();
+        .filter(each -> filter.test(each.getValue()))
+        .map(Map.Entry::getKey);
   }
 
   /** One hazard for several files, with the consequence of the first. */
@@ -110,15 +115,19 @@ final class Removal {
         List.of(
             () -> wiped.map(this::wipe).orElse(Turn.print("")),
             () -> tool.each(operands, "remove", this::delete),
-            () -> refusal(false).orElse(Turn.print("")));
+            this::refuseMinorLosses);
     return refusal().orElseGet(() -> Steps.each(steps, Supplier::get));
   }
 
   private Turn wipe(ServerData data) {
     Turn wipe = Acts.of(data.wipe().orElseThrow(), "", tool.call().tool() + ": ");
-    return data.isDisposable() ? wipe : hazard(lost(this::isWiped, true)).after(wipe);
+    if (data.isDisposable()) {
+      return wipe;
+    }
+    return hazard(lostPaths(Hazard::isSerious).filter(this::isWiped).toList()).after(wipe);
   }
 
+  /** A directory that cannot be removed as a whole is emptied entry by entry. */
   private Turn delete(String path) throws FileException {
     VirtualFile file = tool.files().find(tool.call(), path).orElse(null);
     if (file == null || losses.containsKey(file.path())) {

@@ -19,6 +19,7 @@ public final class ServerTable<T> {
   /** A query carries the contents of its tables, so their size is limited. */
   private static final int MAX_CELLS = 40_000;
 
+  /** A star, except that of {@code COUNT(*)}. */
   private static final Pattern ALL_COLUMNS = Pattern.compile("(?<!\\()\\*");
 
   private record Column<T>(String name, String type, Function<T, @Nullable Object> value) {}
@@ -69,18 +70,21 @@ public final class ServerTable<T> {
     // VALUES needs at least one row.
     List<List<@Nullable Object>> values =
         rows.isEmpty() ? List.of(SystemTable.row(new Object[read.size()])) : contents(read);
+    String casts =
+        IntStream.range(0, read.size())
+            .mapToObj(index -> cast(index, read.get(index)))
+            .collect(Collectors.joining(", "));
+    String tuples = values.stream().map(ServerTable::tuple).collect(Collectors.joining(", "));
     return "%s AS (SELECT %s FROM (VALUES %s) LIMIT %s)"
-        .formatted(
-            name,
-            IntStream.range(0, read.size())
-                .mapToObj(
-                    i ->
-                        "col" + i + "::" + read.get(i).type() + " AS \"" + read.get(i).name() + '"')
-                .collect(Collectors.joining(", ")),
-            values.stream().map(ServerTable::tuple).collect(Collectors.joining(", ")),
-            rows.size());
+        .formatted(name, casts, tuples, rows.size());
   }
 
+  /** Gives a column of VALUES, which DuckDB names by its position, its type and name. */
+  private static String cast(int index, Column<?> column) {
+    return "col%s::%s AS \"%s\"".formatted(index, column.type(), column.name());
+  }
+
+  /** The columns that a query might read, judged by its text. A table needs at least one. */
   private List<Column<T>> columnsIn(String query) {
     List<Column<T>> named =
         columns.stream()
